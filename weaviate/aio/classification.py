@@ -74,7 +74,7 @@ class AsyncConfigBuilder:
         return self._filter("sourceWhere", where_filter)
 
     def with_training_set_where_filter(self, where_filter: Where | AnyDict | Condition[Any]) -> Self:
-        """Filter the classified objects to learn from."""
+        """Filter the objects that the classification learns from."""
         return self._filter("trainingSetWhere", where_filter)
 
     def with_target_where_filter(self, where_filter: Where | AnyDict | Condition[Any]) -> Self:
