@@ -23,7 +23,9 @@ GENERATED = ("weaviate_rest", "weaviate_graphql", "weaviate_messages")
 PACKAGES = ("weaviate", *GENERATED, "weaviate_codegen")
 
 # Everything that weaviate uses of the generated packages is listed in these.
-SEAMS = frozenset({"weaviate/connect/operations.py", "weaviate/connect/protobuf.py", "weaviate/gql/values.py"})
+SEAMS = frozenset(
+    {"weaviate/connect/operations.py", "weaviate/connect/protobuf.py", "weaviate/gql/argument_checker.py"}
+)
 
 # What a folder or module of weaviate may import is what stands on its own line or above. Names that are not listed, such
 # as `types` and `exceptions`, are foundations and stand above all.

@@ -11,7 +11,7 @@ import weaviate
 from weaviate.local import LocalTransport
 from weaviate.local.http_server import HttpServer
 from weaviate.local.server import Server
-from weaviate.local.settings import Settings
+from weaviate.local.server_settings import Settings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping

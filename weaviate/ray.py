@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from weaviate.client import Client
     from weaviate.data.arrow_columns import ArrowTable
     from weaviate.data.crud_data import ExportOptions
-    from weaviate.gql.values import Where
+    from weaviate.gql.argument_checker import Where
     from weaviate.types import AnyDict, ClassName
 
 SAMPLES = 10

@@ -15,7 +15,7 @@ from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.transport import Deadline, Request, Transport
 from weaviate.local import LocalTransport
-from weaviate.local.settings import Settings
+from weaviate.local.server_settings import Settings
 
 Exchange = Callable[..., tuple[int, Any]]
 

@@ -14,7 +14,7 @@ import pytest
 
 from weaviate.local.http_server import HttpServer
 from weaviate.local.server import Server
-from weaviate.local.settings import Settings
+from weaviate.local.server_settings import Settings
 
 from .conftest import exchange_with
 

@@ -11,10 +11,10 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self, Unpack, overload
 
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid
-from weaviate.batch import operations
+from weaviate.batch import maintenance
 from weaviate.batch.crud_batch import _NOT_ADDED, _SEE_FAILED, BatchResponse
-from weaviate.batch.encoding import encode_object, encode_reference, random_uuid
-from weaviate.batch.operations import Shard
+from weaviate.batch.item_encoding import encode_object, encode_reference, random_uuid
+from weaviate.batch.maintenance import Shard
 from weaviate.batch.settings import (
     DEFAULT_BATCH_SIZE,
     DEFAULT_RETRIES,
@@ -33,14 +33,14 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from types import TracebackType
 
+    from weaviate.batch.import_rows import AsyncObjects, Source, VectorSource
     from weaviate.batch.results import BatchSnapshot, FailedItem, ImportResult, Kind
-    from weaviate.batch.rows import AsyncObjects, Source, VectorSource
     from weaviate.batch.settings import Callback
     from weaviate.classes.expressions import Condition
     from weaviate.classes.record import A, Model
     from weaviate.connect.connection import AsyncConnection
     from weaviate.files.records import FileOptions
-    from weaviate.gql.values import Where
+    from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, VectorInput
 
 
@@ -257,7 +257,7 @@ class AsyncBatch:
         request until no object matches, and returns the totals. `where` is a filter as in queries. `output="verbose"`
         also lists the objects, and `dry_run=True` deletes nothing.
         """
-        flow = operations.delete_objects(
+        flow = maintenance.delete_objects(
             class_name,
             where,
             output=output,
@@ -276,7 +276,7 @@ class AsyncBatch:
         chosen = list(self._shards if shards is None else shards)
         for index, shard in enumerate(chosen):
             check_type(shard, Shard, f"shards[{index}]")
-        await self._connection.run(operations.wait_until_indexed(chosen, how_many_failures))
+        await self._connection.run(maintenance.wait_until_indexed(chosen, how_many_failures))
 
     async def create_objects(self) -> BatchResponse:
         """Send the queued objects, and return the server's result for each."""

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from weaviate.classes.expressions import Condition
     from weaviate.connect.connection import AsyncConnection
-    from weaviate.gql.values import Where
+    from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject
 
 

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, Self, cast, overload
 from weaviate.aio.builder import AsyncGraphQL
 from weaviate.arguments import check_type
 from weaviate.gql.aggregate import AggregateQuery
-from weaviate.gql.execute import QueryText, answer, default_settings
+from weaviate.gql.execute import QueryText, default_settings, run_query
 from weaviate.gql.get import GetQuery
 from weaviate.gql.multi_get import MultiGetQuery
 from weaviate.gql.selection import Properties, property_nodes
@@ -118,4 +118,4 @@ class AsyncQuery:
     async def raw(self, gql_query: str) -> JsonObject:
         """Send a GraphQL query as it is and return the server's answer."""
         query = QueryText(check_type(gql_query, str, "gql_query"))
-        return await self._connection.run(answer(query, self._settings))
+        return await self._connection.run(run_query(query, self._settings))

@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.arguments import class_name_of, count_text
 from weaviate.batch.delivery import extend_message
-from weaviate.batch.encoding import encode_object
+from weaviate.batch.import_rows import count_rows, read_object, read_part, read_rows, readable
+from weaviate.batch.item_encoding import encode_object
 from weaviate.batch.results import FailedItem, ImportResult
-from weaviate.batch.rows import count_rows, read_object, read_part, read_rows, readable
 from weaviate.batch.tables import TablePart
 from weaviate.data.objects import mark_stored
 from weaviate.exceptions import BatchError, WeaviateBaseError
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from contextlib import AbstractContextManager
 
     from weaviate.batch.engine import Engine
-    from weaviate.batch.rows import AsyncObjects, Objects, Source, VectorSource
+    from weaviate.batch.import_rows import AsyncObjects, Objects, Source, VectorSource
     from weaviate.batch.task_engine import TaskEngine
     from weaviate.batch.thread_engine import ThreadEngine
     from weaviate.files.records import FileOptions

@@ -8,9 +8,9 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self, TypeAlias, Unpack, overload
 
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid
-from weaviate.batch import operations
-from weaviate.batch.encoding import encode_object, encode_reference, random_uuid
-from weaviate.batch.operations import Shard
+from weaviate.batch import maintenance
+from weaviate.batch.item_encoding import encode_object, encode_reference, random_uuid
+from weaviate.batch.maintenance import Shard
 from weaviate.batch.settings import (
     DEFAULT_BATCH_SIZE,
     DEFAULT_RETRIES,
@@ -29,14 +29,14 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from types import TracebackType
 
+    from weaviate.batch.import_rows import Objects, Source, VectorSource
     from weaviate.batch.results import BatchSnapshot, FailedItem, ImportResult, Kind
-    from weaviate.batch.rows import Objects, Source, VectorSource
     from weaviate.batch.settings import Callback
     from weaviate.classes.expressions import Condition
     from weaviate.classes.record import A, Model
     from weaviate.connect.connection import Connection
     from weaviate.files.records import FileOptions
-    from weaviate.gql.values import Where
+    from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, VectorInput
 
 __all__ = ["MAX_BYTES", "Batch", "BatchResponse", "Shard", "WeaviateErrorRetryConf"]
@@ -279,7 +279,7 @@ class Batch:
         >>> client.batch.delete_objects("Article", where)["results"]["successful"]
         1
         """
-        flow = operations.delete_objects(
+        flow = maintenance.delete_objects(
             class_name,
             where,
             output=output,
@@ -298,7 +298,7 @@ class Batch:
         chosen = list(self._shards if shards is None else shards)
         for index, shard in enumerate(chosen):
             check_type(shard, Shard, f"shards[{index}]")
-        self._connection.run(operations.wait_until_indexed(chosen, how_many_failures))
+        self._connection.run(maintenance.wait_until_indexed(chosen, how_many_failures))
 
     def create_objects(self) -> BatchResponse:
         """Send the queued objects, and return the server's result for each."""

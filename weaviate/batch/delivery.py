@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.arguments import target_of
-from weaviate.batch.encoding import batch_request
+from weaviate.batch.item_encoding import batch_request
 from weaviate.batch.messages import is_from_message_api, is_message, may_have_stored, needs_rest, reply_errors
 from weaviate.batch.queue import State
 from weaviate.batch.settings import WeaviateErrorRetryConf

@@ -344,8 +344,8 @@ class Metric(Generic[R, T_co]):
         """Return the selection of the metric."""
         if self.key != "topOccurrences":
             return field(self.property, field(self.key))
+        from weaviate.gql.argument_checker import int_value
         from weaviate.gql.document import argument_node, field_node
-        from weaviate.gql.values import int_value
 
         limit = () if self._limit is None else (argument_node("limit", int_value(self._limit, "limit")),)
         return field(self.property, field_node(self.key, [field("value"), field("occurs")], arguments=limit))

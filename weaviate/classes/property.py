@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-class Property:
+class TypedProperty:
     """A property of a typed class: `Article.title` is a query expression, `article.title` the value."""
 
     data_type: ClassVar[str]
@@ -76,7 +76,7 @@ class Property:
         return TypeError(f"{self.owner}.{self.attribute} must be {expected}, {given} was given: {value!r:.80}")
 
 
-class MutableProperty(Property):
+class MutableProperty(TypedProperty):
     """A property whose values are lists or objects, which programs may change in place."""
 
     @abstractmethod

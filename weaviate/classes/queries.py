@@ -19,9 +19,9 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from weaviate.connect.connection import BaseConnection
+    from weaviate.gql.argument_checker import NearObject, Sort, Where
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.searches import HybridFusion, HybridOptions
-    from weaviate.gql.values import NearObject, Sort, Where
     from weaviate.types import UUID, AnyDict, JsonObject, Vector
 
 T = TypeVar("T")

@@ -9,7 +9,7 @@ import difflib
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, Self, TypeVar, cast, dataclass_transform
 
 from weaviate.arguments import get_valid_uuid, property_name_of
-from weaviate.classes.property import MutableProperty, Property
+from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.types import TypedClass
 
 if TYPE_CHECKING:
@@ -27,14 +27,14 @@ C_co = TypeVar("C_co", bound="Model", covariant=True)
 class RecordType(type):
     """The metaclass of everything that has properties. Type checkers derive the constructor from them."""
 
-    _properties: dict[str, Property]
-    _attributes: dict[str, Property]
+    _properties: dict[str, TypedProperty]
+    _attributes: dict[str, TypedProperty]
 
     def __new__(cls, name: str, bases: tuple[type, ...], namespace: dict[str, Any]) -> RecordType:
         """Create a class whose objects have no attributes but the declared ones."""
         namespace.setdefault("__slots__", ())
         created = super().__new__(cls, name, bases, namespace)
-        own = [value for value in namespace.values() if isinstance(value, Property)]
+        own = [value for value in namespace.values() if isinstance(value, TypedProperty)]
         if own and Properties in bases:  # the schema of a file may have other names than the server
             for item in own:
                 item.name = property_name_of(item.name)
@@ -61,7 +61,7 @@ class Record(metaclass=RecordType):
         self._data: JsonObject = {}
         self._complete = True
         self._changed: set[str] | None = set()
-        self._read: dict[Property, tuple[Any, list[Any]]] | None = None
+        self._read: dict[TypedProperty, tuple[Any, list[Any]]] | None = None
         for name, value in values.items():
             property_ = type(self)._attributes.get(name)
             if property_ is None:
@@ -74,7 +74,7 @@ class Record(metaclass=RecordType):
         """Return the object as a dict with the server's names, as an untyped query does."""
         return dict(self._synchronized())
 
-    def _resolve(self, property_: Property) -> Any:
+    def _resolve(self, property_: TypedProperty) -> Any:
         """Return the value of a property. Lists and nested objects are kept, so that changes in them are noticed."""
         try:
             raw = self._data[property_.name]
@@ -95,7 +95,7 @@ class Record(metaclass=RecordType):
             self._read[property_] = value, _items(value)
         return self._read[property_][0]
 
-    def _assign(self, property_: Property, value: Any) -> None:
+    def _assign(self, property_: TypedProperty, value: Any) -> None:
         """Set a property. None removes its value."""
         raw = None if value is None else property_.encode(value)
         self._note_change(property_)
@@ -103,7 +103,7 @@ class Record(metaclass=RecordType):
         if self._read is not None:
             self._read.pop(property_, None)
 
-    def _note_change(self, property_: Property) -> None:
+    def _note_change(self, property_: TypedProperty) -> None:
         if self._changed is None:
             self._changed = set()
         self._changed.add(property_.name)
@@ -151,7 +151,7 @@ class Record(metaclass=RecordType):
 class Nested(Record):
     """An object that is the value of a property."""
 
-    def _note_change(self, property_: Property) -> None:
+    def _note_change(self, property_: TypedProperty) -> None:
         if not self._complete:
             kind = type(self).__name__
             raise AttributeError(
@@ -264,7 +264,7 @@ def mark_stored(model: Model, uuid: str) -> None:
     model._changed = None
 
 
-def properties_of(kind: type[Record]) -> dict[str, Property]:
+def properties_of(kind: type[Record]) -> dict[str, TypedProperty]:
     """Return the properties of a class by their names on the server."""
     return kind._properties
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, Generic, Protocol, Self, TypeVar, cast, o
 
 from weaviate.arguments import beacon_of, target_of
 from weaviate.classes.expressions import Comparable, Filterable, R, Selectable, Step, T, field
-from weaviate.classes.property import MutableProperty, Property
+from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.record import (
     Model,
     Nested,
@@ -182,7 +182,7 @@ class Path(Generic[R], metaclass=RecordType):
         path._expressions = {}
         return path
 
-    def _resolve(self, property_: Property) -> Any:
+    def _resolve(self, property_: TypedProperty) -> Any:
         expression = self._expressions.get(property_.name)
         if expression is None:
             expression = self._expressions[property_.name] = property_.expression(self._step)

@@ -31,7 +31,7 @@ from weaviate.classes.property import (
     GeoCoordinates,
     MutableProperty,
     PhoneNumber,
-    Property,
+    TypedProperty,
 )
 
 if TYPE_CHECKING:
@@ -44,7 +44,7 @@ V = TypeVar("V")
 I = TypeVar("I")  # noqa: E741
 
 
-class Text(Property):
+class Text(TypedProperty):
     """A text."""
 
     data_type = "text"
@@ -63,7 +63,7 @@ class Text(Property):
         def __set__(self, instance: Record, value: str | None, /) -> None: ...
 
 
-class Int(Property):
+class Int(TypedProperty):
     """An int. Queries return None for one that needs more than 32 bits, `get_by_id` and `iterate` return its value."""
 
     data_type = "int"
@@ -82,7 +82,7 @@ class Int(Property):
         def __set__(self, instance: Record, value: int | None, /) -> None: ...
 
 
-class Number(Property):
+class Number(TypedProperty):
     """A float."""
 
     data_type = "number"
@@ -101,7 +101,7 @@ class Number(Property):
         def __set__(self, instance: Record, value: float | None, /) -> None: ...
 
 
-class Boolean(Property):
+class Boolean(TypedProperty):
     """A bool."""
 
     data_type = "boolean"
@@ -120,7 +120,7 @@ class Boolean(Property):
         def __set__(self, instance: Record, value: bool | None, /) -> None: ...
 
 
-class Date(Property):
+class Date(TypedProperty):
     """A datetime with a time zone."""
 
     data_type = "date"
@@ -139,7 +139,7 @@ class Date(Property):
         def __set__(self, instance: Record, value: datetime.datetime | None, /) -> None: ...
 
 
-class Uuid(Property):
+class Uuid(TypedProperty):
     """A UUID."""
 
     data_type = "uuid"
@@ -158,7 +158,7 @@ class Uuid(Property):
         def __set__(self, instance: Record, value: uuid.UUID | str | None, /) -> None: ...
 
 
-class Blob(Property):
+class Blob(TypedProperty):
     """Bytes, which servers store as base64 text."""
 
     data_type = "blob"
@@ -183,7 +183,7 @@ class BlobHash(Text):
     data_type = "blobHash"
 
 
-class Geo(Property):
+class Geo(TypedProperty):
     """Geographic coordinates."""
 
     data_type = "geoCoordinates"
@@ -202,7 +202,7 @@ class Geo(Property):
         def __set__(self, instance: Record, value: GeoCoordinates | None, /) -> None: ...
 
 
-class Phone(Property):
+class Phone(TypedProperty):
     """A phone number."""
 
     data_type = "phoneNumber"

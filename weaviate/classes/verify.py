@@ -10,7 +10,7 @@ from weaviate.classes.relations import Nesting, Reference
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
-    from weaviate.classes.property import Property
+    from weaviate.classes.property import TypedProperty
     from weaviate.classes.record import Model, Record
     from weaviate.types import JsonObject
 
@@ -48,7 +48,7 @@ def _of_properties(kind: type[Record], definitions: Sequence[JsonObject], place:
     return lines
 
 
-def _of_property(item: Property, definition: JsonObject, place: str) -> list[str]:
+def _of_property(item: TypedProperty, definition: JsonObject, place: str) -> list[str]:
     found = ", ".join(sorted(map(str, definition.get("dataType") or ()))) or "none"
     if isinstance(item, Reference):
         expected = ", ".join(sorted(item.targets))

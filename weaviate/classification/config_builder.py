@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from weaviate.classes.expressions import Condition
     from weaviate.connect.connection import Connection
     from weaviate.connect.flow import Flow
-    from weaviate.gql.values import Where
+    from weaviate.gql.argument_checker import Where
     from weaviate.types import AnyDict, ClassName, JsonObject
 
 POLL_SECONDS = 2.0

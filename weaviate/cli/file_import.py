@@ -6,7 +6,7 @@ import sys
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from weaviate.batch.rows import read_object, readable
+from weaviate.batch.import_rows import read_object, readable
 from weaviate.cli.object_rows import NewObject, row_of, vector_columns
 from weaviate.cli.run_report import json_line, printable
 from weaviate.files.file_survey import ABOUT

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from weaviate.classes.record import A, Model
     from weaviate.connect.connection import Connection
     from weaviate.data.export import Export
-    from weaviate.gql.values import Where
+    from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, VectorInput
 
 

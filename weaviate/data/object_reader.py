@@ -23,8 +23,8 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.data.uuid_ranges import UuidRange
     from weaviate.gql.aggregate import AggregateQuery
+    from weaviate.gql.argument_checker import Where
     from weaviate.gql.get import GetQuery
-    from weaviate.gql.values import Where
     from weaviate.types import AnyDict, ClassName, JsonObject
 
 _MOST_OBJECTS = 9_999

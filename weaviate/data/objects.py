@@ -184,17 +184,17 @@ def include_value(names: Any, argument: str, *, with_vector: bool = False) -> st
     return ",".join(dict.fromkeys([*names, *(["vector"] if with_vector else [])])) or None
 
 
-class Sort(NamedTuple):
+class SortParameters(NamedTuple):
     """The query parameters that sort a list of objects."""
 
     sort: str | None
     order: str | None
 
 
-def sort_values(sort: AnyDict | None) -> Sort:
+def sort_values(sort: AnyDict | None) -> SortParameters:
     """Return the query parameters for `{"properties": name or names, "order_asc": bool or bools}`."""
     if sort is None:
-        return Sort(None, None)
+        return SortParameters(None, None)
     if not isinstance(sort, Mapping) or "properties" not in sort:  # pyright: ignore[reportUnnecessaryIsInstance]
         raise ValueError(
             'sort must be a dict with the key "properties": {"properties": ["title"], "order_asc": [True]}'
@@ -206,7 +206,7 @@ def sort_values(sort: AnyDict | None) -> Sort:
     orders = [ascending] * len(names) if isinstance(ascending, bool) else _listed(ascending, bool, 'sort["order_asc"]')
     if len(orders) != len(names):
         raise ValueError(f'sort["order_asc"] has {len(orders)} values for {len(names)} properties: give one for each')
-    return Sort(",".join(names), ",".join("asc" if order else "desc" for order in orders))
+    return SortParameters(",".join(names), ",".join("asc" if order else "desc" for order in orders))
 
 
 def _listed(value: Any, kind: type[T], argument: str) -> list[T]:
@@ -309,7 +309,7 @@ def list_objects(
     limit: int | None,
     after: str | None,
     offset: int | None,
-    sort: Sort,
+    sort: SortParameters,
     tenant: str | None,
 ) -> Flow[JsonObject | None]:
     """Return a page of objects, or None if the class does not exist."""
@@ -380,7 +380,7 @@ def reading_context(class_name: str, response: Response) -> Flow[str]:
     names = [item["class"] for item in schema.get("classes") or ()]
     if class_name in names:  # the tenant is missing
         return context
-    from weaviate.gql.values import did_you_mean
+    from weaviate.gql.argument_checker import did_you_mean
 
     return f"The class {class_name} does not exist{did_you_mean(class_name, names) or '.'} {context}"
 

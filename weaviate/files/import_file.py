@@ -9,7 +9,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from weaviate.arguments import PROPERTY_NAME, get_valid_uuid
-from weaviate.batch.encoding import random_uuid
+from weaviate.batch.item_encoding import random_uuid
 from weaviate.batch.tables import TablePart
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect

@@ -18,9 +18,9 @@ from graphql.language import (
     visit,
 )
 
-from weaviate.gql.execute import QueryDocument, execute
+from weaviate.gql.argument_checker import json_value
+from weaviate.gql.execute import QueryDocument, send_query
 from weaviate.gql.validation import fetch_server_schema
-from weaviate.gql.values import json_value
 from weaviate.version import install_command
 
 if TYPE_CHECKING:
@@ -120,7 +120,7 @@ def _async_transport(connection: AsyncConnection, settings: QuerySettings) -> As
 
 def _execute(request: GraphQLRequest, settings: QuerySettings) -> Flow[ExecutionResult]:
     query = QueryDocument(inline_variables(request.document, request.variable_values or {}))
-    answer = yield from execute(query, settings, request.operation_name)
+    answer = yield from send_query(query, settings, request.operation_name)
     errors = cast("list[dict[str, Any]]", answer.get("errors") or [])
     return ExecutionResult(
         data=answer.get("data"),

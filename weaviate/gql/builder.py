@@ -13,8 +13,8 @@ from weaviate.arguments import class_name_of
 from weaviate.exceptions import QueryAttributeError, QueryValueError, WeaviateQueryError
 from weaviate.gql import searches
 from weaviate.gql.document import argument_node, checked_name, print_node, print_short
-from weaviate.gql.execute import answer, default_settings
-from weaviate.gql.selection import Additional
+from weaviate.gql.execute import default_settings, run_query
+from weaviate.gql.selection import AdditionalSelection
 from weaviate.gql.where import where_node
 from weaviate.warnings import Warnings
 
@@ -23,8 +23,8 @@ if TYPE_CHECKING:
 
     from graphql.language import ArgumentNode, DocumentNode, ValueNode
 
+    from weaviate.gql.argument_checker import NearObject, NearText, NearVector, Where
     from weaviate.gql.execute import QuerySettings
-    from weaviate.gql.values import NearObject, NearText, NearVector, Where
     from weaviate.types import AnyDict, JsonObject
 
 Answer = TypeVar("Answer")
@@ -87,7 +87,7 @@ class GraphQL(QueryBuilder[Answer]):
         raised as `WeaviateGraphQLError` with `Config(raise_graphql_errors=True)`. With `Config(validation="schema")`, a
         query that does not fit the server's schema raises `QueryValueError`.
         """
-        return self._read(self._connection.run(answer(self, self._settings, raise_errors=self._raise_errors)))
+        return self._read(self._connection.run(run_query(self, self._settings, raise_errors=self._raise_errors)))
 
 
 class ClassQuery(QueryBuilder[Answer]):
@@ -200,8 +200,8 @@ class ClassQuery(QueryBuilder[Answer]):
 
 def _independent(value: Any) -> Any:
     """Return a copy of a value that builders change."""
-    if isinstance(value, (dict, Additional, QueryBuilder)):
-        return cast("Additional", value).copy()
+    if isinstance(value, (dict, AdditionalSelection, QueryBuilder)):
+        return cast("AdditionalSelection", value).copy()
     if isinstance(value, list):
         return [_independent(item) for item in cast("list[Any]", value)]
     return value

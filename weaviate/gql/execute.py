@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Any, Protocol, cast
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object
 from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
+from weaviate.gql.argument_checker import ArgumentChecker, default_checker
 from weaviate.gql.document import print_node
 from weaviate.gql.parsing import parse_document
-from weaviate.gql.values import ArgumentChecker, default_checker
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -24,8 +24,8 @@ if TYPE_CHECKING:
     from weaviate.config import Config
     from weaviate.connect.flow import Flow
     from weaviate.connect.transport import Response
+    from weaviate.gql.argument_checker import QueryTables
     from weaviate.gql.validation import SchemaCheck
-    from weaviate.gql.values import QueryTables
     from weaviate.types import JsonObject
 
     SendQuery: TypeAlias = "Callable[[QueryLike, str | None], Flow[JsonObject]]"
@@ -108,7 +108,7 @@ class QueryDocument:
         return print_node(self.document)
 
 
-def execute(query: QueryLike, settings: QuerySettings, operation_name: str | None = None) -> Flow[JsonObject]:
+def send_query(query: QueryLike, settings: QuerySettings, operation_name: str | None = None) -> Flow[JsonObject]:
     """Send a query and return the server's answer: `{"data": ..., "errors": [...]}`."""
     if settings.send is not None:
         return (yield from settings.send(query, operation_name))
@@ -123,7 +123,7 @@ def post_graphql(query: QueryLike, operation_name: str | None = None) -> Flow[Re
     return (yield operations.graphql_post.build(body=body))
 
 
-def answer(query: QueryLike, settings: QuerySettings, *, raise_errors: bool = False) -> Flow[JsonObject]:
+def run_query(query: QueryLike, settings: QuerySettings, *, raise_errors: bool = False) -> Flow[JsonObject]:
     """Check and execute a query.
 
     Errors in the answer are logged, or raised if `raise_errors` is set here or in the settings.
@@ -132,7 +132,7 @@ def answer(query: QueryLike, settings: QuerySettings, *, raise_errors: bool = Fa
         mistakes = yield from settings.validation.errors(query.ast())
         if mistakes:
             raise QueryValueError(f"the query does not fit the server's schema: {'; '.join(mistakes)}")
-    result = yield from execute(query, settings)
+    result = yield from send_query(query, settings)
     if result.get("errors"):
         error = WeaviateGraphQLError(cast("list[dict[str, Any]]", result["errors"]), result.get("data"))
         if raise_errors or settings.raise_errors:

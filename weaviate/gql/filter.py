@@ -11,10 +11,10 @@ from enum import Enum
 from typing import TYPE_CHECKING, Any
 
 from weaviate.gql import searches
+from weaviate.gql.argument_checker import WHERE_OPERATORS, checked_mapping, default_checker
 from weaviate.gql.builder import GraphQL
 from weaviate.gql.document import argument_node, print_node
 from weaviate.gql.searches import argument_text
-from weaviate.gql.values import WHERE_OPERATORS, checked_mapping, default_checker
 from weaviate.gql.where import VALUE_KEYS, where_node
 from weaviate.warnings import Warnings
 

@@ -12,7 +12,7 @@ from weaviate.gql.builder import Answer, ClassQuery, GraphQL
 from weaviate.gql.document import checked_name, enum_node, field_node, print_node, query_document
 from weaviate.gql.ranking import MESSAGE_ARGUMENTS, ranking_node
 from weaviate.gql.searches import BM25, GroupBy, Hybrid, HybridFusion
-from weaviate.gql.selection import Additional, AdditionalProperties, LinkTo, Properties, merge, property_nodes
+from weaviate.gql.selection import AdditionalProperties, AdditionalSelection, LinkTo, Properties, merge, property_nodes
 from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
@@ -20,10 +20,10 @@ if TYPE_CHECKING:
 
     from graphql.language import DocumentNode, FieldNode, SelectionNode
 
+    from weaviate.gql.argument_checker import Ask, SearchOperator, Sort
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.ranking import Boost
     from weaviate.gql.searches import HybridOptions
-    from weaviate.gql.values import Ask, SearchOperator, Sort
     from weaviate.types import UUID, AnyDict, Vector
 
 __all__ = ["BM25", "PROPERTIES", "AdditionalProperties", "GetBuilder", "GroupBy", "Hybrid", "HybridFusion", "LinkTo"]
@@ -65,7 +65,7 @@ class GetQuery(ClassQuery[Answer]):
         super().__init__(class_name, connection, settings)
         self._properties: list[SelectionNode] = property_nodes(properties)
         self._sort: list[Any] = []
-        self._additional = Additional(self._settings.checker)
+        self._additional = AdditionalSelection(self._settings.checker)
         self._alias: str | None = None
 
     def with_limit(self, limit: int) -> Self:

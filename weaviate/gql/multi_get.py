@@ -5,10 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, ClassVar, cast
 
 from weaviate.exceptions import QueryTypeError, QueryValueError
+from weaviate.gql.argument_checker import wrong_type
 from weaviate.gql.builder import Answer, GraphQL, QueryBuilder
 from weaviate.gql.document import field_node, query_document
 from weaviate.gql.get import GetBuilder
-from weaviate.gql.values import wrong_type
 from weaviate.types import JsonObject
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any, cast, overload
 
 from weaviate.arguments import check_type
 from weaviate.gql.aggregate import AggregateBuilder
-from weaviate.gql.execute import QueryText, answer, default_settings
+from weaviate.gql.execute import QueryText, default_settings, run_query
 from weaviate.gql.get import GetBuilder, GetQuery
 from weaviate.gql.multi_get import MultiGetBuilder
 
@@ -97,4 +97,4 @@ class Query:
     def raw(self, gql_query: str) -> JsonObject:
         """Send a GraphQL query as it is and return the server's answer."""
         query = QueryText(check_type(gql_query, str, "gql_query"))
-        return self._connection.run(answer(query, self._settings))
+        return self._connection.run(run_query(query, self._settings))

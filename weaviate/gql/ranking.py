@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import cache
 from typing import TYPE_CHECKING, Any, Literal, Required, TypeAlias, TypedDict
 
-from weaviate.gql.values import ArgumentChecker, default_checker
+from weaviate.gql.argument_checker import ArgumentChecker, default_checker
 from weaviate.gql.where import where_node
 
 if TYPE_CHECKING:
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 
     from graphql.language import ValueNode
 
-    from weaviate.gql.values import ResultField, Where
+    from weaviate.gql.argument_checker import ResultField, Where
     from weaviate.types import AnyDict
 
 Curve: TypeAlias = Literal["exp", "gauss", "linear"]

@@ -12,15 +12,15 @@ from enum import Enum
 from typing import TYPE_CHECKING, Any, TypedDict, cast
 
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError
+from weaviate.gql.argument_checker import checked_mapping, default_checker, did_you_mean, string_value, wrong_type
 from weaviate.gql.document import argument_node, field_node, list_node, object_node, print_node
-from weaviate.gql.values import checked_mapping, default_checker, did_you_mean, string_value, wrong_type
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from graphql.language import ArgumentNode, FieldNode
 
-    from weaviate.gql.values import HybridSearch, SearchOperator, Targets
+    from weaviate.gql.argument_checker import HybridSearch, SearchOperator, Targets
     from weaviate.types import AnyDict, Vector
 
 MEDIA_KEYS = {

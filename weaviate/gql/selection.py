@@ -11,15 +11,15 @@ from graphql import GraphQLError, parse
 from graphql.language import FieldNode, InlineFragmentNode, OperationDefinitionNode, SelectionSetNode
 
 from weaviate.exceptions import AdditionalPropertiesException, QueryAttributeError, QueryTypeError, QueryValueError
+from weaviate.gql.argument_checker import did_you_mean, json_value, wrong_type
 from weaviate.gql.document import argument_node, checked_name, field_node, fragment_node, print_node
-from weaviate.gql.values import did_you_mean, json_value, wrong_type
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from graphql.language import ArgumentNode, NamedTypeNode, SelectionNode, ValueNode
 
-    from weaviate.gql.values import ArgumentChecker, ResultField
+    from weaviate.gql.argument_checker import ArgumentChecker, ResultField
 
 
 @dataclass
@@ -177,7 +177,7 @@ class AdditionalProperties:
         return f" _additional{{{' '.join(names)}}} " if names else ""
 
 
-class Additional:
+class AdditionalSelection:
     """The `_additional` selection of one query."""
 
     def __init__(self, checker: ArgumentChecker) -> None:
@@ -202,9 +202,9 @@ class Additional:
         """Add a field that goes with all forms."""
         self._nodes.append(node)
 
-    def copy(self) -> Additional:
+    def copy(self) -> AdditionalSelection:
         """Return an independent copy."""
-        copy = Additional(self._checker)
+        copy = AdditionalSelection(self._checker)
         copy._nodes, copy._properties = list(self._nodes), self._properties
         return copy
 

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Any, cast
 from graphql.utilities import value_from_ast_untyped
 
 from weaviate.exceptions import QueryKeyError, QueryValueError
+from weaviate.gql.argument_checker import checked_mapping, default_checker, json_value, wrong_type
 from weaviate.gql.document import checked_name, list_node, object_node
-from weaviate.gql.values import checked_mapping, default_checker, json_value, wrong_type
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from graphql.language import EnumValueNode, ObjectValueNode, ValueNode
 
     from weaviate.classes.expressions import Condition
-    from weaviate.gql.values import ArgumentChecker, Where
+    from weaviate.gql.argument_checker import ArgumentChecker, Where
     from weaviate.types import AnyDict
 
 COMBINING_OPERATORS = frozenset({"And", "Not", "Or"})

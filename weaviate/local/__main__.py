@@ -11,7 +11,7 @@ from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.http_server import HttpServer
 from weaviate.local.meta import VERSION
 from weaviate.local.server import Server
-from weaviate.local.settings import VARIABLES, Settings, data_file
+from weaviate.local.server_settings import VARIABLES, Settings, data_file
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -15,7 +15,7 @@ import orjson
 
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.local.errors import Refusal
-from weaviate.local.exchange import Answer
+from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, sequence
 from weaviate.local.meta import VERSION
 from weaviate.local.objects.property_values import date_text
@@ -24,18 +24,18 @@ from weaviate.local.storage.sqlite import open_store
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-    from weaviate.local.exchange import Call
+    from weaviate.local.exchange import LocalRequest
     from weaviate.local.server import Server
 
 BACKUP, RESTORE, CLASSES = "backup_config.json", "restore_config.json", "classes.db"
 GIGABYTE = 2**30
 
 
-def create(server: Server, call: Call) -> Answer:
+def create(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /backups/{backend}."""
-    body = mapping(call.body)
+    body = mapping(request.body)
     id: str = body.get("id") or ""
-    folder = backup_folder(server, call, id)
+    folder = backup_folder(server, request, id)
     classes = choose_classes(body, server.store.collections)
     if (folder / BACKUP).exists():
         raise Refusal(f"backup '{id}' already exists in {folder}")
@@ -56,13 +56,13 @@ def create(server: Server, call: Call) -> Answer:
     except OSError as error:
         shutil.rmtree(folder, ignore_errors=True)
         raise Refusal(f"can't write the backup: {error}", 500) from error
-    return Answer(200, {**show(folder), "classes": classes, "status": "STARTED"})
+    return LocalResponse(200, {**show(folder), "classes": classes, "status": "STARTED"})
 
 
-def restore(server: Server, call: Call) -> Answer:
+def restore(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /backups/{backend}/{id}/restore. Classes that exist make it fail, as its status tells."""
-    folder = backup_folder(server, call, call.path["id"])
-    classes = choose_classes(mapping(call.body), read(folder / BACKUP)["classes"])
+    folder = backup_folder(server, request, request.path["id"])
+    classes = choose_classes(mapping(request.body), read(folder / BACKUP)["classes"])
     try:
         copy = open_store(str(folder / CLASSES), server.store.now)
         copy.journal.close()
@@ -74,7 +74,7 @@ def restore(server: Server, call: Call) -> Answer:
     except WeaviateConnectionError as failure:
         error = failure.message
     write(folder / RESTORE, {"status": "FAILED", "error": error} if error else {"status": "SUCCESS"})
-    return Answer(200, {**show(folder), "classes": classes, "status": "STARTED"})
+    return LocalResponse(200, {**show(folder), "classes": classes, "status": "STARTED"})
 
 
 def choose_classes(body: Mapping[str, Any], existing: Iterable[str]) -> list[str]:
@@ -92,50 +92,52 @@ def choose_classes(body: Mapping[str, Any], existing: Iterable[str]) -> list[str
     return chosen
 
 
-def status(server: Server, call: Call) -> Answer:
+def status(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /backups/{backend}/{id}."""
-    folder = backup_folder(server, call, call.path["id"])
-    return Answer(200, {**show(folder), **show_state(folder, "status", "startedAt", "completedAt")})
+    folder = backup_folder(server, request, request.path["id"])
+    return LocalResponse(200, {**show(folder), **show_state(folder, "status", "startedAt", "completedAt")})
 
 
-def restore_status(server: Server, call: Call) -> Answer:
+def restore_status(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /backups/{backend}/{id}/restore."""
-    folder = backup_folder(server, call, call.path["id"], 500)
-    return Answer(200, {**show(folder), **read(folder / RESTORE)})
+    folder = backup_folder(server, request, request.path["id"], 500)
+    return LocalResponse(200, {**show(folder), **read(folder / RESTORE)})
 
 
-def list_all(server: Server, call: Call) -> Answer:
+def list_all(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /backups/{backend}."""
-    folders = sorted(each.parent for each in backups_folder(server, call).glob(f"*/{BACKUP}"))
-    return Answer(200, [show_state(each, "id", "classes", "status", "startedAt", "completedAt") for each in folders])
+    folders = sorted(each.parent for each in backups_folder(server, request).glob(f"*/{BACKUP}"))
+    return LocalResponse(
+        200, [show_state(each, "id", "classes", "status", "startedAt", "completedAt") for each in folders]
+    )
 
 
-def cancel(server: Server, call: Call) -> Answer:
+def cancel(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /backups/{backend}/{id}. A finished backup can't be canceled."""
-    if (backup_folder(server, call, call.path["id"]) / BACKUP).exists():
-        raise Refusal(f"backup '{call.path['id']}' is already finished")
-    return Answer(204)
+    if (backup_folder(server, request, request.path["id"]) / BACKUP).exists():
+        raise Refusal(f"backup '{request.path['id']}' is already finished")
+    return LocalResponse(204)
 
 
-def cancel_restore(server: Server, call: Call) -> Answer:
+def cancel_restore(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /backups/{backend}/{id}/restore. There is nothing to cancel."""
-    backup_folder(server, call, call.path["id"])
-    return Answer(204)
+    backup_folder(server, request, request.path["id"])
+    return LocalResponse(204)
 
 
-def backup_folder(server: Server, call: Call, id: str, error_status: int = 422) -> Path:
+def backup_folder(server: Server, request: LocalRequest, id: str, error_status: int = 422) -> Path:
     """Return the folder of a backup, which need not exist."""
-    root = backups_folder(server, call, error_status)
+    root = backups_folder(server, request, error_status)
     if not re.fullmatch(r"[a-z0-9_-]+", id):
         raise Refusal(f"'{id}' is not a valid backup id: use lower-case letters, digits, _ and -")
     return root / id
 
 
-def backups_folder(server: Server, call: Call, error_status: int = 422) -> Path:
+def backups_folder(server: Server, request: LocalRequest, error_status: int = 422) -> Path:
     """Return the folder of all backups."""
-    if call.path["backend"] != "filesystem" or server.settings.backups is None:
+    if request.path["backend"] != "filesystem" or server.settings.backups is None:
         raise Refusal(
-            f"the backup backend '{call.path['backend']}' is not available: local mode has filesystem, if the"
+            f"the backup backend '{request.path['backend']}' is not available: local mode has filesystem, if the"
             " environment variable BACKUP_FILESYSTEM_PATH is the path of a folder",
             error_status,
         )

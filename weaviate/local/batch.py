@@ -8,11 +8,11 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import DepthRefusal, Refusal, invalid
-from weaviate.local.exchange import Answer
+from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import is_list, is_object, mapping, objects
 from weaviate.local.objects import autoschema
 from weaviate.local.objects.beacons import (
-    Target,
+    BeaconTarget,
     classed,
     is_reference,
     is_uri,
@@ -30,7 +30,7 @@ from weaviate.local.vectorizer import add_vectors
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from weaviate.local.exchange import Call
+    from weaviate.local.exchange import LocalRequest
     from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.store import Store
@@ -42,7 +42,7 @@ ZERO_TIME = -62135596800000
 
 
 @dataclass(slots=True)
-class Item:
+class BatchEntry:
     """An object of a batch. `error` says why it was not stored."""
 
     body: Body
@@ -58,12 +58,12 @@ def result(error: str) -> Body:
     return {"status": "FAILED", "errors": {"error": [{"message": error}]}} if error else {"status": "SUCCESS"}
 
 
-def add_objects(server: Server, call: Call) -> Answer:
+def add_objects(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /batch/objects. Objects that exist are replaced. Each object has its own result."""
-    bodies = objects(mapping(call.body).get("objects"))
+    bodies = objects(mapping(request.body).get("objects"))
     for body in bodies:
         check_id(body.get("id"))
-    call.check_consistency()
+    request.check_consistency()
     if not bodies:
         raise Refusal("the batch has no objects")
     store = server.store
@@ -79,7 +79,7 @@ def add_objects(server: Server, call: Call) -> Answer:
                 store.put(draft.collection, tenant, id, draft.properties, draft.vectors, new_creation_time=True)
             except Refusal as refusal:
                 item.error = refusal.message
-    return Answer(200, [show_item(store, item, now) for item in items])
+    return LocalResponse(200, [show_item(store, item, now) for item in items])
 
 
 def create_all_tenants(store: Store, bodies: list[Body]) -> None:
@@ -98,9 +98,9 @@ def create_all_tenants(store: Store, bodies: list[Body]) -> None:
         raise
 
 
-def prepare_item(store: Store, body: Body) -> Item:
+def prepare_item(store: Store, body: Body) -> BatchEntry:
     """Check an object."""
-    item = Item(body, class_of(body, store), body.get("id") or str(uuid.uuid4()))
+    item = BatchEntry(body, class_of(body, store), body.get("id") or str(uuid.uuid4()))
     try:
         item.draft = prepare(store, body)
     except Refusal as refusal:
@@ -111,7 +111,7 @@ def prepare_item(store: Store, body: Body) -> Item:
     return item
 
 
-def add_all_vectors(store: Store, items: list[Item]) -> None:
+def add_all_vectors(store: Store, items: list[BatchEntry]) -> None:
     """Make missing vectors with one call of the vectorizer. If it fails, the objects without vectors fail."""
     drafts = [item.draft for item in items if item.draft is not None]
     try:
@@ -122,7 +122,7 @@ def add_all_vectors(store: Store, items: list[Item]) -> None:
                 item.error = refusal.message
 
 
-def show_item(store: Store, item: Item, now: int) -> Body:
+def show_item(store: Store, item: BatchEntry, now: int) -> Body:
     """Return an object of the response."""
     properties: Any = item.body.get("properties") if item.draft is None else item.draft.properties
     collection = store.collections.get(item.class_name)
@@ -159,17 +159,17 @@ def show_value(value: Any, definition: Mapping[str, Any] | None) -> Any:
     return shown
 
 
-def add_references(server: Server, call: Call) -> Answer:
+def add_references(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /batch/references. Each reference has its own result."""
-    bodies = objects(call.body)
+    bodies = objects(request.body)
     for body in bodies:
         for end in ("from", "to"):
             if body.get(end) and not is_uri(body[end]):
                 raise invalid(601, f"'{end}' must be a URI, got '{body[end]}'")
-    call.check_consistency()
+    request.check_consistency()
     if not bodies:
         raise Refusal("the batch has no references")
-    return Answer(200, [add_reference(server.store, body) for body in bodies])
+    return LocalResponse(200, [add_reference(server.store, body) for body in bodies])
 
 
 def add_reference(store: Store, body: Body) -> Body:
@@ -217,7 +217,7 @@ def append_reference(store: Store, body: Body, shown: Body) -> None:
     store.put(collection, tenant, id, properties, partition.vectors(stored.document))
 
 
-def check_ends(store: Store, source: Collection, id: str, target: Target, tenant: str) -> None:
+def check_ends(store: Store, source: Collection, id: str, target: BeaconTarget, tenant: str) -> None:
     """Check the classes of a reference. With multi-tenancy, both objects must exist."""
     goal = store.find(target.class_name)
     if goal is None:
@@ -231,28 +231,28 @@ def check_ends(store: Store, source: Collection, id: str, target: Target, tenant
             raise Refusal(f"{collection.name}/{each} does not exist in tenant '{tenant}'")
 
 
-def delete_objects(server: Server, call: Call) -> Answer:
+def delete_objects(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /batch/objects: delete what a filter finds, or show it with `dryRun`."""
-    body = mapping(call.body)
+    body = mapping(request.body)
     match: Body = mapping(body.get("match"))
     where = mapping(match.get("where"))
     check_operators(where)
-    call.check_consistency()
+    request.check_consistency()
     if not match.get("class") or match.get("where") is None:
         raise Refusal("match needs class and where")
     collection = server.store.find(match["class"])
     if collection is None:
         raise Refusal(f"class '{match['class']}' does not exist")
-    ids = find_ids(server.store, collection, where, call.tenant)
+    ids = find_ids(server.store, collection, where, request.tenant)
     output: str = body.get("output") or "minimal"
     if output not in ("minimal", "verbose"):
         raise Refusal(f"output must be minimal or verbose, got '{output}'", 500)
     dry_run, limit = bool(body.get("dryRun")), server.settings.maximum_results
-    partition = collection.partition(call.tenant)
+    partition = collection.partition(request.tenant)
     writable = [id for id in ids[:limit] if partition.is_writable(id)]
     if not dry_run:
         for id in writable:
-            server.store.remove(collection, call.tenant, id)
+            server.store.remove(collection, request.tenant, id)
     # The server shows each read-only shard as a failed object, whatever the filter finds.
     shards = [{"status": "DRYRUN"} if dry_run else result(READ_ONLY)] * [*partition.shards.values()].count(CLOSED)
     status = "DRYRUN" if dry_run else "SUCCESS"
@@ -268,12 +268,12 @@ def delete_objects(server: Server, call: Call) -> Answer:
     }
     shown_match = {"class": collection.name, "where": show_filter(where)}
     answer = {"match": shown_match, "output": output, "dryRun": dry_run, "results": results}
-    return Answer(200, {"deletionTimeUnixMilli": ZERO_TIME, **answer})
+    return LocalResponse(200, {"deletionTimeUnixMilli": ZERO_TIME, **answer})
 
 
 def check_operators(where: Mapping[str, Any]) -> None:
     """Check that all operators of a filter exist."""
-    from weaviate.gql.values import WHERE_OPERATORS  # it loads graphql-core, which other requests don't need
+    from weaviate.gql.argument_checker import WHERE_OPERATORS  # it loads graphql-core, which other requests don't need
 
     if where.get("operator") and where["operator"] not in WHERE_OPERATORS:
         raise invalid(606, f"operator must be one of {', '.join(WHERE_OPERATORS)}, got '{where['operator']}'")

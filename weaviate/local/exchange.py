@@ -14,7 +14,7 @@ CONSISTENCY_LEVELS = ("ONE", "QUORUM", "ALL")
 
 
 @dataclass(frozen=True, slots=True)
-class Answer:
+class LocalResponse:
     """A status and a JSON body, None for an empty body."""
 
     status: int
@@ -23,7 +23,7 @@ class Answer:
 
 
 @dataclass(frozen=True, slots=True)
-class Call:
+class LocalRequest:
     """The parameters of the path, the parameters of the query, and the decoded body."""
 
     path: Mapping[str, str]

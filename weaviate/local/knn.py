@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.local.batch import show_filter
 from weaviate.local.errors import Refusal, empty, lacking
-from weaviate.local.exchange import Answer
+from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import excerpt, is_object, mapping, sequence
 from weaviate.local.objects.beacons import is_reference, missing_property, parse
 from weaviate.local.search.filtering import matching, parse_filter
@@ -23,8 +23,8 @@ if TYPE_CHECKING:
     from array import array
     from collections.abc import Mapping, Sequence
 
-    from weaviate.local.exchange import Call
-    from weaviate.local.search.filtering import Filter
+    from weaviate.local.exchange import LocalRequest
+    from weaviate.local.search.filtering import WhereClause
     from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import Partition, StoredObject
@@ -35,9 +35,9 @@ DEFAULT_NEIGHBORS = 3
 NEVER = "0001-01-01T00:00:00.000Z"
 
 
-def create(server: Server, call: Call) -> Answer:
+def create(server: Server, request: LocalRequest) -> LocalResponse:
     """Answer POST /v1/classifications."""
-    body: dict[str, Any] = call.body or {}
+    body: dict[str, Any] = request.body or {}
     classifier = Classifier.from_body(server.store, body)
     shown = {name: body[name] for name in ("basedOnProperties", "class", "classifyProperties")}
     filters = {name: show_filter(where) for name, where in mapping(body.get("filters")).items() if is_object(where)}
@@ -49,15 +49,15 @@ def create(server: Server, call: Call) -> Answer:
     shown.update(id=classifier.id, type=classifier.kind)
     meta = {"started": now(), "completed": NEVER}
     server.store.save_classification(shown["id"], {**shown, **outcome(classifier, meta)})
-    return Answer(201, {**shown, "status": "running", "meta": meta})
+    return LocalResponse(201, {**shown, "status": "running", "meta": meta})
 
 
-def get(server: Server, call: Call) -> Answer:
+def get(server: Server, request: LocalRequest) -> LocalResponse:
     """Answer GET /v1/classifications/{id}."""
-    known = server.store.classifications.get(call.path["id"])
+    known = server.store.classifications.get(request.path["id"])
     if known is None:
         raise empty(404)
-    return Answer(200, known)
+    return LocalResponse(200, known)
 
 
 def outcome(classifier: Classifier, meta: dict[str, Any]) -> dict[str, Any]:
@@ -88,8 +88,8 @@ class Classifier:
     collection: Collection
     kind: str
     properties: Sequence[str]
-    sources: Filter | None
-    training: Filter | None
+    sources: WhereClause | None
+    training: WhereClause | None
     neighbors: int
     id: str = field(default_factory=lambda: str(uuid.uuid4()))
 
@@ -129,7 +129,7 @@ class Classifier:
                 errors.append(f"{self.collection.name}/{stored.id}: {refusal.message}")
         return len(sources) - len(errors), errors
 
-    def _objects(self, clause: Filter | None, *, labeled: bool) -> list[StoredObject]:
+    def _objects(self, clause: WhereClause | None, *, labeled: bool) -> list[StoredObject]:
         """Return the objects of a filter that have all of the references, or none."""
         documents = None if clause is None else matching(clause, self.collection, "", self.store)
         return [

@@ -5,11 +5,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import refused
-from weaviate.local.exchange import Answer
+from weaviate.local.exchange import LocalResponse
 from weaviate.local.storage.collection import MODULE
 
 if TYPE_CHECKING:
-    from weaviate.local.exchange import Call
+    from weaviate.local.exchange import LocalRequest
     from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
 
@@ -40,19 +40,19 @@ LINKS = (
 )
 
 
-def root(server: Server, call: Call) -> Answer:  # noqa: ARG001 - all handlers have the same arguments
+def root(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001 - all handlers have the same arguments
     """GET /v1."""
     links = [
         {"href": f"/v1{path}", "name": name}
         | ({"documentationHref": f"https://weaviate.io/developers/weaviate/api/rest#tag/{tag}"} if tag else {})
         for path, name, tag in LINKS
     ]
-    return Answer(200, {"links": links})
+    return LocalResponse(200, {"links": links})
 
 
-def meta(server: Server, call: Call) -> Answer:  # noqa: ARG001
+def meta(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
     """GET /v1/meta."""
-    return Answer(200, information(server))
+    return LocalResponse(200, information(server))
 
 
 def information(server: Server) -> dict[str, Any]:
@@ -70,24 +70,24 @@ def information(server: Server) -> dict[str, Any]:
     }
 
 
-def probe(server: Server, call: Call) -> Answer:  # noqa: ARG001
+def probe(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
     """GET /v1/.well-known/live and ready."""
-    return Answer(200)
+    return LocalResponse(200)
 
 
-def openid(server: Server, call: Call) -> Answer:  # noqa: ARG001
+def openid(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
     """GET /v1/.well-known/openid-configuration: there is no login by OpenID Connect."""
-    return Answer(404)
+    return LocalResponse(404)
 
 
-def nodes(server: Server, call: Call) -> Answer:
+def nodes(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /v1/nodes and /v1/nodes/{className}."""
-    output = call.query.get("output") or "minimal"
+    output = request.query.get("output") or "minimal"
     if output not in ("minimal", "verbose"):
         raise refused(422, f"output must be minimal or verbose, not {output!r}")
     collections = list(server.store.collections.values())
-    if "className" in call.path:
-        name = call.path["className"]
+    if "className" in request.path:
+        name = request.path["className"]
         collection = server.store.find(name)
         if collection is None:
             raise refused(404, f"class {name} does not exist")
@@ -104,7 +104,7 @@ def nodes(server: Server, call: Call) -> Answer:
         shards = [shard for collection in collections for shard in shards_of(collection)]
         objects = sum(shard["objectCount"] for shard in shards)
         node.update(shards=shards or None, stats={"objectCount": objects, "shardCount": len(shards)})
-    return Answer(200, {"nodes": [node]})
+    return LocalResponse(200, {"nodes": [node]})
 
 
 def shards_of(collection: Collection) -> list[dict[str, Any]]:

@@ -16,8 +16,8 @@ import orjson
 from weaviate.connect.transport import Response
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.errors import Refusal, ServerError, depth_refused, empty, invalid, router
-from weaviate.local.exchange import Answer, Call
-from weaviate.local.settings import Settings
+from weaviate.local.exchange import LocalRequest, LocalResponse
+from weaviate.local.server_settings import Settings
 from weaviate.local.storage.store import Store
 
 if TYPE_CHECKING:
@@ -99,7 +99,7 @@ class Server:
             answer = self._handle(method, path, query, content or b"", content_type, authorization)
             body = b"" if answer.body is None or method == "HEAD" else orjson.dumps(answer.body)
         except ServerError as error:
-            answer = Answer(error.status)
+            answer = LocalResponse(error.status)
             body = b"" if error.body is None or method == "HEAD" else orjson.dumps(error.body)
         except Exception as error:
             refusal: Refusal | None = depth_refused(error)
@@ -108,7 +108,7 @@ class Server:
                 refusal = Refusal(
                     f"this is a bug of local mode, please report it: {type(error).__name__}: {error}", 500
                 )
-            answer, body = Answer(refusal.status), orjson.dumps(refusal.body)
+            answer, body = LocalResponse(refusal.status), orjson.dumps(refusal.body)
         headers = {**answer.headers, "content-length": str(len(body))}
         return Response(answer.status, headers | {"content-type": "application/json"} if body else headers, body)
 
@@ -127,13 +127,13 @@ class Server:
 
     def _handle(
         self, method: str, path: str, query: str, content: bytes, content_type: str, authorization: str | None
-    ) -> Answer:
+    ) -> LocalResponse:
         if path == "/":
             documentation = "https://weaviate.io/developers/weaviate/current/"
             link = {"href": "/v1", "name": "api v1", "documentationHref": documentation}
-            return Answer(301, {"links": link}, {"location": "/v1"})
+            return LocalResponse(301, {"links": link}, {"location": "/v1"})
         if path in PROBES:
-            return Answer(200)
+            return LocalResponse(200)
         if path != "/v1" and not path.startswith("/v1/"):
             raise router(404, f"path {path} was not found")
         from weaviate.local.routes import find_route
@@ -142,14 +142,16 @@ class Server:
         if authorization is not None:
             check_key(authorization, self.settings, route)
         module, _, name = route.handler.partition(":")
-        handler: Callable[[Server, Call], Answer] = getattr(import_module(f"weaviate.local.{module}"), name)
+        handler: Callable[[Server, LocalRequest], LocalResponse] = getattr(
+            import_module(f"weaviate.local.{module}"), name
+        )
         body = decode_body(route, content, content_type)
-        call = Call(values, dict(parse_qsl(query, keep_blank_values=True)), body)
+        request = LocalRequest(values, dict(parse_qsl(query, keep_blank_values=True)), body)
         with self.store.lock:
             self.store.vectorizer = self.vectorizer
             self.store.recover()
             try:
-                return handler(self, call)
+                return handler(self, request)
             finally:
                 self.store.commit()
 

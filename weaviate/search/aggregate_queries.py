@@ -29,7 +29,7 @@ _KINDS = {
 _DEFAULT_OCCURRENCES = 5
 
 
-class AggregateQuery:
+class AggregateTranslation:
     """A query for metrics of one class. The constructor translates it, `answer()` sends it."""
 
     takes_one_message = True

@@ -43,7 +43,7 @@ _VECTORS = frozenset({"vector", "vectors"})
 """The metadata that a search does not need to find objects."""
 
 
-class ObjectQuery:
+class GetTranslation:
     """A query for objects of one class. The constructor translates it, `answer()` sends it."""
 
     def __init__(self, field: Field) -> None:

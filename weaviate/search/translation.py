@@ -11,11 +11,11 @@ from weaviate.exceptions import (
     QueryValueError,
     UnexpectedStatusCodeException,
 )
-from weaviate.search.aggregate_queries import AggregateQuery
+from weaviate.search.aggregate_queries import AggregateTranslation
 from weaviate.search.fields import selected_fields
 from weaviate.search.graphql_errors import error_of
 from weaviate.search.names import all_name_errors, has_all_values
-from weaviate.search.object_queries import ObjectQuery
+from weaviate.search.object_queries import GetTranslation
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -27,8 +27,11 @@ if TYPE_CHECKING:
     from weaviate.search.fields import Field
     from weaviate.types import JsonObject
 
-_Query: TypeAlias = AggregateQuery | ObjectQuery | QueryValueError
-_ROOTS: dict[str, type[AggregateQuery | ObjectQuery]] = {"Aggregate": AggregateQuery, "Get": ObjectQuery}
+_Query: TypeAlias = AggregateTranslation | GetTranslation | QueryValueError
+_ROOTS: dict[str, type[AggregateTranslation | GetTranslation]] = {
+    "Aggregate": AggregateTranslation,
+    "Get": GetTranslation,
+}
 
 
 def answer_document(
@@ -78,7 +81,7 @@ class Translation:
     def is_best_by_messages(self) -> bool:
         """Return True if one message answers the document, or if GraphQL can't answer it whole."""
         queries = [query for root in self._queries.values() for query in root.values()]
-        if any(isinstance(query, ObjectQuery) and query.needs_messages for query in queries):
+        if any(isinstance(query, GetTranslation) and query.needs_messages for query in queries):
             return True
         return len(queries) == 1 and not isinstance(queries[0], QueryValueError) and queries[0].takes_one_message
 

@@ -13,7 +13,7 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, pr
 from tests.unit.batch.fault_server import FAULTS, FaultServer
 from tests.unit.support import Clock, connection_over
 from weaviate.batch.delivery import Delivery
-from weaviate.batch.encoding import encode_object, encode_reference
+from weaviate.batch.item_encoding import encode_object, encode_reference
 from weaviate.batch.queue import ItemQueue, State
 from weaviate.batch.settings import BatchSettings
 from weaviate.batch.sizing import Sizer

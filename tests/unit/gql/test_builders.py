@@ -17,7 +17,7 @@ from weaviate.gql.builder import QueryBuilder
 from weaviate.gql.execute import QuerySettings
 from weaviate.gql.get import GetBuilder, HybridFusion
 from weaviate.gql.multi_get import MultiGetBuilder
-from weaviate.gql.values import ArgumentChecker
+from weaviate.gql.argument_checker import ArgumentChecker
 
 MOVE = {"concepts": ["x"], "force": 0.5}
 LEAF = {"path": ["title"], "operator": "Equal", "valueText": "x"}

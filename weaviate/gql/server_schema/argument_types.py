@@ -32,7 +32,7 @@ from graphql import (
     print_ast,
 )
 
-from weaviate.gql.values import WHERE_OPERATORS
+from weaviate.gql.argument_checker import WHERE_OPERATORS
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping

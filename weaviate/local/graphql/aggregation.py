@@ -33,7 +33,7 @@ DEFAULT_OCCURRENCES = 5
 
 def aggregate(
     server: Server, collection: Collection, arguments: Mapping[str, Any], selected: Iterable[str]
-) -> list[Aggregated]:
+) -> list[AggregateResolver]:
     """Aggregate all objects as one, or by group. `selected` are the fields that the query asks for."""
     tenant: str = arguments.get("tenant") or ""
     partition = collection.partition(tenant)
@@ -43,12 +43,12 @@ def aggregate(
     for name in selected:
         check_property(collection, name, indexed=everything)
     if everything:
-        return [Aggregated(collection, partition.documents.values(), None, exact=False)]
+        return [AggregateResolver(collection, partition.documents.values(), None, exact=False)]
     objects = list(partition.inserted(partition.documents if documents is None else documents))
     if path is None:
-        return [Aggregated(collection, objects, None, exact=True)]
+        return [AggregateResolver(collection, objects, None, exact=True)]
     return [
-        Aggregated(collection, members, {"path": list(path), "value": value}, exact=True)
+        AggregateResolver(collection, members, {"path": list(path), "value": value}, exact=True)
         for value, members in grouped(collection, objects, path, arguments.get("limit"))
     ]
 
@@ -153,7 +153,7 @@ def grouped(
 
 
 @dataclass(frozen=True, slots=True)
-class Aggregated:
+class AggregateResolver:
     """The aggregate of some objects. `exact` returns dates as they were written, not in UTC."""
 
     collection: Collection

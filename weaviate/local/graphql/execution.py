@@ -16,11 +16,11 @@ from weaviate.connect.floats import json_number
 from weaviate.gql.parsing import extract_vectors
 from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 from weaviate.local.errors import Refusal, ServerError, lacking
-from weaviate.local.exchange import Answer
+from weaviate.local.exchange import LocalResponse
 from weaviate.local.graphql.aggregation import aggregate
 from weaviate.local.graphql.explore import explore
-from weaviate.local.graphql.get_query import GetQuery
-from weaviate.local.graphql.parsing import InvalidQuery, insert_vectors, parse_query
+from weaviate.local.graphql.get_query import GetResolver
+from weaviate.local.graphql.query_parser import InvalidQuery, insert_vectors, parse_query
 from weaviate.local.graphql.resolvers import selected_names, selections
 from weaviate.local.jsonvalues import excerpt, is_list, is_object, mapping, objects
 from weaviate.local.meta import information
@@ -30,23 +30,23 @@ if TYPE_CHECKING:
 
     from graphql import DocumentNode, GraphQLResolveInfo, GraphQLSchema, SelectionNode
 
-    from weaviate.local.exchange import Call
+    from weaviate.local.exchange import LocalRequest
     from weaviate.local.server import Server
 
 CACHED_DOCUMENTS = 100
 
 
-def query(server: Server, call: Call) -> Answer:
+def query(server: Server, request: LocalRequest) -> LocalResponse:
     """Answer POST /v1/graphql."""
-    return Answer(200, result(server, mapping(call.body)))
+    return LocalResponse(200, result(server, mapping(request.body)))
 
 
-def query_batch(server: Server, call: Call) -> Answer:
+def query_batch(server: Server, request: LocalRequest) -> LocalResponse:
     """Answer POST /v1/graphql/batch. A query that fails does not stop the others."""
-    bodies = objects(call.body)
+    bodies = objects(request.body)
     if not bodies:
         raise ServerError(422, {"error": None})
-    return Answer(200, [result_or_error(server, body) for body in bodies])
+    return LocalResponse(200, [result_or_error(server, body) for body in bodies])
 
 
 def result_or_error(server: Server, body: dict[str, Any]) -> dict[str, Any]:
@@ -199,7 +199,7 @@ class Classes:
             raise Refusal(f"class '{name}' does not exist")
         if self.aggregated:
             return aggregate(self.server, collection, arguments, selected_names(info, info.field_nodes))
-        return GetQuery(self.server, collection, arguments, info).results()
+        return GetResolver(self.server, collection, arguments, info).results()
 
 
 def check_fragments(selected: Sequence[SelectionNode]) -> None:

@@ -17,7 +17,7 @@ from weaviate.local.graphql.near import (
     vector_search,
 )
 from weaviate.local.graphql.resolvers import Members
-from weaviate.local.objects.beacons import Target
+from weaviate.local.objects.beacons import BeaconTarget
 from weaviate.local.search.fusion import single
 from weaviate.local.storage.columns import float32s
 
@@ -82,7 +82,7 @@ def result(distance: float, class_name: str, id: str) -> Members:
     return Members(
         {
             "className": class_name,
-            "beacon": Target("localhost", class_name, id).beacon,
+            "beacon": BeaconTarget("localhost", class_name, id).beacon,
             "distance": shortest_float(distance),
             "certainty": shortest_float(single(1 - distance / 2)),
         }

@@ -39,7 +39,7 @@ Found = list[tuple[int, float]]
 """Documents with distances or scores."""
 
 
-class GetQuery:
+class GetResolver:
     """A query of one class with checked arguments."""
 
     def __init__(
@@ -72,7 +72,7 @@ class GetQuery:
             clause = parse_filter(where, collection, server.store)
             self.allowed = matching(clause, collection, self.tenant, server.store)
 
-    def results(self) -> Sequence[Row | grouping.Group]:
+    def results(self) -> Sequence[Row | grouping.GroupResolver]:
         """Run the query."""
         if self.near is not None:
             return self.near_results(self.near)
@@ -103,7 +103,7 @@ class GetQuery:
             return self.partition.listed(offset, limit)
         return list(self.partition.inserted(self.allowed))[offset : offset + limit]
 
-    def near_results(self, near: Near) -> Sequence[Row | grouping.Group]:
+    def near_results(self, near: Near) -> Sequence[Row | grouping.GroupResolver]:
         """Search by vector: cut the page first, then apply the threshold, then sort."""
         if near.argument.get("certainty") is not None or "certainty" in self.additional_fields:
             check_certainty(self.collection, near)
@@ -131,7 +131,7 @@ class GetQuery:
             rows = [by_document[each.document] for each in sort((row.stored for row in rows), self.sort_keys)]
         return self.merged(rows)
 
-    def keyword_results(self, argument: Mapping[str, Any]) -> Sequence[Row | grouping.Group]:
+    def keyword_results(self, argument: Mapping[str, Any]) -> Sequence[Row | grouping.GroupResolver]:
         """Search by keywords."""
         if not argument.get("query"):
             raise Refusal("bm25 needs a query")
@@ -147,7 +147,7 @@ class GetQuery:
             ]
         )
 
-    def hybrid_results(self, argument: Mapping[str, Any]) -> Sequence[Row | grouping.Group]:
+    def hybrid_results(self, argument: Mapping[str, Any]) -> Sequence[Row | grouping.GroupResolver]:
         """Fuse a vector search and a keyword search. Groups have only objects with the keywords, as on the server."""
         hybrid = hybrid_argument(argument)
         limit, offset = self.hybrid_limit(), max(self.offset, 0)
@@ -250,7 +250,7 @@ class GetQuery:
         """Apply `autocut`."""
         return found[: self.autocut([value for _, value in found])]
 
-    def grouped(self, rows: list[Row]) -> Sequence[Row | grouping.Group]:
+    def grouped(self, rows: list[Row]) -> Sequence[Row | grouping.GroupResolver]:
         """Apply `groupBy` to the results of a keyword search."""
         self.check_references(rows)
         group_by: Mapping[str, Any] | None = self.arguments.get("groupBy")

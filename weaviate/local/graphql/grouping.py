@@ -29,7 +29,7 @@ NO_VECTOR: array[float] = array("f")
 
 
 @dataclass(frozen=True, slots=True)
-class Group:
+class GroupResolver:
     """A result that is a group. Its properties are null."""
 
     position: int
@@ -58,7 +58,7 @@ class Group:
         return Members({"group": content})
 
 
-def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[Group]:
+def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[GroupResolver]:
     """Group the results of a vector search. Missing values are the empty text."""
     path = sequence(group_by["path"])
     name: str = path[0] if len(path) == 1 else ""
@@ -75,7 +75,7 @@ def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collecti
     return grouped(rows, name, group_by, values)
 
 
-def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[Group]:
+def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[GroupResolver]:
     """Group the results of a keyword search. The server groups only by texts, and drops missing values."""
     path = sequence(group_by["path"])
     name: str = path[0] if len(path) == 1 else ""
@@ -92,7 +92,7 @@ def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection:
 
 def grouped(
     rows: Sequence[Row], name: str, group_by: Mapping[str, Any], values: Callable[[Row], Iterable[str]]
-) -> list[Group]:
+) -> list[GroupResolver]:
     """Collect groups in the order of their first hits, up to the limits in `groupBy`.
 
     Once a value of an object would need one group too many, its other values do not count, as on the server.
@@ -106,7 +106,7 @@ def grouped(
             hits = found.setdefault(value, [])
             if len(hits) < largest:
                 hits.append(replace(row, vector=NO_VECTOR, distance=row.distance or 0.0, has_additional=True))
-    return [Group(position, name, value, hits) for position, (value, hits) in enumerate(found.items())]
+    return [GroupResolver(position, name, value, hits) for position, (value, hits) in enumerate(found.items())]
 
 
 def json_text(value: Any) -> str:

@@ -19,7 +19,7 @@ DEPTH = 100
 
 
 @dataclass(frozen=True, slots=True)
-class Hybrid:
+class HybridSearch:
     """The `hybrid` argument of a query. `near` is None if alpha is 0."""
 
     argument: Mapping[str, Any]
@@ -49,7 +49,7 @@ class Hybrid:
         return fusion.fuse([each for each in lists if each.weight and each.scores], id_of, ranked=self.ranked)
 
 
-def hybrid_argument(argument: Mapping[str, Any]) -> Hybrid:
+def hybrid_argument(argument: Mapping[str, Any]) -> HybridSearch:
     """Check the `hybrid` argument of a query. Without a vector, its text is vectorized."""
     given: float | None = argument.get("alpha")
     alpha = DEFAULT_ALPHA if given is None else given
@@ -65,7 +65,7 @@ def hybrid_argument(argument: Mapping[str, Any]) -> Hybrid:
     if own.get("targetVectors") or own.get("targets"):
         raise Refusal("set targetVectors of hybrid, not of the search in it")
     name = "vector,hybridVector" if near_vector is None and near_text is None else "vector,nearVector"
-    return Hybrid(argument, alpha, near_of(argument, near_vector, near_text) if alpha > 0 else None, name)
+    return HybridSearch(argument, alpha, near_of(argument, near_vector, near_text) if alpha > 0 else None, name)
 
 
 def near_of(

@@ -122,7 +122,7 @@ class Row:
         """Return a property, or `_additional`."""
         if name == "_additional":
             names = selected_names(info, info.field_nodes)
-            return Additional(self) if self.has_additional or self._has_value(names) else None
+            return AdditionalResolver(self) if self.has_additional or self._has_value(names) else None
         definition = self.collection.properties[name]
         if is_reference(definition):
             return self._targets(name, info)
@@ -166,7 +166,7 @@ class Row:
 
 
 @dataclass(frozen=True, slots=True)
-class Additional:
+class AdditionalResolver:
     """`_additional` of an object."""
 
     row: Row

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 @dataclass(frozen=True, slots=True)
-class Target:
+class BeaconTarget:
     """The object that a beacon points to. `class_name` can be empty."""
 
     host: str
@@ -48,12 +48,12 @@ def is_uri(text: str) -> bool:
     return " " not in text and (bool(parts.scheme) or text.startswith("/"))
 
 
-def parse(beacon: str) -> Target:
+def parse(beacon: str) -> BeaconTarget:
     """Return the target of a beacon."""
     host, names = split(beacon)
     if len(names) not in (1, 2) or not UUID.fullmatch(names[-1]):
         raise Refusal(f"'{beacon}' is not a valid beacon: use weaviate://localhost/<class>/<uuid>")
-    return Target(host, names[0] if len(names) == 2 else "", names[-1].lower())
+    return BeaconTarget(host, names[0] if len(names) == 2 else "", names[-1].lower())
 
 
 def parse_source(beacon: str) -> tuple[str, str, str]:
@@ -74,14 +74,14 @@ def split(beacon: str) -> tuple[str, list[str]]:
     return parts.netloc, [] if first else names
 
 
-def classed(target: Target, definition: Mapping[str, Any]) -> Target:
+def classed(target: BeaconTarget, definition: Mapping[str, Any]) -> BeaconTarget:
     """Return a target with its class, if the property refers to only one."""
     if target.class_name or len(definition["dataType"]) > 1:
         return target
-    return Target(target.host, definition["dataType"][0], target.id)
+    return BeaconTarget(target.host, definition["dataType"][0], target.id)
 
 
-def exists(store: Store, target: Target, tenant: str) -> bool:
+def exists(store: Store, target: BeaconTarget, tenant: str) -> bool:
     """Return True if a target exists. Without a class name, it can be in any class."""
     if not target.class_name:
         return any(holds(each, target.id, tenant) for each in store.collections.values())

@@ -7,9 +7,9 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal, ServerError, empty, invalid
-from weaviate.local.exchange import Answer
+from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects, parse_uuid
-from weaviate.local.objects.beacons import Target, classed, exists, is_reference, is_uri, missing_property, parse
+from weaviate.local.objects.beacons import BeaconTarget, classed, exists, is_reference, is_uri, missing_property, parse
 from weaviate.local.objects.preparation import check_id, class_of, convert_properties, convert_vectors, prepare
 from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.storage.columns import shortest
@@ -19,17 +19,17 @@ if TYPE_CHECKING:
     from array import array
     from collections.abc import Iterable, Mapping, Sequence
 
-    from weaviate.local.exchange import Call
+    from weaviate.local.exchange import LocalRequest
     from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import StoredObject
 
 
-def create(server: Server, call: Call) -> Answer:
+def create(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /objects."""
-    body = mapping(call.body)
+    body = mapping(request.body)
     given = check_id(body.get("id"))
-    call.check_consistency()
+    request.check_consistency()
     id, tenant = given or str(uuid.uuid4()), body.get("tenant") or ""
     collection = server.store.collections.get(class_of(body, server.store))
     if (
@@ -45,7 +45,7 @@ def create(server: Server, call: Call) -> Answer:
     shown["id"] = (body.get("id") or id).lower()
     if body.get("additional"):
         shown["additional"] = body["additional"]
-    return Answer(200, shown)
+    return LocalResponse(200, shown)
 
 
 def check_new(collection: Collection, tenant: str, id: str) -> None:
@@ -54,9 +54,9 @@ def check_new(collection: Collection, tenant: str, id: str) -> None:
         raise Refusal(f"id '{id}' already exists")
 
 
-def validate(server: Server, call: Call) -> Answer:
+def validate(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /objects/validate: check an object without storing it."""
-    body = mapping(call.body)
+    body = mapping(request.body)
     check_id(body.get("id"))
     parse_uuid(body.get("id") or "")
     name = class_of(body, server.store)
@@ -65,52 +65,54 @@ def validate(server: Server, call: Call) -> Answer:
         raise Refusal(f"class '{name}' does not exist")
     convert_vectors(body, collection)
     convert_properties(body, collection, server.store)
-    return Answer(200)
+    return LocalResponse(200)
 
 
-def list_objects(server: Server, call: Call) -> Answer:
+def list_objects(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /objects: a page of the objects of one class, or of all."""
-    include = included(call)
-    offset, limit = call.integer("offset") or 0, call.integer("limit")
+    include = included(request)
+    offset, limit = request.integer("offset") or 0, request.integer("limit")
     if limit is None:
         limit = server.settings.default_limit
     if offset < 0 or limit < 0:
         raise empty(200)
-    name = call.query.get("class")
+    name = request.query.get("class")
     if name:
         collection = server.store.find(name)
         if collection is None:
             raise empty(404)
-        page = [(collection, stored) for stored in page_of(server, collection, call, offset, limit)]
-    elif call.query.get("after"):
+        page = [(collection, stored) for stored in page_of(server, collection, request, offset, limit)]
+    elif request.query.get("after"):
         raise Refusal("after needs a class: set the query parameter class", 500)
     else:
         every = (
             (collection, stored)
             for collection in server.store.collections.values()
-            if call.tenant in collection.partitions
-            for stored in collection.partitions[call.tenant].listed()
+            if request.tenant in collection.partitions
+            for stored in collection.partitions[request.tenant].listed()
         )
         page = list(islice(every, offset, offset + limit))
-    shown = [show(*each, call.tenant, include) | {"vectorWeights": None} for each in page]
+    shown = [show(*each, request.tenant, include) | {"vectorWeights": None} for each in page]
     if name:
         for each in shown:
             each.pop("tenant", None)
     total = {"totalResults": len(shown)} if shown else {}
-    return Answer(200, {"deprecations": [] if name else None, "objects": shown, **total})
+    return LocalResponse(200, {"deprecations": [] if name else None, "objects": shown, **total})
 
 
-def page_of(server: Server, collection: Collection, call: Call, offset: int, limit: int) -> Iterable[StoredObject]:
+def page_of(
+    server: Server, collection: Collection, request: LocalRequest, offset: int, limit: int
+) -> Iterable[StoredObject]:
     """Return a page of the objects of a class."""
     from weaviate.local.search.sorting import check_cursor, check_page, sort, sort_keys
 
-    after = check_cursor(call.query.get("after"), call.integer("limit"), offset)
-    names, orders = call.listed("sort"), call.listed("order")
+    after = check_cursor(request.query.get("after"), request.integer("limit"), offset)
+    names, orders = request.listed("sort"), request.listed("order")
     keys = sort_keys(
         collection, [([name], order) for name, order in zip(names, [*orders, *("asc" for _ in names)], strict=False)]
     )
     check_page(offset, limit, server.settings.maximum_results)
-    partition = collection.partition(call.tenant)
+    partition = collection.partition(request.tenant)
     if after is not None:
         return partition.after(after, limit)
     if keys:
@@ -118,17 +120,17 @@ def page_of(server: Server, collection: Collection, call: Call, offset: int, lim
     return partition.listed(offset, limit)
 
 
-def tenant_of(call: Call) -> str:
+def tenant_of(request: LocalRequest) -> str:
     """Return the tenant of the request. A path without a class can't have one."""
-    return call.tenant if "className" in call.path else ""
+    return request.tenant if "className" in request.path else ""
 
 
-def find_object(server: Server, call: Call) -> tuple[Collection, StoredObject]:
+def find_object(server: Server, request: LocalRequest) -> tuple[Collection, StoredObject]:
     """Return the object of the path. Raises status 404 without a body if it does not exist."""
-    id = check_id(call.path["id"])
-    if "className" in call.path:
-        named = server.store.find(call.path["className"])
-        partitions = [] if named is None else [(named, named.partition(call.tenant))]
+    id = check_id(request.path["id"])
+    if "className" in request.path:
+        named = server.store.find(request.path["className"])
+        partitions = [] if named is None else [(named, named.partition(request.tenant))]
     else:
         partitions = [(each, each.partition("")) for each in server.store.collections.values()]
     for collection, partition in partitions:
@@ -137,39 +139,39 @@ def find_object(server: Server, call: Call) -> tuple[Collection, StoredObject]:
     raise empty(404)
 
 
-def get(server: Server, call: Call) -> Answer:
+def get(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /objects/{className}/{id}, and without the class."""
-    check_id(call.path["id"])
-    include = included(call)
-    call.check_consistency()
+    check_id(request.path["id"])
+    include = included(request)
+    request.check_consistency()
     try:
-        collection, stored = find_object(server, call)
+        collection, stored = find_object(server, request)
     except ServerError as error:
-        if "vector" not in include or "className" in call.path:
+        if "vector" not in include or "className" in request.path:
             raise
-        raise Refusal(f"no object has the id '{call.path['id']}'", 400) from error
-    shown = show(collection, stored, tenant_of(call), include)
-    return Answer(200, shown | {"vectorWeights": None})
+        raise Refusal(f"no object has the id '{request.path['id']}'", 400) from error
+    shown = show(collection, stored, tenant_of(request), include)
+    return LocalResponse(200, shown | {"vectorWeights": None})
 
 
-def head(server: Server, call: Call) -> Answer:
+def head(server: Server, request: LocalRequest) -> LocalResponse:
     """HEAD /objects/{className}/{id}, and without the class."""
-    find_object(server, call)
-    return Answer(204)
+    find_object(server, request)
+    return LocalResponse(204)
 
 
-def replace(server: Server, call: Call) -> Answer:
+def replace(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /objects/{className}/{id}, and without the class."""
-    id, body = check_id(call.path["id"]), mapping(call.body)
+    id, body = check_id(request.path["id"]), mapping(request.body)
     given = check_id(body.get("id"))
-    call.check_consistency()
+    request.check_consistency()
     class_name = class_of(body, server.store)
     if not class_name:
         raise Refusal("the object has no class")
     if given != id:
         raise Refusal("the id in the body must be the id in the path")
     collection = server.store.collections.get(class_name)
-    if collection is None or collection is not server.store.find(call.path.get("className", class_name)):
+    if collection is None or collection is not server.store.find(request.path.get("className", class_name)):
         raise empty(404)
     tenant: str = body.get("tenant") or ""
     partition = collection.partition(tenant)
@@ -179,16 +181,16 @@ def replace(server: Server, call: Call) -> Answer:
     draft.keep_vectors(partition, partition.objects[id])
     add_vectors(server.vectorizer, [draft])
     stored = server.store.put(collection, tenant, id, draft.properties, draft.vectors)
-    return Answer(200, {**show(collection, stored, tenant), **show_given_vectors(draft.vectors, body)})
+    return LocalResponse(200, {**show(collection, stored, tenant), **show_given_vectors(draft.vectors, body)})
 
 
-def update(server: Server, call: Call) -> Answer:
+def update(server: Server, request: LocalRequest) -> LocalResponse:
     """PATCH /objects/{className}/{id}, and without the class. Nulls remove properties, references are added."""
-    id = check_id(call.path["id"])
-    if call.body is None:
+    id = check_id(request.path["id"])
+    if request.body is None:
         raise empty(400)
-    call.check_consistency()
-    body: dict[str, Any] = {**call.body, "class": call.path.get("className") or call.body.get("class")}
+    request.check_consistency()
+    body: dict[str, Any] = {**request.body, "class": request.path.get("className") or request.body.get("class")}
     if not body["class"]:
         raise Refusal("the object has no class")
     collection = server.store.find(body["class"])
@@ -212,91 +214,91 @@ def update(server: Server, call: Call) -> Answer:
     add_vectors(server.vectorizer, [draft])
     vectors = {**partition.vectors(stored.document), **draft.vectors}
     server.store.put(collection, tenant, id, properties, vectors)
-    return Answer(204)
+    return LocalResponse(204)
 
 
-def delete(server: Server, call: Call) -> Answer:
+def delete(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /objects/{className}/{id}, and without the class. With a class, a missing object is no error."""
-    id = check_id(call.path["id"])
-    call.check_consistency()
-    if "className" in call.path:
-        collection = server.store.find(call.path["className"])
+    id = check_id(request.path["id"])
+    request.check_consistency()
+    if "className" in request.path:
+        collection = server.store.find(request.path["className"])
         if collection is None:
-            raise Refusal(f"class '{call.path['className']}' does not exist", 500)
+            raise Refusal(f"class '{request.path['className']}' does not exist", 500)
     else:
-        collection, _ = find_object(server, call)
-    server.store.remove(collection, tenant_of(call), id)
-    return Answer(204)
+        collection, _ = find_object(server, request)
+    server.store.remove(collection, tenant_of(request), id)
+    return LocalResponse(204)
 
 
-def add_reference(server: Server, call: Call) -> Answer:
+def add_reference(server: Server, request: LocalRequest) -> LocalResponse:
     """POST .../references/{propertyName}. A reference can be there twice."""
-    (given,) = check_beacons(call, [mapping(call.body)])
-    collection = source_class(server, call)
-    name, target = check_target(server, call, collection, given)
-    stored = source_object(collection, call)
-    write_references(server, call, collection, stored, name, [*stored.properties.get(name, []), target.stored])
-    return Answer(200)
+    (given,) = check_beacons(request, [mapping(request.body)])
+    collection = source_class(server, request)
+    name, target = check_target(server, request, collection, given)
+    stored = source_object(collection, request)
+    write_references(server, request, collection, stored, name, [*stored.properties.get(name, []), target.stored])
+    return LocalResponse(200)
 
 
-def replace_references(server: Server, call: Call) -> Answer:
+def replace_references(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT .../references/{propertyName}."""
-    given = check_beacons(call, objects(call.body))
-    collection = source_class(server, call)
-    stored = source_object(collection, call)
-    name = reference_property(collection, call)["name"]
-    targets = [check_target(server, call, collection, each)[1] for each in given]
-    write_references(server, call, collection, stored, name, [target.stored for target in targets])
-    return Answer(200)
+    given = check_beacons(request, objects(request.body))
+    collection = source_class(server, request)
+    stored = source_object(collection, request)
+    name = reference_property(collection, request)["name"]
+    targets = [check_target(server, request, collection, each)[1] for each in given]
+    write_references(server, request, collection, stored, name, [target.stored for target in targets])
+    return LocalResponse(200)
 
 
-def delete_reference(server: Server, call: Call) -> Answer:
+def delete_reference(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE .../references/{propertyName}. Removes all equal references. A missing one is no error."""
-    (given,) = check_beacons(call, [mapping(call.body)])
-    collection = source_class(server, call)
+    (given,) = check_beacons(request, [mapping(request.body)])
+    collection = source_class(server, request)
     target = parse(given)
-    stored = source_object(collection, call)
-    definition = reference_property(collection, call)
+    stored = source_object(collection, request)
+    definition = reference_property(collection, request)
     deleted = classed(target, definition).beacon
     before: list[dict[str, str]] = stored.properties.get(definition["name"], [])
     after = [each for each in before if each["beacon"] != deleted]
     if len(after) != len(before):
-        write_references(server, call, collection, stored, definition["name"], after)
-    return Answer(204)
+        write_references(server, request, collection, stored, definition["name"], after)
+    return LocalResponse(204)
 
 
-def check_beacons(call: Call, bodies: list[dict[str, Any]]) -> list[str]:
+def check_beacons(request: LocalRequest, bodies: list[dict[str, Any]]) -> list[str]:
     """Return the beacons of the request, which must be URIs."""
     beacons: list[str] = [body.get("beacon") or "" for body in bodies]
     for beacon in beacons:
         if beacon and not is_uri(beacon):
             raise invalid(601, f"beacon must be a URI, got '{beacon}'")
-    call.check_consistency()
+    request.check_consistency()
     return beacons
 
 
-def source_class(server: Server, call: Call) -> Collection:
+def source_class(server: Server, request: LocalRequest) -> Collection:
     """Return the class of the path, or of its object if the path has no class."""
-    check_id(call.path["id"])
-    if "className" not in call.path:
-        return find_object(server, call)[0]
-    collection = server.store.find(call.path["className"])
+    check_id(request.path["id"])
+    if "className" not in request.path:
+        return find_object(server, request)[0]
+    collection = server.store.find(request.path["className"])
     if collection is None:
-        raise Refusal(f"class '{call.path['className']}' does not exist")
+        raise Refusal(f"class '{request.path['className']}' does not exist")
     return collection
 
 
-def source_object(collection: Collection, call: Call) -> StoredObject:
+def source_object(collection: Collection, request: LocalRequest) -> StoredObject:
     """Return the object of the path."""
-    stored = collection.partition(tenant_of(call)).objects.get(check_id(call.path["id"]))
+    stored = collection.partition(tenant_of(request)).objects.get(check_id(request.path["id"]))
     if stored is None:
         raise empty(404)
     return stored
 
 
-def reference_property(collection: Collection, call: Call) -> Mapping[str, Any]:
+def reference_property(collection: Collection, request: LocalRequest) -> Mapping[str, Any]:
     """Return the definition of the property of the path, which must be a reference."""
-    name = call.path["propertyName"]
+    name = request.path["propertyName"]
     definition = collection.properties.get(uncapitalised(name))
     if definition is None:
         raise missing_property(name, collection.name)
@@ -305,29 +307,36 @@ def reference_property(collection: Collection, call: Call) -> Mapping[str, Any]:
     return definition
 
 
-def check_target(server: Server, call: Call, collection: Collection, beacon: str) -> tuple[str, Target]:
+def check_target(
+    server: Server, request: LocalRequest, collection: Collection, beacon: str
+) -> tuple[str, BeaconTarget]:
     """Return the name of the reference property, and the target of a beacon, which must exist."""
-    definition = reference_property(collection, call)
+    definition = reference_property(collection, request)
     target = parse(beacon)
     if target.host != "localhost":
         raise Refusal(f"the host of a beacon must be localhost, got '{target.host}'")
     target = classed(target, definition)
-    if not exists(server.store, target, tenant_of(call)):
+    if not exists(server.store, target, tenant_of(request)):
         raise Refusal(f"the reference points to {target.beacon}, which does not exist")
     return definition["name"], target
 
 
 def write_references(
-    server: Server, call: Call, collection: Collection, stored: StoredObject, name: str, references: list[Any]
+    server: Server,
+    request: LocalRequest,
+    collection: Collection,
+    stored: StoredObject,
+    name: str,
+    references: list[Any],
 ) -> None:
     """Store an object with other references."""
-    vectors = collection.partition(tenant_of(call)).vectors(stored.document)
-    server.store.put(collection, tenant_of(call), stored.id, {**stored.properties, name: references}, vectors)
+    vectors = collection.partition(tenant_of(request)).vectors(stored.document)
+    server.store.put(collection, tenant_of(request), stored.id, {**stored.properties, name: references}, vectors)
 
 
-def included(call: Call) -> Sequence[str]:
+def included(request: LocalRequest) -> Sequence[str]:
     """Return the additional properties that the response must have."""
-    wanted = call.listed("include")
+    wanted = request.listed("include")
     if unknown := set(wanted) - {"vector", "classification", "interpretation"}:
         raise Refusal(f"include can't have {', '.join(sorted(unknown))}: use vector", 400)
     return wanted

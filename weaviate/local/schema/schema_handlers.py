@@ -6,7 +6,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING
 
 from weaviate.local.errors import Refusal, empty, invalid, schema_refused
-from weaviate.local.exchange import Answer
+from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.schema import classes
 from weaviate.local.schema.properties import capitalised, check_tokenizations, complete_all
@@ -15,7 +15,7 @@ from weaviate.local.storage.partition import CLOSED, OPEN
 if TYPE_CHECKING:
     from collections.abc import Generator, Mapping
 
-    from weaviate.local.exchange import Call
+    from weaviate.local.exchange import LocalRequest
     from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
 
@@ -33,66 +33,68 @@ def schema_errors() -> Generator[None]:
         raise schema_refused(refusal.message) from refusal
 
 
-def find_class(server: Server, call: Call) -> Collection:
+def find_class(server: Server, request: LocalRequest) -> Collection:
     """Return the class of the path. Raises status 404 without a body."""
-    collection = server.store.find(call.path["className"])
+    collection = server.store.find(request.path["className"])
     if collection is None:
         raise empty(404)
     return collection
 
 
-def list_classes(server: Server, call: Call) -> Answer:  # noqa: ARG001 - all handlers have the same arguments
+def list_classes(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001 - all handlers have the same arguments
     """GET /schema."""
-    return Answer(200, {"classes": [each.document for each in server.store.collections.values()]})
+    return LocalResponse(200, {"classes": [each.document for each in server.store.collections.values()]})
 
 
-def create_class(server: Server, call: Call) -> Answer:
+def create_class(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema."""
     with schema_errors():
-        return Answer(200, server.store.create_class(classes.complete(mapping(call.body), server.store)).document)
+        return LocalResponse(
+            200, server.store.create_class(classes.complete(mapping(request.body), server.store)).document
+        )
 
 
-def get_class(server: Server, call: Call) -> Answer:
+def get_class(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /schema/{className}."""
-    return Answer(200, find_class(server, call).document)
+    return LocalResponse(200, find_class(server, request).document)
 
 
-def update_class(server: Server, call: Call) -> Answer:
+def update_class(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}."""
-    collection = find_class(server, call)
+    collection = find_class(server, request)
     with schema_errors():
-        collection.document = classes.update(collection, mapping(call.body), server.store)
+        collection.document = classes.update(collection, mapping(request.body), server.store)
     server.store.save_class(collection)
-    return Answer(200, collection.document)
+    return LocalResponse(200, collection.document)
 
 
-def delete_class(server: Server, call: Call) -> Answer:
+def delete_class(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /schema/{className}. A class that does not exist is no error."""
-    collection = server.store.find(call.path["className"])
+    collection = server.store.find(request.path["className"])
     if collection is not None:
         server.store.drop_class(collection.name)
-    return Answer(200)
+    return LocalResponse(200)
 
 
-def add_property(server: Server, call: Call) -> Answer:
+def add_property(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema/{className}/properties."""
-    body = mapping(call.body)
+    body = mapping(request.body)
     check_tokenizations([body])
     with schema_errors():
-        collection = server.store.find(call.path["className"])
+        collection = server.store.find(request.path["className"])
         if collection is None:
-            raise Refusal(f"class '{call.path['className']}' does not exist")
+            raise Refusal(f"class '{request.path['className']}' does not exist")
         (added,) = complete_all([body], collection.properties, server.store.collections.__contains__)
         server.store.add_properties(collection, [added])
-    return Answer(200, added)
+    return LocalResponse(200, added)
 
 
-def list_shards(server: Server, call: Call) -> Answer:
+def list_shards(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /schema/{className}/shards."""
-    collection = server.store.find(call.path["className"])
+    collection = server.store.find(request.path["className"])
     if collection is None:
-        raise Refusal(f"class '{call.path['className']}' does not exist", 404)
-    return Answer(
+        raise Refusal(f"class '{request.path['className']}' does not exist", 404)
+    return LocalResponse(
         200,
         [
             {"name": shard, "status": status, "vectorQueueSize": 0}
@@ -102,33 +104,33 @@ def list_shards(server: Server, call: Call) -> Answer:
     )
 
 
-def update_shard(server: Server, call: Call) -> Answer:
+def update_shard(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}/shards/{shardName}. A shard that does not exist is no error."""
-    collection = server.store.find(call.path["className"])
+    collection = server.store.find(request.path["className"])
     if collection is None:
-        raise Refusal(f"class '{call.path['className']}' does not exist", 404)
-    status: str = mapping(call.body).get("status") or ""
+        raise Refusal(f"class '{request.path['className']}' does not exist", 404)
+    status: str = mapping(request.body).get("status") or ""
     if status not in (OPEN, CLOSED):
         raise Refusal(f"the status of a shard must be {OPEN} or {CLOSED}, got '{status}'", 500)
     for partition in collection.partitions.values():
-        if call.path["shardName"] in partition.shards:
-            partition.shards[call.path["shardName"]] = status
-    return Answer(200, {"status": status})
+        if request.path["shardName"] in partition.shards:
+            partition.shards[request.path["shardName"]] = status
+    return LocalResponse(200, {"status": status})
 
 
-def find_tenants(server: Server, call: Call) -> Collection:
+def find_tenants(server: Server, request: LocalRequest) -> Collection:
     """Return the class of the path, which must have multi-tenancy."""
-    collection = server.store.find(call.path["className"])
+    collection = server.store.find(request.path["className"])
     if collection is None:
-        raise Refusal(f"class '{call.path['className']}' does not exist")
+        raise Refusal(f"class '{request.path['className']}' does not exist")
     if not collection.multi_tenant:
         raise Refusal(f"class {collection.name} has no multi-tenancy: create it with multiTenancyConfig.enabled")
     return collection
 
 
-def parse_tenants(call: Call) -> dict[str, str | None]:
+def parse_tenants(request: LocalRequest) -> dict[str, str | None]:
     """Return the status of each tenant of the body, None if it has none."""
-    bodies = objects(call.body)
+    bodies = objects(request.body)
     for each in bodies:
         status = each.get("activityStatus")
         if status and status not in STATUSES.keys() | OTHER_STATUSES:
@@ -150,104 +152,104 @@ def show_tenants(tenants: Mapping[str, str | None]) -> list[dict[str, str]]:
     return [{"name": name, **({"activityStatus": status} if status else {})} for name, status in tenants.items()]
 
 
-def create_tenants(server: Server, call: Call) -> Answer:
+def create_tenants(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema/{className}/tenants. Tenants that exist are not changed."""
-    tenants = parse_tenants(call)
-    collection = find_tenants(server, call)
+    tenants = parse_tenants(request)
+    collection = find_tenants(server, request)
     for name, status in tenants.items():
         if name not in collection.tenants:
             server.store.save_tenant(collection, name, status or "HOT")
-    return Answer(200, show_tenants(tenants))
+    return LocalResponse(200, show_tenants(tenants))
 
 
-def update_tenants(server: Server, call: Call) -> Answer:
+def update_tenants(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}/tenants. Tenants that do not exist are an error, but the others are updated."""
-    tenants = parse_tenants(call)
+    tenants = parse_tenants(request)
     if missing := [name for name, status in tenants.items() if status is None]:
         raise Refusal(f"tenants without activityStatus: {', '.join(missing)}")
-    collection = find_tenants(server, call)
+    collection = find_tenants(server, request)
     for name, status in tenants.items():
         if name in collection.tenants and status:
             server.store.save_tenant(collection, name, status)
     if unknown := tenants.keys() - collection.tenants.keys():
         raise Refusal(f"tenants that do not exist: {', '.join(sorted(unknown))}")
-    return Answer(200, show_tenants(tenants))
+    return LocalResponse(200, show_tenants(tenants))
 
 
-def delete_tenants(server: Server, call: Call) -> Answer:
+def delete_tenants(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /schema/{className}/tenants. Tenants that do not exist are no error."""
-    server.store.drop_tenants(find_tenants(server, call), call.body or [])
-    return Answer(200)
+    server.store.drop_tenants(find_tenants(server, request), request.body or [])
+    return LocalResponse(200)
 
 
-def list_tenants(server: Server, call: Call) -> Answer:
+def list_tenants(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /schema/{className}/tenants."""
-    return Answer(200, show_tenants(find_tenants(server, call).tenants))
+    return LocalResponse(200, show_tenants(find_tenants(server, request).tenants))
 
 
-def get_tenant(server: Server, call: Call) -> Answer:
+def get_tenant(server: Server, request: LocalRequest) -> LocalResponse:
     """GET and HEAD /schema/{className}/tenants/{tenantName}."""
-    collection = find_tenants(server, call)
-    name = call.path["tenantName"]
+    collection = find_tenants(server, request)
+    name = request.path["tenantName"]
     if name not in collection.tenants:
         raise empty(404)
-    return Answer(200, {"name": name, "activityStatus": collection.tenants[name]})
+    return LocalResponse(200, {"name": name, "activityStatus": collection.tenants[name]})
 
 
-def alias_target(server: Server, call: Call) -> str:
+def alias_target(server: Server, request: LocalRequest) -> str:
     """Return the class of the body, which must exist."""
-    target = capitalised(mapping(call.body).get("class") or "")
+    target = capitalised(mapping(request.body).get("class") or "")
     if target not in server.store.collections:
         raise Refusal(f"class '{target}' does not exist")
     return target
 
 
-def find_alias(server: Server, call: Call) -> str:
+def find_alias(server: Server, request: LocalRequest) -> str:
     """Return the alias of the path, which must exist."""
-    alias = capitalised(call.path["aliasName"])
+    alias = capitalised(request.path["aliasName"])
     if alias not in server.store.aliases:
         raise empty(404)
     return alias
 
 
-def list_aliases(server: Server, call: Call) -> Answer:
+def list_aliases(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /aliases, of all classes or of one."""
-    wanted = capitalised(call.query.get("class", ""))
+    wanted = capitalised(request.query.get("class", ""))
     aliases = [
         {"alias": alias, "class": target}
         for alias, target in server.store.aliases.items()
         if not wanted or target == wanted
     ]
-    return Answer(200, {"aliases": aliases})
+    return LocalResponse(200, {"aliases": aliases})
 
 
-def create_alias(server: Server, call: Call) -> Answer:
+def create_alias(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /aliases."""
-    alias = capitalised(mapping(call.body).get("alias") or "")
-    target = alias_target(server, call)
+    alias = capitalised(mapping(request.body).get("alias") or "")
+    target = alias_target(server, request)
     classes.check_name(alias)
     if alias in server.store.collections:
         raise Refusal(f"class '{alias}' already exists", 500)
     if alias in server.store.aliases:
         raise Refusal(f"alias '{alias}' already exists")
     server.store.save_alias(alias, target)
-    return Answer(200, {"alias": alias, "class": target})
+    return LocalResponse(200, {"alias": alias, "class": target})
 
 
-def get_alias(server: Server, call: Call) -> Answer:
+def get_alias(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /aliases/{aliasName}."""
-    alias = find_alias(server, call)
-    return Answer(200, {"alias": alias, "class": server.store.aliases[alias]})
+    alias = find_alias(server, request)
+    return LocalResponse(200, {"alias": alias, "class": server.store.aliases[alias]})
 
 
-def update_alias(server: Server, call: Call) -> Answer:
+def update_alias(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /aliases/{aliasName}."""
-    alias, target = find_alias(server, call), alias_target(server, call)
+    alias, target = find_alias(server, request), alias_target(server, request)
     server.store.save_alias(alias, target)
-    return Answer(200, {"alias": alias, "class": target})
+    return LocalResponse(200, {"alias": alias, "class": target})
 
 
-def delete_alias(server: Server, call: Call) -> Answer:
+def delete_alias(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /aliases/{aliasName}."""
-    server.store.save_alias(find_alias(server, call), None)
-    return Answer(204)
+    server.store.save_alias(find_alias(server, request), None)
+    return LocalResponse(204)

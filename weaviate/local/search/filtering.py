@@ -8,7 +8,7 @@ from functools import reduce
 from math import asin, cos, radians, sin, sqrt
 from typing import TYPE_CHECKING, Any
 
-from weaviate.gql.values import WHERE_OPERATORS
+from weaviate.gql.argument_checker import WHERE_OPERATORS
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, is_list, objects, parse_uuid, sequence
 from weaviate.local.objects.beacons import is_reference, missing_property
@@ -38,7 +38,7 @@ EARTH_RADIUS = 6371000.0
 
 
 @dataclass(frozen=True, slots=True)
-class Filter:
+class WhereClause:
     """A parsed `where` clause: operands, or a path with a value.
 
     A path is a property, or property, class, property and so on through references. `kind` is the data type that the
@@ -46,20 +46,20 @@ class Filter:
     """
 
     operator: str
-    operands: tuple[Filter, ...] = ()
+    operands: tuple[WhereClause, ...] = ()
     path: tuple[str, ...] = ()
     kind: str = ""
     value: Any = None
 
 
-def parse_filter(where: Mapping[str, Any], collection: Collection, store: Store) -> Filter:
+def parse_filter(where: Mapping[str, Any], collection: Collection, store: Store) -> WhereClause:
     """Parse a `where` clause and check that it fits the schema."""
     parsed = parse(where)
     check(parsed, collection, store)
     return parsed
 
 
-def parse(where: Mapping[str, Any]) -> Filter:
+def parse(where: Mapping[str, Any]) -> WhereClause:
     """Parse a `where` clause of the REST API, or a `where` argument of GraphQL, which has the same keys."""
     operator: str = where.get("operator") or ""
     if operator not in WHERE_OPERATORS:
@@ -69,13 +69,13 @@ def parse(where: Mapping[str, Any]) -> Filter:
         operands = objects(where.get("operands"))
         if where.get("path") is not None or given or not operands:
             raise Refusal(f"operator {operator} needs operands, and takes no path and no value")
-        return Filter(operator, tuple(map(parse, operands)))
+        return WhereClause(operator, tuple(map(parse, operands)))
     if len(given) != 1:
         raise Refusal(f"operator {operator} needs exactly one value, got {', '.join(given) or 'none'}")
     value = where[given[0]]
     if given[0] == "valueGeoRange" and value["distance"]["max"] < 0:
         raise Refusal("distance.max of valueGeoRange must not be negative")
-    return Filter(operator, (), parse_path(sequence(where.get("path"))), VALUES[given[0]], value)
+    return WhereClause(operator, (), parse_path(sequence(where.get("path"))), VALUES[given[0]], value)
 
 
 def parse_path(path: Sequence[str | None]) -> tuple[str, ...]:
@@ -98,7 +98,7 @@ def value_key(kind: str) -> str:
     return f"value{kind[0].upper()}{kind[1:]}"
 
 
-def check(clause: Filter, collection: Collection, store: Store) -> None:
+def check(clause: WhereClause, collection: Collection, store: Store) -> None:
     """Refuse a filter that does not fit the schema."""
     for operand in clause.operands:
         check(operand, collection, store)
@@ -135,7 +135,7 @@ def definition_at(path: Sequence[str], element: str, collection: Collection, sto
     return definition
 
 
-def check_kind(clause: Filter, definition: Mapping[str, Any]) -> None:
+def check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
     """Refuse a value of another type than the property has."""
     name, data_type = definition["name"], definition["dataType"][0]
     if is_reference(definition):
@@ -160,7 +160,7 @@ class OnlyStopwords(Refusal):
         super().__init__("the filter value has only stopwords: see invertedIndexConfig.stopwords of the class")
 
 
-def matching(clause: Filter, collection: Collection, tenant: str, store: Store) -> set[int]:
+def matching(clause: WhereClause, collection: Collection, tenant: str, store: Store) -> set[int]:
     """Return the documents that match a checked filter. The caller must not change the set."""
     return Evaluation(collection, tenant, store).found(clause)
 
@@ -175,7 +175,7 @@ class Evaluation:
         self.partition: Partition = collection.partition(tenant if collection.multi_tenant else "")
         self.settings: Mapping[str, Any] = collection.document["invertedIndexConfig"]
 
-    def found(self, clause: Filter) -> set[int]:
+    def found(self, clause: WhereClause) -> set[int]:
         """Return the documents that match."""
         if clause.operands:
             return self.combined(clause.operator, [self.found(operand) for operand in clause.operands])
@@ -210,14 +210,14 @@ class Evaluation:
         union = set[int]().union(*results)
         return union if operator in ("Or", "ContainsAny") else self.partition.documents.keys() - union
 
-    def contained(self, clause: Filter) -> set[int]:
+    def contained(self, clause: WhereClause) -> set[int]:
         """Match any, all or none of a list of values. ContainsAny skips stopwords."""
         if not is_list(clause.value):
             raise Refusal(f"{clause.operator} needs a list of values, got {excerpt(clause.value)}")
         results: list[set[int]] = []
         for value in clause.value:
             try:
-                results.append(self.found(Filter("Equal", (), clause.path, clause.kind, value)))
+                results.append(self.found(WhereClause("Equal", (), clause.path, clause.kind, value)))
             except OnlyStopwords:
                 if clause.operator != "ContainsAny":
                     raise
@@ -225,7 +225,7 @@ class Evaluation:
             raise OnlyStopwords
         return self.combined(clause.operator, results)
 
-    def matching(self, clause: Filter, definition: Mapping[str, Any]) -> set[int]:
+    def matching(self, clause: WhereClause, definition: Mapping[str, Any]) -> set[int]:
         """Compare a property that is no reference."""
         name, data_type = definition["name"], definition["dataType"][0]
         if data_type == "geoCoordinates":
@@ -243,7 +243,7 @@ class Evaluation:
             return {document for document in found if name in self.partition.documents[document].properties}
         return found
 
-    def text_terms(self, clause: Filter, definition: Mapping[str, Any]) -> list[Term]:
+    def text_terms(self, clause: WhereClause, definition: Mapping[str, Any]) -> list[Term]:
         """Split a text into tokens. Stopwords are dropped where the tokens are words."""
         text, tokenization = single(clause), definition["tokenization"]
         if clause.operator == "Like":
@@ -257,7 +257,7 @@ class Evaluation:
             raise OnlyStopwords
         return list(dict.fromkeys(tokens))
 
-    def compared(self, clause: Filter, index: TermIndex, terms: Iterable[Term]) -> set[int]:
+    def compared(self, clause: WhereClause, index: TermIndex, terms: Iterable[Term]) -> set[int]:
         """Return the documents that satisfy the operator for every term."""
         return reduce(set[int].intersection, [self.satisfying(clause.operator, index, term) for term in terms])
 
@@ -281,14 +281,14 @@ class Evaluation:
             case _:
                 return index.having(term)
 
-    def referring(self, clause: Filter) -> set[int]:
+    def referring(self, clause: WhereClause) -> set[int]:
         """Return the documents with a reference to an object that matches the rest of the path."""
         name, class_name, *rest = clause.path
         target = self.store.collections.get(class_name)
         if target is None:
             raise Refusal(f"class '{class_name}' does not exist")
         inner = Evaluation(target, self.tenant, self.store)
-        documents = inner.found(Filter(clause.operator, (), tuple(rest), clause.kind, clause.value))
+        documents = inner.found(WhereClause(clause.operator, (), tuple(rest), clause.kind, clause.value))
 
         def targets(stored: StoredObject) -> Iterable[Term]:
             return {each["beacon"].removeprefix("weaviate://localhost/") for each in stored.properties.get(name, ())}
@@ -386,14 +386,14 @@ def meters(one: Mapping[str, float], other: Mapping[str, float]) -> float:
     return 2 * EARTH_RADIUS * asin(min(1.0, sqrt(half + cos(latitude) * cos(other_latitude) * across)))
 
 
-def single(clause: Filter) -> Any:
+def single(clause: WhereClause) -> Any:
     """Return a value that must not be a list."""
     if is_list(clause.value):
         raise Refusal(f"{clause.operator} needs a single value, got {excerpt(clause.value)}: use ContainsAny for lists")
     return clause.value
 
 
-def time_term(clause: Filter) -> str:
+def time_term(clause: WhereClause) -> str:
     """Return a time in milliseconds as text."""
     value: str = single(clause)
     if clause.kind == "date":
@@ -403,7 +403,7 @@ def time_term(clause: Filter) -> str:
     return value
 
 
-TERMS: Mapping[str, Callable[[Filter], Term]] = {
+TERMS: Mapping[str, Callable[[WhereClause], Term]] = {
     "int": lambda clause: float(single(clause)),
     "number": lambda clause: float(single(clause)),
     "boolean": single,

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
     from weaviate.classes.expressions import Condition
     from weaviate.connect.flow import Flow
-    from weaviate.gql.values import Where
+    from weaviate.gql.argument_checker import Where
     from weaviate.types import AnyDict, ClassName, JsonObject
 
 POLL_SECONDS = 0.25

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 from uuid import UUID
 
 from weaviate.arguments import get_valid_uuid
-from weaviate.batch.encoding import random_uuid, random_uuids
+from weaviate.batch.item_encoding import random_uuid, random_uuids
 from weaviate.batch.tables import (
     PLAIN_TYPES,
     TablePart,
