@@ -24,6 +24,7 @@ from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import READY, Request, Timeouts, Transport
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import resource
+from weaviate.version import BESIDE
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -334,6 +335,8 @@ def _warn_of_weaviate_client() -> None:
 @cache
 def _weaviate_client_versions() -> list[str]:
     """Return the versions of weaviate-client in the same folder, except for the empty package of `weaviate.compat`."""
+    if BESIDE:
+        return []
     found = Path(__file__).parents[1].glob("weaviate_client-*.dist-info")
     return [path.stem.removeprefix("weaviate_client-") for path in found if "+typed" not in path.name]
 

@@ -2,18 +2,40 @@
 
 __version__ = "0.3.0"
 
-_INSTALL = 'pip install ".{}" in a clone of weaviate-typed'
-"""The package is not on the package index."""
+REPOSITORY = ""
+"""The https address of the git repository. While it is empty, errors and the site speak of a clone."""
+
+ON_INDEX = False
+"""Whether the package is on the package index."""
+
+BESIDE = __name__.startswith("weaviate_typed")
+"""Whether this is the copy that `beside/` builds, which is installed next to weaviate-client 4."""
 
 
-def install_command(extra: str = "") -> str:
-    """Return the command that installs this package, with an extra of `pyproject.toml` if one is given."""
-    return _INSTALL.format(f"[{extra}]" if extra else "")
+def requirement(extra: str = "", beside: bool = BESIDE) -> str:
+    """Return what `pip install` takes for this package, with an extra of `pyproject.toml` if one is given."""
+    extras = f"[{extra}]" if extra else ""
+    name = "weaviate-typed-beside" if beside else "weaviate-typed"
+    if ON_INDEX:
+        return name + extras
+    if REPOSITORY:
+        return f"{name}{extras} @ git+{REPOSITORY}{'#subdirectory=beside' if beside else ''}"
+    return ("./beside" if beside else ".") + extras
 
+
+def install_command(extra: str = "", beside: bool = BESIDE) -> str:
+    """Return the command that installs this package, for an error message."""
+    where = "" if ON_INDEX or REPOSITORY else " in a clone of weaviate-typed"
+    return f'pip install "{requirement(extra, beside)}"{where}'
+
+
+KEEP_BOTH = (
+    "To use both clients: pip uninstall weaviate-client weaviate-typed; pip install weaviate-client; "
+    f"{install_command(beside=True)}. Then this one is imported as weaviate_typed."
+)
 
 V4_NAME = (
     "{} is part of weaviate-client 4. This is weaviate-typed, which has the API of weaviate-client 3: use "
-    "weaviate.Client('http://localhost:8080'). To run code for version 4, install weaviate-client in a separate "
-    "environment, because both packages are imported as weaviate."
+    "weaviate.Client('http://localhost:8080'). " + ("Version 4 is imported as weaviate." if BESIDE else KEEP_BOTH)
 )
 """The error for names that programs for weaviate-client 4 import."""

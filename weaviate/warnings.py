@@ -9,7 +9,7 @@ import inspect
 import warnings
 from dataclasses import dataclass
 
-from weaviate.version import install_command
+from weaviate.version import KEEP_BOTH, install_command
 
 _PACKAGE = __name__.partition(".")[0]
 
@@ -104,7 +104,7 @@ class Warnings:
         RuntimeWarning,
         "weaviate-client {} is installed in the same folder as weaviate-typed. Uninstalling or upgrading it deletes "
         "files of weaviate-typed. To repair the environment: pip uninstall weaviate-client weaviate-typed; "
-        f"{install_command()}",
+        f"{install_command()}. {KEEP_BOTH}",
     )
     batch_restarted = _Warning(
         RuntimeWarning,

@@ -1,0 +1,166 @@
+"""The wheel of beside/ is this package under the name `weaviate_typed`, and leaves `weaviate` to the official client."""
+
+import os
+import re
+import subprocess
+import sys
+import zipfile
+from importlib.metadata import Distribution
+from pathlib import Path
+
+import pytest
+
+import weaviate
+from beside.hatch_build import Renamer
+
+ROOT = Path(__file__).parents[2]
+
+
+def build(folder, target):
+    command = [sys.executable, "-m", "hatchling", "build", "--target", target, "--directory", folder]
+    return subprocess.run(command, cwd=ROOT / "beside", capture_output=True, text=True, check=False)
+
+
+@pytest.fixture(scope="module")
+def installed(tmp_path_factory):
+    """The unpacked wheel, next to a weaviate-client 4 that fails if anything imports it."""
+    folder = tmp_path_factory.mktemp("beside")
+    built = build(folder, "wheel")
+    assert built.returncode == 0, built.stderr
+    with zipfile.ZipFile(next(folder.glob("*.whl"))) as archive:
+        archive.extractall(folder / "site")
+    (folder / "site" / "weaviate.py").write_text("raise SystemExit('the official client was imported')")
+    (folder / "site" / "weaviate_client-4.25.1.dist-info").mkdir()
+    return folder / "site"
+
+
+@pytest.fixture
+def python(installed, tmp_path):
+    """Run Python with the wheel in front of the checkout, and return its output."""
+
+    def run(*arguments, status=0):
+        environ = os.environ | {"PYTHONPATH": str(installed), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+        command = [sys.executable, "-W", "error", *arguments]
+        done = subprocess.run(command, cwd=tmp_path, env=environ, capture_output=True, text=True, check=False)
+        assert done.returncode == status, done.stdout + done.stderr
+        return done.stdout + done.stderr
+
+    return run
+
+
+def distribution(folder):
+    return Distribution.at(next(folder.glob("weaviate_typed*.dist-info")))
+
+
+def test_it_has_the_files_of_the_main_wheel_and_none_of_the_official_client(installed, unpacked_wheel):
+    def files(folder):
+        return {re.sub(r".*\.dist-info/", "", str(file)) for file in distribution(folder).files}
+
+    expected = files(unpacked_wheel) - {"weaviate/compat.py"}
+
+    assert files(installed) == {re.sub(r"^weaviate/", "weaviate_typed/", name) for name in expected}
+
+
+def test_it_has_the_version_dependencies_extras_and_commands_of_the_main_wheel(installed, unpacked_wheel):
+    beside, main = distribution(installed), distribution(unpacked_wheel)
+
+    assert (beside.name, beside.version) == ("weaviate-typed-beside", main.version)
+    assert beside.requires == [line for line in main.requires if "extra == 'dev'" not in line]
+    assert {each.name: each.value for each in beside.entry_points} == {
+        "weaviate": "weaviate_typed.cli.command_line:main",
+        "weaviate-typed": "weaviate_typed.cli.command_line:main",
+        "weaviate-codegen": "weaviate_codegen.cli:main",
+        "weaviate_typed": "weaviate_typed.pytest_plugin",
+    }
+
+
+def test_only_marked_lines_import_the_official_client(installed):
+    sources = "".join(path.read_text() for path in installed.rglob("*.py"))
+    imports = re.findall(r"^ *(?:>>> )?(?:from|import) weaviate[. \n].*", sources, re.MULTILINE)
+
+    assert [line for line in imports if not line.endswith("# the official client")] == []
+
+
+def test_no_key_of_a_message_or_a_file_is_renamed(installed):
+    """A text that is one dotted name must be a module. Anything else may be sent or stored."""
+    sources = "".join(path.read_text() for path in (installed / "weaviate_typed").rglob("*.py"))
+    names = {text.replace(".", "/") for text in re.findall(r'"(weaviate_typed[a-z_.]*)"', sources)}
+
+    assert [name for name in names if not (installed / name).is_dir() and not (installed / f"{name}.py").exists()] == []
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        'f"weaviate://localhost/{name}"',
+        '"/weaviate.v1.Weaviate/Search", "weaviate.v1.SearchRequest"',
+        '("weaviate.io", "weaviate.cloud", "https://weaviate.local", "my.weaviate.cluster")',
+        '"weaviate-local.db", {"weaviate": version}, logging.getLogger("weaviate")',
+        "Moving from weaviate-client 3",
+        "import weaviate_rest",
+        "import weaviate  # the official client\n",
+        "from weaviate.config import (  # the official client\n",
+        "weaviate.connect_to_local()",
+    ],
+)
+def test_other_uses_of_the_word_stay(line):
+    assert Renamer()(line) == line
+
+
+def test_a_file_opens_under_both_names_without_a_warning(python, tmp_path):
+    with weaviate.Client(path=tmp_path / "library.db") as client:
+        client.schema.create_class({"class": "Article", "properties": [{"name": "cites", "dataType": ["Article"]}]})
+        uuid = client.data_object.create({}, "Article")
+    program = f"""
+import weaviate_typed as weaviate
+with weaviate.Client(path="library.db") as client, client.batch as batch:
+    batch.add_reference({uuid!r}, "Article", "cites", {uuid!r}, "Article")
+"""
+
+    assert python("-c", program) == ""
+    with weaviate.Client(path=tmp_path / "library.db") as client:
+        [reference] = client.data_object.get_by_id(uuid, class_name="Article")["properties"]["cites"]
+    assert reference["beacon"] == f"weaviate://localhost/Article/{uuid}"
+
+
+def test_generated_classes_the_plugin_and_docstrings_work(python, tmp_path):
+    schema = str(ROOT / "examples" / "typed_library" / "library.schema.json")
+    (tmp_path / "test_library.py").write_text(f"""
+import doctest
+import weaviate_typed.gql.get
+from weaviate_codegen.cli import main
+
+def test_classes(weaviate_local):
+    assert main(["classes", "--schema", {schema!r}, "--out", "library.py"]) == 0
+    import library
+    weaviate_local.schema.create({schema!r})
+    assert library.verify(weaviate_local) == []
+
+def test_docstrings():
+    results = doctest.testmod(weaviate_typed.gql.get)
+    assert results.attempted and not results.failed
+""")
+
+    assert "2 passed" in python("-m", "pytest", "-p", "weaviate_typed.pytest_plugin")
+    assert "client: weaviate_typed.Client" in (tmp_path / "library.py").read_text()
+
+
+def test_help_has_the_new_name(python):
+    assert "usage: python -m weaviate_typed.local" in python("-m", "weaviate_typed.local", "--help")
+
+
+@pytest.mark.parametrize(
+    ("program", "hint"),
+    [
+        ("import sys; sys.modules['ray'] = None; import weaviate_typed.ray", "beside[ray]"),
+        ("from weaviate_typed import connect_to_local", "Version 4 is imported as weaviate."),
+        ("from weaviate_typed import connect_to_local", "use weaviate_typed.Client("),
+    ],
+)
+def test_errors_have_the_new_name(python, program, hint):
+    assert hint in python("-c", program, status=1)
+
+
+@pytest.mark.parametrize("target", ["sdist", "wheel:editable"])
+def test_builds_that_would_be_empty_are_refused(tmp_path, target):
+    assert "use `pip install ./beside`" in build(tmp_path, target).stderr
