@@ -18,7 +18,7 @@ from playwright.sync_api import sync_playwright
 from sphinx.util.inventory import InventoryFile
 
 import weaviate
-from weaviate.classes.property import Property
+from weaviate.classes.property import TypedProperty
 from weaviate.connect import Connection
 
 ROOT = Path(__file__).parents[2]
@@ -29,7 +29,7 @@ MODULES = [
     *("weaviate.gql.get", "weaviate.local", "weaviate.schema", "weaviate.schema.properties", "weaviate.types"),
     *("weaviate.util", "weaviate.warnings"),
 ]
-INTERNAL = (Connection, Property)
+INTERNAL = (Connection, TypedProperty)
 """Programs don't call the methods of these classes."""
 
 
