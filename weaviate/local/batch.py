@@ -23,6 +23,7 @@ from weaviate.local.objects.beacons import (
 from weaviate.local.objects.object_handlers import show_given_vectors, show_vectors
 from weaviate.local.objects.preparation import check_id, class_of, create_tenants, prepare
 from weaviate.local.schema.properties import uncapitalised
+from weaviate.local.search.filtering import matching, parse_filter
 from weaviate.local.storage.collection import NoPartition
 from weaviate.local.storage.partition import CLOSED, READ_ONLY
 from weaviate.local.vectorizer import add_vectors
@@ -67,10 +68,10 @@ def add_objects(server: Server, request: LocalRequest) -> LocalResponse:
     if not bodies:
         raise Refusal("the batch has no objects")
     store = server.store
-    create_all_tenants(store, bodies)
+    create_all_tenants(server, bodies)
     now = store.now()
-    items = [prepare_item(store, body) for body in bodies]
-    add_all_vectors(store, items)
+    items = [prepare_item(server, body) for body in bodies]
+    add_all_vectors(server, items)
     for item in items:
         if item.draft is not None and not item.error:
             draft, tenant = item.draft, item.body.get("tenant") or ""
@@ -82,8 +83,9 @@ def add_objects(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, [show_item(store, item, now) for item in items])
 
 
-def create_all_tenants(store: Store, bodies: list[Body]) -> None:
+def create_all_tenants(server: Server, bodies: list[Body]) -> None:
     """Create missing tenants. If one can't be created, the whole batch is refused, after auto-schema has run."""
+    store = server.store
     tenants: dict[str, dict[str, None]] = {}
     for body in bodies:
         tenants.setdefault(class_of(body, store), {})[body.get("tenant") or ""] = None
@@ -94,15 +96,15 @@ def create_all_tenants(store: Store, bodies: list[Body]) -> None:
     except Refusal:
         for body in bodies:
             with suppress(Refusal):
-                autoschema.ensure(store, class_of(body, store), mapping(body.get("properties")), may_create=True)
+                autoschema.ensure(server, class_of(body, store), mapping(body.get("properties")), may_create=True)
         raise
 
 
-def prepare_item(store: Store, body: Body) -> BatchEntry:
+def prepare_item(server: Server, body: Body) -> BatchEntry:
     """Check an object."""
-    item = BatchEntry(body, class_of(body, store), body.get("id") or str(uuid.uuid4()))
+    item = BatchEntry(body, class_of(body, server.store), body.get("id") or str(uuid.uuid4()))
     try:
-        item.draft = prepare(store, body)
+        item.draft = prepare(server, body)
     except Refusal as refusal:
         item.error = refusal.message
         item.shows_properties_as_given = refusal.status == 500
@@ -111,11 +113,11 @@ def prepare_item(store: Store, body: Body) -> BatchEntry:
     return item
 
 
-def add_all_vectors(store: Store, items: list[BatchEntry]) -> None:
+def add_all_vectors(server: Server, items: list[BatchEntry]) -> None:
     """Make missing vectors with one call of the vectorizer. If it fails, the objects without vectors fail."""
     drafts = [item.draft for item in items if item.draft is not None]
     try:
-        add_vectors(store.vectorizer, drafts)
+        add_vectors(server.vectorizer, drafts)
     except Refusal as refusal:
         for item in items:
             if item.draft is not None and not item.draft.vectors.keys() >= set(item.draft.collection.vectorized):
@@ -283,8 +285,6 @@ def check_operators(where: Mapping[str, Any]) -> None:
 
 def find_ids(store: Store, collection: Collection, where: Mapping[str, Any], tenant: str) -> list[str]:
     """Return the ids of the objects that match a filter, in the order of their insertion."""
-    from weaviate.local.search.filtering import matching, parse_filter
-
     parsed = parse_filter(where, collection, store)
     partition = collection.partition(tenant)
     try:

@@ -40,11 +40,6 @@ def invalid(code: int, message: str) -> ServerError:
     return ServerError(422, {"code": code, "message": message})
 
 
-def refused(status: int, message: str) -> ServerError:
-    """Return a `Refusal`."""
-    return Refusal(message, status)
-
-
 def schema_refused(message: str) -> ServerError:
     """Return the error of a change of the schema."""
     return ServerError(422, {"allowed": None, "error": [{"message": message}]})

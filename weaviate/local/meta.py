@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import refused
+from weaviate.local.errors import Refusal
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.storage.collection import MODULE
 
@@ -84,13 +84,13 @@ def nodes(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /v1/nodes and /v1/nodes/{className}."""
     output = request.query.get("output") or "minimal"
     if output not in ("minimal", "verbose"):
-        raise refused(422, f"output must be minimal or verbose, not {output!r}")
+        raise Refusal(f"output must be minimal or verbose, not {output!r}")
     collections = list(server.store.collections.values())
     if "className" in request.path:
         name = request.path["className"]
         collection = server.store.find(name)
         if collection is None:
-            raise refused(404, f"class {name} does not exist")
+            raise Refusal(f"class {name} does not exist", 404)
         collections = [collection]
     node: dict[str, Any] = {
         "batchStats": {"queueLength": 0, "ratePerSecond": 0},

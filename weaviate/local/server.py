@@ -7,7 +7,7 @@ import os
 import pickle
 import time
 import weakref
-from importlib import import_module
+from functools import cached_property
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qsl
 
@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from weaviate.connect.transport import Deadline, Request
+    from weaviate.local.graphql.execution import Queries
     from weaviate.local.routes import Route
     from weaviate.local.vectorizer import Vectorizer
 
@@ -59,8 +60,6 @@ class Server:
     ) -> None:
         self.path = path
         self.settings = settings or Settings()
-        self.queries: Any = None
-        """The state that GraphQL keeps between queries."""
         self.vectorizer: Vectorizer | None = None
         if vectorizer is not None:
             from weaviate.local.vectorizer import Vectorizer
@@ -75,6 +74,13 @@ class Server:
             self.store = FILES.open(path, now)
             self._close = weakref.finalize(self, FILES.close, self.store)
             self._close.atexit = False  # batches may be sent after the finalizers at exit
+
+    @cached_property
+    def queries(self) -> Queries:
+        """The state that GraphQL keeps between queries. graphql-core is slow to import, so the first query loads it."""
+        from weaviate.local.graphql.execution import Queries
+
+        return Queries(self)
 
     def answer(
         self,
@@ -141,17 +147,12 @@ class Server:
         route, values = find_route(method, path.removeprefix("/v1"))
         if authorization is not None:
             check_key(authorization, self.settings, route)
-        module, _, name = route.handler.partition(":")
-        handler: Callable[[Server, LocalRequest], LocalResponse] = getattr(
-            import_module(f"weaviate.local.{module}"), name
-        )
         body = decode_body(route, content, content_type)
         request = LocalRequest(values, dict(parse_qsl(query, keep_blank_values=True)), body)
         with self.store.lock:
-            self.store.vectorizer = self.vectorizer
             self.store.recover()
             try:
-                return handler(self, request)
+                return route.handler(self, request)
             finally:
                 self.store.commit()
 

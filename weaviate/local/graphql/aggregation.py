@@ -96,7 +96,7 @@ def nearest(
 ) -> list[tuple[int, float]]:
     """Search by vector. Of several target vectors only the first is searched, as on the server."""
     check_targets(collection, near.targets)
-    search = vector_search(near.with_first_target(), server.store, collection, tenant)
+    search = vector_search(near.with_first_target(), server, collection, tenant)
     return search.run(collection.partition(tenant), allowed, limit)
 
 

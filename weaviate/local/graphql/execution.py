@@ -1,4 +1,4 @@
-"""Execute GraphQL queries: POST /v1/graphql and /v1/graphql/batch."""
+"""Execute GraphQL queries."""
 
 from __future__ import annotations
 
@@ -15,14 +15,13 @@ from graphql import (
 from weaviate.connect.floats import json_number
 from weaviate.gql.parsing import extract_vectors
 from weaviate.gql.server_schema import ServerFeatures, build_server_schema
-from weaviate.local.errors import Refusal, ServerError, lacking
-from weaviate.local.exchange import LocalResponse
+from weaviate.local.errors import Refusal, lacking
 from weaviate.local.graphql.aggregation import aggregate
 from weaviate.local.graphql.explore import explore
 from weaviate.local.graphql.get_query import GetResolver
 from weaviate.local.graphql.query_parser import InvalidQuery, insert_vectors, parse_query
 from weaviate.local.graphql.resolvers import selected_names, selections
-from weaviate.local.jsonvalues import excerpt, is_list, is_object, mapping, objects
+from weaviate.local.jsonvalues import is_list, is_object
 from weaviate.local.meta import information
 
 if TYPE_CHECKING:
@@ -30,45 +29,9 @@ if TYPE_CHECKING:
 
     from graphql import DocumentNode, GraphQLResolveInfo, GraphQLSchema, SelectionNode
 
-    from weaviate.local.exchange import LocalRequest
     from weaviate.local.server import Server
 
 CACHED_DOCUMENTS = 100
-
-
-def query(server: Server, request: LocalRequest) -> LocalResponse:
-    """Answer POST /v1/graphql."""
-    return LocalResponse(200, result(server, mapping(request.body)))
-
-
-def query_batch(server: Server, request: LocalRequest) -> LocalResponse:
-    """Answer POST /v1/graphql/batch. A query that fails does not stop the others."""
-    bodies = objects(request.body)
-    if not bodies:
-        raise ServerError(422, {"error": None})
-    return LocalResponse(200, [result_or_error(server, body) for body in bodies])
-
-
-def result_or_error(server: Server, body: dict[str, Any]) -> dict[str, Any]:
-    """Return the result of one query of a batch."""
-    try:
-        return result(server, body)
-    except Refusal as refusal:
-        return {"errors": [{"locations": None, "message": refusal.message, "path": None}]}
-
-
-def result(server: Server, body: dict[str, Any]) -> dict[str, Any]:
-    """Return `data`, `errors` or both."""
-    variables: Any = body.get("variables")
-    if not body.get("query"):
-        raise Refusal("the query is empty")
-    if not server.store.collections:
-        raise Refusal("there is no GraphQL without classes: create a class first")
-    if variables is not None and not is_object(variables):
-        raise Refusal(f"variables must be an object, got {excerpt(variables)}")
-    if not isinstance(server.queries, Queries):
-        server.queries = Queries(server)
-    return server.queries.run(body["query"], mapping(variables), body.get("operationName") or None)
 
 
 class Queries:

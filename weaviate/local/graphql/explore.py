@@ -66,7 +66,7 @@ def search_anywhere(server: Server, near: Near, collections: Sequence[Collection
     problem = Refusal("there is no class to search")
     for collection in collections:
         try:
-            search = vector_search(near, server.store, collection, "")
+            search = vector_search(near, server, collection, "")
         except NoVector:
             names = tuple(near.targets or ("",))
             return VectorSearch(collection, names, [float32s(())] * len(names), within=near.within)

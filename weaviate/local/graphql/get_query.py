@@ -107,7 +107,7 @@ class GetResolver:
         """Search by vector: cut the page first, then apply the threshold, then sort."""
         if near.argument.get("certainty") is not None or "certainty" in self.additional_fields:
             check_certainty(self.collection, near)
-        search = vector_search(near, self.server.store, self.collection, self.tenant)
+        search = vector_search(near, self.server, self.collection, self.tenant)
         limit = self.limit()
         # With a limit, the server applies a threshold to what is left, unless it combines several vectors.
         late = self.arguments.get("limit") is not None and len(search.names) == 1
@@ -157,7 +157,7 @@ class GetResolver:
         every: Found = []
         near: Found = []
         if hybrid.near is not None:
-            search = vector_search(hybrid.near, self.server.store, self.collection, self.tenant)
+            search = vector_search(hybrid.near, self.server, self.collection, self.tenant)
             whole = furthest is not None or len(search.names) > 1
             every = search.unlimited().run(self.partition, self.allowed, None if whole else depth)
             near = [(document, distance) for document, distance in every if search.reaches(distance)]

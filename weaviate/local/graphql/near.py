@@ -17,9 +17,9 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
     from collections.abc import Set as AbstractSet
 
+    from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import Partition
-    from weaviate.local.storage.store import Store
 
 NEAR = ("nearVector", "nearObject", "nearText")
 ROUNDING = 1e-6
@@ -194,14 +194,14 @@ def normalized(found: Mapping[int, float]) -> dict[int, float]:
     return {document: (distance - least) / spread if spread else 1.0 for document, distance in found.items()}
 
 
-def vector_search(near: Near, store: Store, collection: Collection, tenant: str) -> VectorSearch:
+def vector_search(near: Near, server: Server, collection: Collection, tenant: str) -> VectorSearch:
     """Look up the vectors that a near* argument stands for."""
     check_targets(collection, near.targets)
     names = tuple(near.targets or collection.searched_vectors)
     if near.kind == "nearText":
-        vectors = [text_vector(near.argument, names, store, collection, tenant)] * len(names)
+        vectors = [text_vector(near.argument, names, server, collection, tenant)] * len(names)
     elif near.kind == "nearObject":
-        vectors = [object_vector(near.argument, name, store, collection, tenant) for name in names]
+        vectors = [object_vector(near.argument, name, server, collection, tenant) for name in names]
     else:
         vectors = [given_vector(near.argument, name, names[:place].count(name)) for place, name in enumerate(names)]
     combined = mapping(near.argument.get("targets"))
@@ -229,13 +229,13 @@ class NoVector(Refusal):
 
 
 def object_vector(
-    argument: Mapping[str, Any], name: str, store: Store, collection: Collection, tenant: str
+    argument: Mapping[str, Any], name: str, server: Server, collection: Collection, tenant: str
 ) -> array[float]:
     """Return a vector of the object that `id` or `beacon` names."""
     id: str = argument.get("id") or ""
     if not id:
         target = parse_beacon(argument.get("beacon") or "")
-        id, collection = target.id, store.find(target.class_name) or collection
+        id, collection = target.id, server.store.find(target.class_name) or collection
     partition = collection.partition(tenant if collection.multi_tenant else "")
     stored = partition.objects.get(parse_uuid(id))
     if stored is None:
@@ -247,11 +247,11 @@ def object_vector(
 
 
 def text_vector(
-    argument: Mapping[str, Any], names: Sequence[str], store: Store, collection: Collection, tenant: str
+    argument: Mapping[str, Any], names: Sequence[str], server: Server, collection: Collection, tenant: str
 ) -> array[float]:
     """Return the vector of the concepts, moved towards and away from other texts and objects."""
     check_vectorized(collection, names)
-    vectorizer = require_vectorizer(store.vectorizer, collection)
+    vectorizer = require_vectorizer(server.vectorizer, collection)
     vector = vectorizer.mean_vector(sequence(argument.get("concepts")) or [""])
     for name, sign in (("moveTo", 1), ("moveAwayFrom", -1)):
         move = mapping(argument.get(name))
@@ -260,7 +260,7 @@ def text_vector(
             continue
         concepts = sequence(move.get("concepts"))
         others = [vectorizer.mean_vector(concepts)] if concepts else []
-        others += [object_vector(each, names[0], store, collection, tenant) for each in objects(move.get("objects"))]
+        others += [object_vector(each, names[0], server, collection, tenant) for each in objects(move.get("objects"))]
         if others:
             vector = moved(vector, mean(others), force, sign)
     return vector

@@ -15,6 +15,7 @@ from weaviate.local.schema.properties import NESTED, complete_all, complete_nest
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
+    from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.store import Store
 
@@ -22,8 +23,9 @@ Definition = dict[str, Any]
 STRINGS = frozenset({"text", "date", "uuid"})
 
 
-def ensure(store: Store, class_name: str, values: Mapping[str, Any], *, may_create: bool) -> Collection:
+def ensure(server: Server, class_name: str, values: Mapping[str, Any], *, may_create: bool) -> Collection:
     """Return the class of an object with a property for each of its values."""
+    store = server.store
     collection = store.collections.get(class_name)
     if collection is None and not may_create:
         raise Refusal(f"class '{class_name}' does not exist")
@@ -39,7 +41,7 @@ def ensure(store: Store, class_name: str, values: Mapping[str, Any], *, may_crea
             raise Refusal(f"{class_name}.{name}: {refusal.message}") from refusal
     if collection is None:
         document = {"class": class_name, "description": description("property"), "properties": new}
-        return store.create_class(classes.complete(document, store))
+        return store.create_class(classes.complete(document, server))
     extend_objects(store, collection, values)
     if new:
         store.add_properties(collection, complete_all(new, known, store.collections.__contains__))

@@ -38,7 +38,7 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
         and not (tenant and collection.multi_tenant and tenant not in collection.tenants)
     ):
         check_new(collection, tenant, id)
-    draft = prepare(server.store, body)
+    draft = prepare(server, body)
     add_vectors(server.vectorizer, [draft])
     stored = server.store.put(draft.collection, tenant, id, draft.properties, draft.vectors)
     shown = {**show(draft.collection, stored, tenant), **show_given_vectors(draft.vectors, body)}
@@ -177,7 +177,7 @@ def replace(server: Server, request: LocalRequest) -> LocalResponse:
     partition = collection.partition(tenant)
     if id not in partition.objects:
         raise empty(404)
-    draft = prepare(server.store, body, may_create=False)
+    draft = prepare(server, body, may_create=False)
     draft.keep_vectors(partition, partition.objects[id])
     add_vectors(server.vectorizer, [draft])
     stored = server.store.put(collection, tenant, id, draft.properties, draft.vectors)
@@ -202,7 +202,7 @@ def update(server: Server, request: LocalRequest) -> LocalResponse:
     stored = partition.objects.get(id)
     if stored is None:
         raise empty(404)
-    draft = prepare(server.store, body, may_create=False)
+    draft = prepare(server, body, may_create=False)
     properties = dict(stored.properties)
     for name, value in draft.properties.items():
         before = properties.get(name, []) if is_reference(collection.properties[name]) else None

@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from array import array
     from collections.abc import Iterable, Mapping
 
+    from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.store import Store
 
@@ -40,24 +41,25 @@ def class_of(body: Body, store: Store) -> str:
     return store.aliases.get(name, name)
 
 
-def prepare(store: Store, body: Body, *, may_create: bool = True) -> Draft:
+def prepare(server: Server, body: Body, *, may_create: bool = True) -> Draft:
     """Return an object in the form that is stored. Creates missing classes, properties and tenants.
 
     Without `may_create`, the class must exist. Errors of auto-schema have status 500 with it, and 422 without.
     """
     try:
-        return _prepare(store, body, may_create=may_create)
+        return _prepare(server, body, may_create=may_create)
     except (RecursionError, TypeError) as error:
         raise depth_refused(error) or error from None
 
 
-def _prepare(store: Store, body: Body, *, may_create: bool) -> Draft:
+def _prepare(server: Server, body: Body, *, may_create: bool) -> Draft:
+    store = server.store
     name = class_of(body, store)
     if not name:
         raise Refusal("the object has no class")
     given = body.get("properties")
     try:
-        collection = autoschema.ensure(store, name, given if is_object(given) else {}, may_create=may_create)
+        collection = autoschema.ensure(server, name, given if is_object(given) else {}, may_create=may_create)
     except Refusal as refusal:
         raise Refusal(refusal.message, 500 if may_create else 422) from refusal
     tenant: str = body.get("tenant") or ""

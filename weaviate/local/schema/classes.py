@@ -14,8 +14,8 @@ from weaviate.local.tokenization import STOPWORDS
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.store import Store
 
 Document = dict[str, Any]
 TENANT = re.compile(r"[A-Za-z0-9_-]{1,64}")
@@ -69,25 +69,25 @@ FLAT: Document = {
 }
 
 
-def complete(body: Mapping[str, Any], store: Store) -> Document:
+def complete(body: Mapping[str, Any], server: Server) -> Document:
     """Return the definition of a new class with all defaults."""
     check_enums(body)
     name = capitalised(body.get("class") or "")
     check_name(name)
-    if existing := next((other for other in store.collections if other.lower() == name.lower()), None):
+    if existing := next((other for other in server.store.collections if other.lower() == name.lower()), None):
         raise Refusal(f"class '{existing}' already exists")
     document: Document = {"class": name}
     document.update({key: body[key] for key in ("description", "moduleConfig") if body.get(key)})
     document["multiTenancyConfig"] = multi_tenancy(mapping(body.get("multiTenancyConfig")))
-    document.update(vectors(body, store))
+    document.update(vectors(body, server))
     document["invertedIndexConfig"] = inverted_index(mapping(body.get("invertedIndexConfig")))
-    document["properties"] = properties(body, name, store)
+    document["properties"] = properties(body, name, server)
     document["shardingConfig"] = sharding(body.get("shardingConfig"), document["multiTenancyConfig"])
     document["replicationConfig"] = replication(mapping(body.get("replicationConfig")))
     return document
 
 
-def update(collection: Collection, body: Mapping[str, Any], store: Store) -> Document:
+def update(collection: Collection, body: Mapping[str, Any], server: Server) -> Document:
     """Return the definition of a class after an update. Settings that the body does not have are reset."""
     old = collection.document
     check_unchanged("the name", old["class"], capitalised(body.get("class") or ""))
@@ -99,11 +99,11 @@ def update(collection: Collection, body: Mapping[str, Any], store: Store) -> Doc
     if given := mapping(body.get("multiTenancyConfig")):
         check_unchanged("multiTenancyConfig.enabled", collection.multi_tenant, bool(given.get("enabled")))
         new["multiTenancyConfig"] = multi_tenancy(given)
-    new.update(updated_vectors(old, body, store))
+    new.update(updated_vectors(old, body, server))
     shards = old["shardingConfig"]["desiredCount"]
     check_unchanged("desiredCount", shards, sharding_settings(body.get("shardingConfig")).get("desiredCount", shards))
     new["shardingConfig"] = old["shardingConfig"]
-    new["properties"] = updated_properties(old, body, store)
+    new["properties"] = updated_properties(old, body, server)
     new["invertedIndexConfig"] = inverted_index(mapping(body.get("invertedIndexConfig")))
     copies = body.get("replicationConfig")
     new["replicationConfig"] = {"factor": 1, "asyncEnabled": False} if copies is None else replication(copies)
@@ -136,16 +136,16 @@ def check_unchanged(what: str, old: Any, new: Any) -> None:
         raise Refusal(f"{what} can't be changed from {excerpt(old)} to {excerpt(new)}")
 
 
-def properties(body: Mapping[str, Any], name: str, store: Store) -> list[Document] | None:
+def properties(body: Mapping[str, Any], name: str, server: Server) -> list[Document] | None:
     """Return the properties of a class with all defaults, None if the body has none."""
     given = body.get("properties")
-    return None if given is None else complete_all(objects(given), (), {name, *store.collections}.__contains__)
+    return None if given is None else complete_all(objects(given), (), {name, *server.store.collections}.__contains__)
 
 
-def updated_properties(old: Document, body: Mapping[str, Any], store: Store) -> list[Document] | None:
+def updated_properties(old: Document, body: Mapping[str, Any], server: Server) -> list[Document] | None:
     """Return the properties after an update. Only descriptions can change."""
     before: list[Document] | None = old.get("properties")
-    after = {each["name"]: each for each in properties(body, old["class"], store) or []}
+    after = {each["name"]: each for each in properties(body, old["class"], server) or []}
     fixed = [{**each, "description": None} for each in before or []]
     if fixed != [{**each, "description": None} for each in after.values()]:
         raise Refusal(
@@ -165,35 +165,35 @@ def multi_tenancy(given: Mapping[str, Any]) -> Document:
     return settings
 
 
-def vectors(body: Mapping[str, Any], store: Store) -> Document:
+def vectors(body: Mapping[str, Any], server: Server) -> Document:
     """Return the settings of the default vector, or of the named vectors."""
     named: dict[str, Any] = mapping(body.get("vectorConfig"))
     if not named:
-        return {"vectorizer": vectorizer(body.get("vectorizer"), store), **vector_index(body, named=False)}
+        return {"vectorizer": vectorizer(body.get("vectorizer"), server), **vector_index(body, named=False)}
     for name, config in named.items():
         if not config:
             raise invalid(602, f"vectorConfig.{name} is required")
     if any(body.get(key) for key in ("vectorizer", "vectorIndexType", "vectorIndexConfig")):
         raise Refusal("a class with vectorConfig can't have vectorizer, vectorIndexType or vectorIndexConfig")
-    return {"vectorConfig": {name: named_vector(name, config, store) for name, config in named.items()}}
+    return {"vectorConfig": {name: named_vector(name, config, server) for name, config in named.items()}}
 
 
-def named_vector(name: str, config: Mapping[str, Any], store: Store) -> Document:
+def named_vector(name: str, config: Mapping[str, Any], server: Server) -> Document:
     """Return the settings of a named vector."""
     if not PROPERTY.fullmatch(name) or len(name) > 230:
         raise Refusal(f"'{name}' is not a valid name for a vector: use up to 230 letters, digits and _")
     given = config.get("vectorizer")
     if not is_object(given) or len(given) != 1:
         raise Refusal(f"vectorizer of vector '{name}' must be an object with one key, got {excerpt(given)}")
-    vectorizer(next(iter(given)), store)
+    vectorizer(next(iter(given)), server)
     return {"vectorizer": given, **vector_index(config, named=True)}
 
 
-def updated_vectors(old: Document, body: Mapping[str, Any], store: Store) -> Document:
+def updated_vectors(old: Document, body: Mapping[str, Any], server: Server) -> Document:
     """Return the settings of vectors after an update, which may add named vectors."""
     new: Document = {}
     if "vectorIndexType" in old:
-        check_unchanged("vectorizer", old["vectorizer"], vectorizer(body.get("vectorizer"), store))
+        check_unchanged("vectorizer", old["vectorizer"], vectorizer(body.get("vectorizer"), server))
         check_unchanged("vectorIndexType", old["vectorIndexType"], body.get("vectorIndexType") or "hnsw")
         new = {key: old[key] for key in ("vectorizer", "vectorIndexType")}
         new["vectorIndexConfig"] = updated_index(old, body)
@@ -207,7 +207,7 @@ def updated_vectors(old: Document, body: Mapping[str, Any], store: Store) -> Doc
         new["vectorConfig"] = {
             name: {**before[name], "vectorIndexConfig": updated_index(before[name], config)}
             if name in before
-            else named_vector(name, config, store)
+            else named_vector(name, config, server)
             for name, config in after.items()
         }
     return new
@@ -222,12 +222,12 @@ def updated_index(old: Mapping[str, Any], body: Mapping[str, Any]) -> Document:
     return settings
 
 
-def vectorizer(name: str | None, store: Store) -> str:
+def vectorizer(name: str | None, server: Server) -> str:
     """Return the vectorizer of a class. The function that the client was given stands in for all text2vec modules."""
     if not name:
-        return "none" if store.vectorizer is None else MODULE
+        return "none" if server.vectorizer is None else MODULE
     if name.startswith(TEXT_MODULES):
-        if store.vectorizer is None:
+        if server.vectorizer is None:
             raise Refusal(
                 f"vectorizer '{name}' needs a function that makes vectors in local mode: pass"
                 " vectorizer=weaviate.local.HashingVectorizer() or the function of your model to weaviate.Client"

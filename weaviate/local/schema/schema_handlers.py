@@ -49,9 +49,7 @@ def list_classes(server: Server, request: LocalRequest) -> LocalResponse:  # noq
 def create_class(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema."""
     with schema_errors():
-        return LocalResponse(
-            200, server.store.create_class(classes.complete(mapping(request.body), server.store)).document
-        )
+        return LocalResponse(200, server.store.create_class(classes.complete(mapping(request.body), server)).document)
 
 
 def get_class(server: Server, request: LocalRequest) -> LocalResponse:
@@ -63,7 +61,7 @@ def update_class(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}."""
     collection = find_class(server, request)
     with schema_errors():
-        collection.document = classes.update(collection, mapping(request.body), server.store)
+        collection.document = classes.update(collection, mapping(request.body), server)
     server.store.save_class(collection)
     return LocalResponse(200, collection.document)
 

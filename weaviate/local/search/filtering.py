@@ -8,7 +8,6 @@ from functools import reduce
 from math import asin, cos, radians, sin, sqrt
 from typing import TYPE_CHECKING, Any
 
-from weaviate.gql.argument_checker import WHERE_OPERATORS
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, is_list, objects, parse_uuid, sequence
 from weaviate.local.objects.beacons import is_reference, missing_property
@@ -61,6 +60,8 @@ def parse_filter(where: Mapping[str, Any], collection: Collection, store: Store)
 
 def parse(where: Mapping[str, Any]) -> WhereClause:
     """Parse a `where` clause of the REST API, or a `where` argument of GraphQL, which has the same keys."""
+    from weaviate.gql.argument_checker import WHERE_OPERATORS  # loads graphql-core, which is slow
+
     operator: str = where.get("operator") or ""
     if operator not in WHERE_OPERATORS:
         raise Refusal(f"unknown filter operator '{operator}': use one of {', '.join(WHERE_OPERATORS)}")

@@ -13,8 +13,6 @@ if TYPE_CHECKING:
     from array import array
     from collections.abc import Callable, Iterable, Mapping
 
-    from weaviate.local.vectorizer import Vectorizer
-
 
 class Journal:
     """Records changes, so that they last. This one is for data in memory, and records nothing."""
@@ -66,8 +64,6 @@ class Store:
         self.classifications: dict[str, Mapping[str, Any]] = {}
         self.version = 0
         """Counts the changes of the schema."""
-        self.vectorizer: Vectorizer | None = None
-        """The vectorizer of the client whose request is answered."""
         self.ahead = False
         """True after a failed commit, until memory is read from the journal again."""
         self.lock = threading.RLock()

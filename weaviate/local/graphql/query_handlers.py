@@ -1,0 +1,45 @@
+"""Handlers of POST /v1/graphql and /v1/graphql/batch. They are apart from the execution, which loads graphql-core."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate.local.errors import Refusal, ServerError
+from weaviate.local.exchange import LocalRequest, LocalResponse
+from weaviate.local.jsonvalues import excerpt, is_object, mapping, objects
+
+if TYPE_CHECKING:
+    from weaviate.local.server import Server
+
+
+def query(server: Server, request: LocalRequest) -> LocalResponse:
+    """Answer POST /v1/graphql."""
+    return LocalResponse(200, result(server, mapping(request.body)))
+
+
+def query_batch(server: Server, request: LocalRequest) -> LocalResponse:
+    """Answer POST /v1/graphql/batch. A query that fails does not stop the others."""
+    bodies = objects(request.body)
+    if not bodies:
+        raise ServerError(422, {"error": None})
+    return LocalResponse(200, [result_or_error(server, body) for body in bodies])
+
+
+def result_or_error(server: Server, body: dict[str, Any]) -> dict[str, Any]:
+    """Return the result of one query of a batch."""
+    try:
+        return result(server, body)
+    except Refusal as refusal:
+        return {"errors": [{"locations": None, "message": refusal.message, "path": None}]}
+
+
+def result(server: Server, body: dict[str, Any]) -> dict[str, Any]:
+    """Return `data`, `errors` or both."""
+    variables: Any = body.get("variables")
+    if not body.get("query"):
+        raise Refusal("the query is empty")
+    if not server.store.collections:
+        raise Refusal("there is no GraphQL without classes: create a class first")
+    if variables is not None and not is_object(variables):
+        raise Refusal(f"variables must be an object, got {excerpt(variables)}")
+    return server.queries.run(body["query"], mapping(variables), body.get("operationName") or None)
