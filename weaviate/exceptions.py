@@ -27,7 +27,9 @@ WeaviateBaseError
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Protocol, cast
+from typing import TYPE_CHECKING, Any, Protocol
+
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -198,23 +200,22 @@ class GraphQLRequiredError(WeaviateQueryError):
 
 def message_of(error: Any) -> str:
     """Return the message of an error in a response."""
-    if isinstance(error, dict):
-        return str(cast("dict[str, Any]", error).get("message", error))  # pyright: ignore[reportUnknownArgumentType]
+    if is_object(error):
+        return str(error.get("message", error))
     return str(error)
 
 
 def item_error(result: dict[str, Any]) -> str | None:
     """Return why the server rejected an item of a batch, or None if it was stored."""
     outcome: Any = result.get("result") or {}
-    if not isinstance(outcome, dict):
+    if not is_object(outcome):
         return message_of(outcome)
-    fields = cast("dict[str, Any]", outcome)
-    errors: Any = fields.get("errors") or []
-    if isinstance(errors, dict):
-        errors = cast("dict[str, Any]", errors).get("error") or []
-    if not errors and fields.get("status") != "FAILED":
+    errors: Any = outcome.get("errors") or []
+    if is_object(errors):
+        errors = errors.get("error") or []
+    if not errors and outcome.get("status") != "FAILED":
         return None
-    listed = cast("list[Any]", errors) if isinstance(errors, list) else [errors]
+    listed = errors if is_list(errors) else [errors]
     return "; ".join(map(message_of, listed)) or "FAILED without a reason"
 
 

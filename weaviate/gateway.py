@@ -27,8 +27,8 @@ from weaviate.exceptions import (
 )
 from weaviate.gql.execute import QueryText
 from weaviate.local.http_server import MAX_BODY_BYTES, HttpServer
-from weaviate.local.jsonvalues import is_list, is_object
 from weaviate.search.query_api import answer_by_messages, graphql_refusal, known_names
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

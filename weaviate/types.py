@@ -5,7 +5,7 @@ from __future__ import annotations
 import uuid as uuid_lib
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, ClassVar, Protocol, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any, ClassVar, Protocol, TypeAlias, TypeGuard, TypeVar
 
 T_co = TypeVar("T_co", covariant=True)
 
@@ -28,6 +28,29 @@ ClassName: TypeAlias = str | type[TypedClass]
 
 JsonObject: TypeAlias = dict[str, Any]
 """A decoded JSON object."""
+
+
+# After `isinstance`, strict type checkers don't know the type of the items. After these functions it is `Any`.
+
+
+def is_object(value: object) -> TypeGuard[JsonObject]:
+    """Return True for a dict: a JSON object."""
+    return isinstance(value, dict)
+
+
+def is_list(value: object) -> TypeGuard[list[Any]]:
+    """Return True for a list: a JSON array."""
+    return isinstance(value, list)
+
+
+def is_mapping(value: object) -> TypeGuard[Mapping[Any, Any]]:
+    """Return True for a dict or another mapping, which arguments may be."""
+    return isinstance(value, Mapping)
+
+
+def is_list_or_tuple(value: object) -> TypeGuard[Sequence[Any]]:
+    """Return True for a list or a tuple, which arguments may be."""
+    return isinstance(value, (list, tuple))
 
 
 class resource(cached_property[T_co]):  # noqa: N801 - a decorator

@@ -21,6 +21,7 @@ from weaviate.arguments import (
     type_name,
 )
 from weaviate.exceptions import item_error
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -115,7 +116,7 @@ def _encode_file(source: Any, argument: str) -> str:
 def check_batch_result(results: Sequence[Any] | None) -> None:
     """Print the uuid and the reason of each rejected item in the server's answer to a batch."""
     for item in results or ():
-        result = cast("dict[str, Any]", item) if isinstance(item, dict) else {}
+        result = item if is_object(item) else {}
         if reason := item_error(result):
             print(f"{result.get('id') or result.get('from') or 'An item'} was not stored: {reason}")  # noqa: T201
 

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Self, cast, overload
+from typing import TYPE_CHECKING, Any, Self, overload
 
 from weaviate.aio.builder import AsyncGraphQL
 from weaviate.arguments import check_type
@@ -14,7 +14,7 @@ from weaviate.gql.execute import QueryText, default_settings, run_query
 from weaviate.gql.get import GetQuery
 from weaviate.gql.multi_get import MultiGetQuery
 from weaviate.gql.selection import Properties, property_nodes
-from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list_or_tuple
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -96,7 +96,7 @@ class AsyncQuery:
 
         For typed classes, `do()` returns a list of objects for each query, in a tuple if the queries are in a tuple.
         """
-        queries = cast("list[Any]", get_builder if isinstance(get_builder, (list, tuple)) else [])
+        queries = get_builder if is_list_or_tuple(get_builder) else []
         if any(isinstance(query, GetQuery) and not isinstance(query, AsyncGetBuilder) for query in queries):
             from weaviate.aio.typed_queries import AsyncTypedMultiGet
 

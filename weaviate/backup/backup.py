@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate.arguments import check_type, class_name_of, is_at_least
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode, decode_object, expect
 from weaviate.exceptions import BackupFailedException, EmptyResponseException
+from weaviate.types import is_list_or_tuple
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -141,5 +142,5 @@ def _chosen_users(users: Sequence[str] | str, server_version: str) -> list[str]:
 
 
 def _class_names(names: Any, argument: str) -> list[str]:
-    listed = cast("list[object]", names if isinstance(names, (list, tuple)) else [] if names is None else [names])
+    listed = names if is_list_or_tuple(names) else [] if names is None else [names]
     return [class_name_of(name, argument) for name in listed]

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Generic, Self, TypeVar, cast, d
 
 from weaviate.arguments import get_valid_uuid, property_name_of
 from weaviate.classes.property import MutableProperty, TypedProperty
-from weaviate.types import TypedClass
+from weaviate.types import TypedClass, is_list
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -285,14 +285,13 @@ def find_model(module: str, collection: str) -> type[Model]:
 
 
 def _items(value: Any) -> list[Any]:
-    return list(cast("list[Any]", value)) if isinstance(value, list) else [value]
+    return list(value) if is_list(value) else [value]
 
 
 def _shown(value: Any) -> str:
     """Return `repr(value)`. Long texts and lists end in "..."."""
     if isinstance(value, (str, bytes)) and len(value) > 100:
         return f"{value[:100]!r}..."
-    if isinstance(value, list):
-        items = cast("list[Any]", value)
-        return f"[{', '.join([*map(_shown, items[:10]), *(['...'] if len(items) > 10 else [])])}]"
+    if is_list(value):
+        return f"[{', '.join([*map(_shown, value[:10]), *(['...'] if len(value) > 10 else [])])}]"
     return repr(value)

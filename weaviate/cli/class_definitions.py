@@ -5,6 +5,8 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
+from weaviate.types import is_list, is_object
+
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
@@ -105,11 +107,11 @@ def _without_compression(vector: JsonObject) -> JsonObject:
 
 def _without(keys: Collection[str], value: Any) -> Any:
     """Return a copy of a definition without these settings, at any depth."""
-    if isinstance(value, dict):
-        settings = cast("JsonObject", value).items()
+    if is_object(value):
+        settings = value.items()
         return {key: _without(keys, item) for key, item in settings if key not in keys}
-    if isinstance(value, list):
-        return [_without(keys, item) for item in cast("list[Any]", value)]
+    if is_list(value):
+        return [_without(keys, item) for item in value]
     return value
 
 
@@ -122,13 +124,13 @@ def differences(wanted: JsonObject, existing: JsonObject, place: str = "") -> It
         new, old = wanted.get(key), existing.get(key)
         if key in {"nestedProperties", "properties"}:
             yield from _named_differences(_by_name(new), _by_name(old), place)
-        elif key == "vectorConfig" or (key == "vectorizer" and isinstance(new, dict)):
+        elif key == "vectorConfig" or (key == "vectorizer" and is_object(new)):
             named = cast("JsonObject", new or {})
             yield from _named_differences(named, cast("JsonObject", old or {}), f"{place}{key}.")
         elif key in _NOT_COMPARED or key not in wanted or key not in existing:
             continue
-        elif isinstance(new, dict) and isinstance(old, dict):
-            yield from differences(cast("JsonObject", new), cast("JsonObject", old), f"{place}{key}.")
+        elif is_object(new) and is_object(old):
+            yield from differences(new, old, f"{place}{key}.")
         elif (new or None) != (old or None):
             yield f"{place}{key} is {old!r}, not {new!r}"
 

@@ -6,11 +6,12 @@ import json
 import sys
 import time
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any, Self, cast
+from typing import IO, TYPE_CHECKING, Any, Self
 
 import orjson
 
 from weaviate.arguments import count_text
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from types import TracebackType
@@ -35,9 +36,9 @@ def json_line(value: Any) -> bytes:
 
 
 def _with_text_keys(value: Any) -> Any:
-    if isinstance(value, dict):
-        return {str(key): _with_text_keys(item) for key, item in cast("dict[Any, Any]", value).items()}
-    return [_with_text_keys(item) for item in cast("list[Any]", value)] if isinstance(value, list) else value
+    if is_object(value):
+        return {str(key): _with_text_keys(item) for key, item in value.items()}
+    return [_with_text_keys(item) for item in value] if is_list(value) else value
 
 
 class RunReport:

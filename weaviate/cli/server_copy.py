@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 from itertools import islice
-from typing import TYPE_CHECKING, NamedTuple, cast
+from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate.arguments import class_name_of, target_of
 from weaviate.cli.class_definitions import (
@@ -22,6 +22,7 @@ from weaviate.cli.object_rows import NewObject, new_object
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.schema.crud_schema import Tenant, TenantActivityStatus
 from weaviate.schema.definitions import references_of, without_references
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Sequence
@@ -102,7 +103,7 @@ class ServerCopy:
         try:
             send({**definition})
         except UnexpectedStatusCodeException as error:
-            refusal = cast("JsonObject", error.json if isinstance(error.json, dict) else {})
+            refusal = error.json if is_object(error.json) else {}
             changed = as_allowed(definition, refusal)
             if changed == definition:
                 raise

@@ -12,6 +12,7 @@ from urllib.parse import quote, urljoin, urlsplit, urlunsplit
 from weaviate.arguments import type_name
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.transport import Deadline, Request, Response
+from weaviate.types import is_mapping, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -26,8 +27,8 @@ def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.
 
     A URL is requested without the headers of the client. Raises `ValueError` if there is no JSON object.
     """
-    if isinstance(value, Mapping):
-        return cast("Mapping[str, Any]", value)
+    if is_mapping(value):
+        return value
     if not isinstance(value, str):
         raise TypeError(f"{argument} must be a dict, the path of a JSON file or a URL, {type_name(value)} was given")
     if value.lower().startswith(("http://", "https://")):
@@ -42,11 +43,9 @@ def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.
         document: object = json.loads(content)
     except ValueError as error:
         raise ValueError(f"{argument}: {source} is not valid JSON: {error}") from None
-    if not isinstance(document, dict):
-        raise ValueError(  # noqa: TRY004 - the argument has the right type
-            f"{argument}: {source} must contain a JSON object, it contains {type_name(document)}"
-        )
-    return cast("dict[str, Any]", document)
+    if not is_object(document):
+        raise ValueError(f"{argument}: {source} must contain a JSON object, it contains {type_name(document)}")
+    return document
 
 
 async def json_object_async(value: Any, argument: str) -> Mapping[str, Any]:

@@ -5,16 +5,16 @@ from __future__ import annotations
 import ipaddress
 import os
 import ssl
-from collections.abc import Mapping
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, TypeAlias, cast
 
 from weaviate.arguments import check_type, type_name
 from weaviate.connect.encoding import ServerUrl
 from weaviate.exceptions import WeaviateConnectionError
+from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Generator
+    from collections.abc import Generator, Mapping
 
     import httpx2
 
@@ -182,8 +182,8 @@ def open_url(url: str) -> Generator[httpx2.Response]:
 
 
 def _check_proxies(proxies: object) -> Proxies | None:
-    if isinstance(proxies, Mapping):
-        for proxy in cast("Mapping[str, object]", proxies).values():
+    if is_mapping(proxies):
+        for proxy in proxies.values():
             check_type(proxy, str | None, "the URL of a proxy")
     elif proxies is not None and not isinstance(proxies, str):
         raise TypeError(f"proxies must be str or dict, {type_name(proxies)} was given")

@@ -9,7 +9,7 @@ import math
 import os
 import time
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, Self, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, Self, TypeAlias
 from urllib.parse import unquote_plus, urlencode, urlsplit
 
 from weaviate.arguments import check_type
@@ -28,6 +28,7 @@ from weaviate.exceptions import (
     WeaviateConnectionError,
     WeaviateTimeoutError,
 )
+from weaviate.types import is_list, is_object
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -112,7 +113,7 @@ def _log_in_client(issuer: TokenIssuer, methods: Any) -> Steps[tuple[TokenIssuer
 
     `methods` are those that the provider names. If it accepts both or names none, the form is first.
     """
-    named = cast("list[object]", methods) if isinstance(methods, list) else []
+    named = methods if is_list(methods) else []
     in_form, in_header = "client_secret_post" in named, "client_secret_basic" in named
     if in_form or not in_header:
         try:
@@ -131,7 +132,7 @@ def _seconds(lifetime: float | None) -> str:
 def _scopes(value: Any) -> list[str]:
     if isinstance(value, str):
         return value.split()
-    items = cast("list[object]", value) if isinstance(value, list) else []
+    items = value if is_list(value) else []
     return [item for item in items if isinstance(item, str)]
 
 
@@ -502,9 +503,9 @@ def _document(response: Response, endpoint: Endpoint) -> dict[str, Any]:
         value = response.json()
     except ValueError:
         value = None
-    if not isinstance(value, dict):
+    if not is_object(value):
         raise AuthenticationFailedException(f"login failed: the response of {endpoint} is not a JSON object")
-    return cast("dict[str, Any]", value)
+    return value
 
 
 def _error_code(response: Response) -> object:

@@ -6,7 +6,7 @@ Other modules import generated operations from here.
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from weaviate.connect.encoding import encode_json
 from weaviate.exceptions import (
@@ -14,6 +14,7 @@ from weaviate.exceptions import (
     UnauthorizedException,
     UnexpectedStatusCodeException,
 )
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from weaviate_rest import AsyncRestApi
@@ -248,7 +249,7 @@ def object_or_none(response: Response) -> dict[str, Any] | None:
         value = response.json()
     except ValueError:
         return None
-    return cast("dict[str, Any]", value) if isinstance(value, dict) else None
+    return value if is_object(value) else None
 
 
 def decode_list(response: Response, context: str) -> list[Any]:

@@ -14,6 +14,7 @@ from weaviate.connect.encoding import encode_json
 from weaviate.connect.flow import Pause
 from weaviate.connect.transport import Request
 from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.types import is_object
 from weaviate.version import __version__
 
 if TYPE_CHECKING:
@@ -93,7 +94,7 @@ def _start(step: Operation[Any] | Request, url: str, batch_size: int | None) -> 
 
 def _collection(operation: Operation[Any]) -> str | None:
     """Return the class that an operation is for, if it is for one."""
-    body = cast("dict[str, Any]", operation.body) if isinstance(operation.body, dict) else {}
+    body = operation.body if is_object(operation.body) else {}
     places = (operation.path_values.get("className"), operation.query.get("class"), body.get("class"))
     return next((str(name) for name in (*places, body.get("collection")) if name), None)
 

@@ -7,10 +7,11 @@ from array import array
 from datetime import datetime
 from importlib import import_module
 from itertools import accumulate
-from typing import TYPE_CHECKING, Any, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.arguments import PRIMITIVE_TYPES
 from weaviate.connect.floats import read_all_floats
+from weaviate.types import is_list
 from weaviate.version import install_command
 
 if TYPE_CHECKING:
@@ -158,8 +159,8 @@ def _array(pa: Any, definition: JsonObject, values: list[Any]) -> Any:
 
 def _converted(definition: JsonObject, value: Any) -> Any:
     """Return a value with the type and the precision of its Arrow type."""
-    if isinstance(value, list):
-        return [_converted(definition, item) for item in cast("list[Any]", value)]
+    if is_list(value):
+        return [_converted(definition, item) for item in value]
     if value is None:
         return None
     kind = _data_type(definition).removesuffix("[]")

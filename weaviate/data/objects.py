@@ -13,7 +13,7 @@ from weaviate.connect.encoding import encode_json, warn_of_rounded_integers
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import ObjectAlreadyExistsException, ResponseCannotBeDecodedException, WeaviateBaseError
-from weaviate.types import TypedClass
+from weaviate.types import TypedClass, is_list, is_list_or_tuple, is_object
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -210,7 +210,7 @@ def sort_values(sort: AnyDict | None) -> SortParameters:
 
 
 def _listed(value: Any, kind: type[T], argument: str) -> list[T]:
-    items = cast("list[Any]", value if isinstance(value, (list, tuple)) else [value])
+    items = value if is_list_or_tuple(value) else [value]
     return [check_type(item, kind, argument) for item in items]
 
 
@@ -487,11 +487,10 @@ def is_same_object(sent: JsonObject, stored: JsonObject) -> bool:
 
 
 def _is_same(sent: Any, stored: Any, key: str = "") -> bool:
-    if isinstance(sent, dict):
-        return isinstance(stored, dict) and _is_same_dict(cast("JsonObject", sent), cast("JsonObject", stored))
-    if isinstance(sent, list):
-        items, others = cast("list[Any]", sent), cast("list[Any]", stored)
-        return isinstance(stored, list) and len(items) == len(others) and all(map(_is_same, items, others))
+    if is_object(sent):
+        return is_object(stored) and _is_same_dict(sent, stored)
+    if is_list(sent):
+        return is_list(stored) and len(sent) == len(stored) and all(map(_is_same, sent, stored))
     if isinstance(sent, str):
         return sent == stored or (isinstance(stored, str) and _uuid_in(sent) == _uuid_in(stored) != "")
     if isinstance(sent, bool) or isinstance(stored, bool) or not isinstance(sent, (int, float)):
@@ -517,14 +516,10 @@ def _uuid_in(text: str) -> str:
 
 
 def _is_same_vector(sent: Any, stored: Any) -> bool:
-    if isinstance(sent, dict):
-        vectors = cast("dict[str, Any]", sent)
-        return isinstance(stored, dict) and all(
-            _is_same_vector(vector, cast("dict[str, Any]", stored).get(name)) for name, vector in vectors.items()
-        )
-    if isinstance(sent, list):
-        items, others = cast("list[Any]", sent), cast("list[Any]", stored)
-        return isinstance(stored, list) and len(items) == len(others) and all(map(_is_same_vector, items, others))
+    if is_object(sent):
+        return is_object(stored) and all(_is_same_vector(vector, stored.get(name)) for name, vector in sent.items())
+    if is_list(sent):
+        return is_list(stored) and len(sent) == len(stored) and all(map(_is_same_vector, sent, stored))
     return isinstance(stored, (int, float)) and _single(sent) == _single(stored)
 
 

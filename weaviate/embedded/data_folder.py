@@ -9,9 +9,10 @@ import json
 import os
 import re
 from dataclasses import asdict, dataclass
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate.embedded.options import DEFAULT_VERSION
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -54,7 +55,7 @@ def _read_note(folder: Path) -> Writer | None:
         note: Any = json.loads((folder / _NOTE).read_bytes())
     except (OSError, ValueError):
         return None
-    fields = cast("dict[str, Any]", note) if isinstance(note, dict) else {}
+    fields = note if is_object(note) else {}
     version, node = fields.get("version"), fields.get("node")
     return Writer(version, node) if isinstance(version, str) and isinstance(node, str) else None
 

@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate.files.dates import read_date
 from weaviate.files.notes import FileError
 from weaviate.files.numbers import decimal_mark, is_number
 from weaviate.files.values import NULLS, read_structure
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
@@ -106,7 +107,7 @@ def _is_list(kinds: tuple[type, ...]) -> Callable[[str], bool]:
             items: Any = read_structure(cell)
         except (ValueError, SyntaxError, RecursionError, MemoryError):
             return False
-        return isinstance(items, list) and all(type(item) in kinds for item in cast("list[Any]", items))
+        return is_list(items) and all(type(item) in kinds for item in items)
 
     return check
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 import json
 import re
 from itertools import chain
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 import orjson
 
 from weaviate.files.notes import FileError, RecordError
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -99,6 +100,6 @@ def _parse(line: str) -> Any:
 
 
 def _as_object(item: Any) -> JsonObject | RecordError:
-    if isinstance(item, dict):
-        return cast("JsonObject", item)
+    if is_object(item):
+        return item
     return RecordError('not a JSON object such as {"title": "Tides"}', item)

@@ -3,12 +3,10 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any
 
-if TYPE_CHECKING:
-    from weaviate.types import JsonObject
+from weaviate.types import is_list, is_mapping
 
 
 @dataclass(frozen=True)
@@ -27,8 +25,8 @@ class Note:
         if not self.option:
             return self.text
         flag = f"--{self.option.replace('_', '-')}"
-        if isinstance(self.value, Mapping):
-            pairs = cast("JsonObject", self.value).items()
+        if is_mapping(self.value):
+            pairs = self.value.items()
             flags = [f"{flag} {shlex.quote(f'{old}={new}')}" for old, new in pairs]
         else:
             value = _as_text(self.value)
@@ -37,7 +35,7 @@ class Note:
 
 
 def _as_text(value: object) -> str:
-    return ",".join(map(str, cast("list[object]", value))) if isinstance(value, list) else str(value)
+    return ",".join(map(str, value)) if is_list(value) else str(value)
 
 
 class FileError(ValueError):

@@ -15,6 +15,7 @@ import orjson
 from weaviate.arguments import PRIMITIVE_TYPES, beacon_of
 from weaviate.files.dates import read_date
 from weaviate.files.numbers import LARGEST_INT, TooLargeError, exact_int, read_float, read_int
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -140,10 +141,9 @@ def _read_value(read_cell: Reader, data_type: str, value: Any) -> Any:
 
 def _read_list(read_item: Reader | None, cell: str) -> list[Any]:
     items = read_structure(cell)
-    if not isinstance(items, list):
+    if not is_list(items):
         raise TypeError(cell)
-    values = cast("list[Any]", items)
-    return values if read_item is None else [read_item(item) for item in values]
+    return items if read_item is None else [read_item(item) for item in items]
 
 
 def _read_reference(cell: str) -> Any:
@@ -185,5 +185,5 @@ def _with_commas(text: str) -> str:
 def references(value: Any, classes: list[str]) -> list[Any]:
     """Return the value of a property that refers to `classes`. References may be uuids or beacons instead of dicts."""
     class_name = classes[0] if len(classes) == 1 else None
-    items = cast("list[Any]", value if isinstance(value, list) else [value])
+    items = value if is_list(value) else [value]
     return [{"beacon": beacon_of(item, class_name)} if isinstance(item, str) else item for item in items]

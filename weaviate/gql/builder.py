@@ -16,6 +16,7 @@ from weaviate.gql.document import argument_node, checked_name, print_node, print
 from weaviate.gql.execute import default_settings, run_query
 from weaviate.gql.selection import AdditionalSelection
 from weaviate.gql.where import where_node
+from weaviate.types import is_list
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -202,8 +203,8 @@ def _independent(value: Any) -> Any:
     """Return a copy of a value that builders change."""
     if isinstance(value, (dict, AdditionalSelection, QueryBuilder)):
         return cast("AdditionalSelection", value).copy()
-    if isinstance(value, list):
-        return [_independent(item) for item in cast("list[Any]", value)]
+    if is_list(value):
+        return [_independent(item) for item in value]
     return value
 
 

@@ -36,6 +36,7 @@ from graphql.language import (
 )
 
 from weaviate.exceptions import QueryValueError
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
@@ -210,8 +211,8 @@ VectorValueNode.kind = ListValueNode.kind
 
 
 def _vector_item(item: Any) -> ValueNode:
-    if isinstance(item, list):
-        return VectorValueNode(vector=cast("list[Any]", item))
+    if is_list(item):
+        return VectorValueNode(vector=item)
     return FloatValueNode(value=orjson.dumps(float(item)).decode())
 
 

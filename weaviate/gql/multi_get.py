@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, ClassVar, cast
+from typing import TYPE_CHECKING, Any, ClassVar
 
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import wrong_type
 from weaviate.gql.builder import Answer, GraphQL, QueryBuilder
 from weaviate.gql.document import field_node, query_document
 from weaviate.gql.get import GetBuilder
-from weaviate.types import JsonObject
+from weaviate.types import JsonObject, is_list_or_tuple
 
 if TYPE_CHECKING:
     from graphql.language import DocumentNode
@@ -40,9 +40,9 @@ class MultiGetBuilder(MultiGetQuery[JsonObject], GraphQL[JsonObject]):
 
 def _checked(queries: Any, kind: type[GetQuery[Any]]) -> list[GetQuery[Any]]:
     expected = f"a list of {kind.__name__}"
-    if not isinstance(queries, (list, tuple)):
+    if not is_list_or_tuple(queries):
         raise wrong_type(queries, expected, "get_builder")
-    builders = list(cast("list[Any]", queries))
+    builders = list(queries)
     for index, item in enumerate(builders):
         if not isinstance(item, kind):
             raise wrong_type(item, kind.__name__, f"get_builder[{index}]")

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, cast, overload
+from typing import TYPE_CHECKING, Any, overload
 
 from weaviate.arguments import check_type
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.execute import QueryText, default_settings, run_query
 from weaviate.gql.get import GetBuilder, GetQuery
 from weaviate.gql.multi_get import MultiGetBuilder
+from weaviate.types import is_list_or_tuple
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -75,7 +76,7 @@ class Query:
 
         For typed classes, `do()` returns a list of objects for each query, in a tuple if the queries are in a tuple.
         """
-        queries = cast("list[Any]", get_builder if isinstance(get_builder, (list, tuple)) else [])
+        queries = get_builder if is_list_or_tuple(get_builder) else []
         if any(isinstance(query, GetQuery) and not isinstance(query, GetBuilder) for query in queries):
             from weaviate.classes.queries import TypedMultiGet
 

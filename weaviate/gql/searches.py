@@ -9,11 +9,12 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import Enum
-from typing import TYPE_CHECKING, Any, TypedDict, cast
+from typing import TYPE_CHECKING, Any, TypedDict
 
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import checked_mapping, default_checker, did_you_mean, string_value, wrong_type
 from weaviate.gql.document import argument_node, field_node, list_node, object_node, print_node
+from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -74,8 +75,8 @@ def near_text_content(content: Any) -> dict[str, Any]:
     copy = near_content(content, "nearText")
     for key in ("moveTo", "moveAwayFrom"):
         move: object = copy.get(key)
-        if isinstance(move, Mapping):
-            _check_move(cast("Mapping[str, Any]", move), f"nearText.{key}")
+        if is_mapping(move):
+            _check_move(move, f"nearText.{key}")
     return copy
 
 
@@ -83,9 +84,9 @@ def _check_move(move: Mapping[str, Any], path: str) -> None:
     objects: Any = move.get("objects")
     if not move.get("concepts") and not objects:
         raise QueryValueError(f"{path} needs concepts, objects, or both")
-    if not isinstance(objects, (list, tuple)):
+    if not is_list_or_tuple(objects):
         objects = [] if objects is None else [objects]
-    for index, item in enumerate(cast("list[Any]", objects)):
+    for index, item in enumerate(objects):
         if isinstance(item, Mapping) and ("id" in item) == ("beacon" in item):
             raise QueryValueError(f"{path}.objects[{index}] needs either id or beacon")
 
@@ -185,13 +186,13 @@ def _names(properties: Any) -> Any:
 
 def sort_content(content: Any) -> list[Any]:
     """Return the content of `sort` for one entry or a list of entries."""
-    entries = [*cast("list[Any]", content)] if isinstance(content, (list, tuple)) else [content]
+    entries = [*content] if is_list_or_tuple(content) else [content]
     if not entries:
         raise QueryValueError("sort is an empty list: give at least one {'path': ['title'], 'order': 'asc'}")
     for index, entry in enumerate(entries):
         if hasattr(entry, "asc"):
             raise QueryTypeError(f"sort[{index}] is a property without a direction: add .asc() or .desc()")
-        if isinstance(entry, Mapping) and not cast("Mapping[str, Any]", entry).get("path"):
+        if is_mapping(entry) and not entry.get("path"):
             raise QueryKeyError(f"sort[{index}] needs the key 'path'")
     return entries
 

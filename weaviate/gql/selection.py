@@ -13,6 +13,7 @@ from graphql.language import FieldNode, InlineFragmentNode, OperationDefinitionN
 from weaviate.exceptions import AdditionalPropertiesException, QueryAttributeError, QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import did_you_mean, json_value, wrong_type
 from weaviate.gql.document import argument_node, checked_name, field_node, fragment_node, print_node
+from weaviate.types import is_list, is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
@@ -59,13 +60,12 @@ def property_nodes(properties: Any) -> list[SelectionNode]:
         return []
     if isinstance(properties, (str, LinkTo)):
         properties = [properties]
-    if not isinstance(properties, (list, tuple)):
+    if not is_list_or_tuple(properties):
         raise wrong_type(properties, "str, LinkTo or a list of them", "properties")
-    texts = cast("list[Any]", properties)
-    for item in texts:
+    for item in properties:
         if not isinstance(item, (str, LinkTo)):
             raise wrong_type(item, "str or LinkTo", "a property")
-    return parse_selections(texts)
+    return parse_selections(properties)
 
 
 def parse_selections(items: Sequence[str | LinkTo]) -> list[SelectionNode]:
@@ -230,16 +230,14 @@ def additional_nodes(properties: Any, checker: ArgumentChecker) -> list[Selectio
 def _additional_nodes(properties: Any, checker: ArgumentChecker) -> list[SelectionNode]:
     if isinstance(properties, str):
         return list(parse_selection(properties))
-    if isinstance(properties, Mapping):
-        entries = cast("Mapping[Any, Any]", properties)
-        return [_field_with_fields(name, entries[name]) for name in sorted(entries, key=str)]
+    if is_mapping(properties):
+        return [_field_with_fields(name, properties[name]) for name in sorted(properties, key=str)]
     if isinstance(properties, tuple):
         return [_field_with_arguments(cast("tuple[Any, ...]", properties), checker)]
-    if isinstance(properties, list):
-        names = cast("list[Any]", properties)
-        if not all(isinstance(name, str) for name in names):
+    if is_list(properties):
+        if not all(isinstance(name, str) for name in properties):
             raise QueryTypeError("additional properties in a list must be str")
-        return parse_selections(sorted(names))
+        return parse_selections(sorted(properties))
     raise wrong_type(properties, "str, list, dict, tuple or AdditionalProperties", "additional properties")
 
 

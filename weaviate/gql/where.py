@@ -13,6 +13,7 @@ from graphql.utilities import value_from_ast_untyped
 from weaviate.exceptions import QueryKeyError, QueryValueError
 from weaviate.gql.argument_checker import checked_mapping, default_checker, json_value, wrong_type
 from weaviate.gql.document import checked_name, list_node, object_node
+from weaviate.types import is_list_or_tuple
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -72,13 +73,12 @@ def _entries(given: Mapping[Any, Any], checker: ArgumentChecker, path: str) -> l
 def _operands(operands: Any, operator: EnumValueNode, checker: ArgumentChecker, path: str) -> ValueNode:
     if operands is None:
         raise QueryKeyError(f"{path} needs the key 'path' to compare a value, or 'operands' to combine filters")
-    if not isinstance(operands, (list, tuple)):
+    if not is_list_or_tuple(operands):
         raise wrong_type(operands, "a list", f"{path}.operands")
     if not operands:
         raise QueryValueError(f"{path}.operands is empty: {operator.value} needs at least one filter")
-    filters = cast("list[Any]", operands)
     try:
-        return list_node([where_node(item, checker, f"{path}.operands[{index}]") for index, item in enumerate(filters)])
+        return list_node([where_node(item, checker, f"{path}.operands[{n}]") for n, item in enumerate(operands)])
     except RecursionError:
         raise QueryValueError("the where filter is nested too deeply") from None
 
@@ -104,7 +104,7 @@ def _value(
 
 
 def _has_escaped_quote(value: Any) -> bool:
-    texts = cast("list[Any]", value) if isinstance(value, (list, tuple)) else [value]
+    texts = value if is_list_or_tuple(value) else [value]
     return any(isinstance(text, str) and '\\"' in text for text in texts)
 
 

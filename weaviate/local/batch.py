@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import DepthRefusal, Refusal, invalid
 from weaviate.local.exchange import LocalResponse
-from weaviate.local.jsonvalues import is_list, is_object, mapping, objects
+from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.objects import autoschema
 from weaviate.local.objects.beacons import (
     BeaconTarget,
@@ -27,6 +27,7 @@ from weaviate.local.search.filtering import matching, parse_filter
 from weaviate.local.storage.collection import NoPartition
 from weaviate.local.storage.partition import CLOSED, READ_ONLY
 from weaviate.local.vectorizer import add_vectors
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

@@ -12,8 +12,9 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 import orjson
 
 from weaviate.local.errors import router
-from weaviate.local.jsonvalues import excerpt, is_list, is_object
+from weaviate.local.jsonvalues import excerpt
 from weaviate.local.storage.columns import FLOAT32_MAX
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping

@@ -4,26 +4,13 @@ from __future__ import annotations
 
 import re
 import uuid
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import orjson
 
 from weaviate.local.errors import Refusal
 
-if TYPE_CHECKING:
-    from typing import TypeGuard
-
 UUID = re.compile(r"[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}", re.IGNORECASE)
-
-
-def is_object(value: Any) -> TypeGuard[dict[str, Any]]:
-    """Return True for a JSON object."""
-    return isinstance(value, dict)
-
-
-def is_list(value: Any) -> TypeGuard[list[Any]]:
-    """Return True for a JSON array."""
-    return isinstance(value, list)
 
 
 def mapping(value: Any) -> dict[str, Any]:

@@ -14,10 +14,11 @@ from typing import TYPE_CHECKING, Any
 from weaviate.local.batch import show_filter
 from weaviate.local.errors import Refusal, empty, lacking
 from weaviate.local.exchange import LocalResponse
-from weaviate.local.jsonvalues import excerpt, is_object, mapping, sequence
+from weaviate.local.jsonvalues import excerpt, mapping, sequence
 from weaviate.local.objects.beacons import is_reference, missing_property, parse
 from weaviate.local.search.filtering import matching, parse_filter
 from weaviate.local.search.vectors import nearest
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from array import array

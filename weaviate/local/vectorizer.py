@@ -9,9 +9,10 @@ from hashlib import blake2b
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import is_object, mapping
+from weaviate.local.jsonvalues import mapping
 from weaviate.local.storage.collection import MODULE
 from weaviate.local.storage.columns import FLOAT32_MAX, float32s
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from array import array

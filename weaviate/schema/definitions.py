@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate.arguments import PRIMITIVE_TYPES, class_name_of, property_name_of
 from weaviate.exceptions import SchemaValidationException
 from weaviate.schema.types import CLASS_KEYS, NESTED_PROPERTY_KEYS, PROPERTY_KEYS, SETTINGS_KEYS
+from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
     from weaviate.types import JsonObject
@@ -30,22 +31,21 @@ def checked_class(definition: Mapping[str, Any]) -> JsonObject:
     properties: object = copy.get("properties")
     if properties is None:
         properties = []
-    if not isinstance(properties, (list, tuple)):
+    if not is_list_or_tuple(properties):
         raise TypeError(f"properties of class {copy['class']} must be a list, {type(properties).__name__} was given")
-    copy["properties"] = [_checked_property(item, copy["class"]) for item in cast("list[object]", properties)]
+    copy["properties"] = [_checked_property(item, copy["class"]) for item in properties]
     return copy
 
 
 def _checked_property(definition: object, class_name: str) -> JsonObject:
-    if not isinstance(definition, Mapping):
+    if not is_mapping(definition):
         raise TypeError(f"a property of class {class_name} must be a dict, {type(definition).__name__} was given")
-    copy = dict(cast("Mapping[str, Any]", definition))
+    copy = dict(definition)
     types: object = copy.get("dataType")
     if isinstance(types, str):
         types = [types]
-    if isinstance(types, (list, tuple)):
-        names = cast("list[str]", types)
-        copy["dataType"] = [name if name in PRIMITIVE_TYPES else class_name_of(name, "dataType") for name in names]
+    if is_list_or_tuple(types):
+        copy["dataType"] = [name if name in PRIMITIVE_TYPES else class_name_of(name, "dataType") for name in types]
     return copy
 
 
@@ -60,16 +60,15 @@ def unknown_keys(definition: Mapping[str, Any]) -> Iterator[str]:
 
 
 def _unknown_in_property(definition: Any, keys: frozenset[str], owner: str) -> Iterator[str]:
-    if isinstance(definition, Mapping):
-        item = cast("Mapping[str, Any]", definition)
-        place = f"{owner}.{item.get('name')}"
-        yield from _unknown(item, keys, f"property {place}")
-        for nested in item.get("nestedProperties") or ():
+    if is_mapping(definition):
+        place = f"{owner}.{definition.get('name')}"
+        yield from _unknown(definition, keys, f"property {place}")
+        for nested in definition.get("nestedProperties") or ():
             yield from _unknown_in_property(nested, NESTED_PROPERTY_KEYS, place)
 
 
 def _unknown(value: Any, known: frozenset[str], place: str) -> Iterator[str]:
-    for key in cast("Mapping[object, Any]", value) if isinstance(value, Mapping) else ():
+    for key in value if is_mapping(value) else ():
         if key not in known:
             import difflib
 
@@ -138,8 +137,8 @@ def merged(settings: Mapping[str, Any], changes: Mapping[str, Any]) -> JsonObjec
     result = dict(settings)
     for key, change in changes.items():
         before: object = result.get(key)
-        if isinstance(before, Mapping) and isinstance(change, Mapping):
-            result[key] = merged(cast("Mapping[str, Any]", before), cast("Mapping[str, Any]", change))
+        if is_mapping(before) and is_mapping(change):
+            result[key] = merged(before, change)
         else:
             result[key] = change
     return result

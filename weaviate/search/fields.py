@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Self, cast
 
@@ -26,9 +25,10 @@ from graphql.language import (
 
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError, QueryValueError
 from weaviate.gql.document import VectorValueNode
+from weaviate.types import is_list, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Callable, Iterable, Mapping
 
     from graphql.language import DirectiveNode, NamedTypeNode, SelectionSetNode, ValueNode
 
@@ -201,10 +201,10 @@ class Content:
     """
 
     def __init__(self, name: str, content: Any) -> None:
-        if not isinstance(content, Mapping):
+        if not is_mapping(content):
             raise QueryTypeError(f"{name} must be an object, {type(content).__name__} was given")
         self.name = name
-        self._rest = {key: value for key, value in cast("Mapping[str, Any]", content).items() if value is not None}
+        self._rest = {key: value for key, value in content.items() if value is not None}
 
     def __contains__(self, key: object) -> bool:
         return key in self._rest
@@ -223,7 +223,7 @@ class Content:
     def take_list(self, key: str) -> list[Any] | None:
         """Return the value of a key as a list. A single value becomes a list, as in GraphQL."""
         value = self.take(key)
-        return None if value is None else cast("list[Any]", value) if isinstance(value, list) else [value]
+        return None if value is None else value if is_list(value) else [value]
 
     def refuse(self, key: str) -> None:
         """Raise `GraphQLRequiredError` if this key is given, because search messages don't support it."""

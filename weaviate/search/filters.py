@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from datetime import UTC, datetime, timedelta
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate.exceptions import QueryValueError
 from weaviate.search.fields import Content
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from weaviate.types import JsonObject
@@ -82,12 +83,12 @@ def _target(path: list[Any]) -> JsonObject:
 
 
 def _value(field: str, value: Any, *, is_time: bool) -> JsonObject:
-    values = cast("list[Any]", value) if isinstance(value, list) else [value]
+    values = value if is_list(value) else [value]
     if field == "valueInt":
         values = [_whole_number(item) for item in values]
     elif is_time:
         values = [_date(item) for item in values]
-    return {f"{field}Array": {"values": values}} if isinstance(value, list) else {field: values[0]}
+    return {f"{field}Array": {"values": values}} if is_list(value) else {field: values[0]}
 
 
 def _whole_number(value: Any) -> int:

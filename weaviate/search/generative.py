@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import re
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate.exceptions import GraphQLRequiredError
 from weaviate.search.fields import Content, select
 from weaviate.search.reply_values import inner, inner_list
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -84,8 +85,8 @@ def _options(options: JsonObject) -> JsonObject:
 
 
 def _option(key: str, value: Any) -> Any:
-    if isinstance(value, list):
-        return {"values": cast("list[Any]", value)}
+    if is_list(value):
+        return {"values": value}
     if key in _ENUMS:
         return f"{_ENUMS[key]}{str(value).upper()}"
     return value

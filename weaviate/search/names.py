@@ -15,6 +15,7 @@ from graphql.validation import (
 
 from weaviate.gql.document import print_node
 from weaviate.gql.parsing import parse_document
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -38,8 +39,8 @@ def has_all_values(selection: Selection, objects: Sequence[JsonObject]) -> bool:
         inner: list[JsonObject] = []
         for item in objects:
             value = item[field.key]
-            if isinstance(value, list):
-                inner += cast("list[JsonObject]", value)
+            if is_list(value):
+                inner += value
             elif value is not None:
                 inner.append(value)
         if not has_all_values(field.selection, inner):

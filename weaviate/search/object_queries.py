@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from itertools import groupby
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.message_api import (
     TOO_MANY_RESULTS,
@@ -23,6 +23,7 @@ from weaviate.search.rows import ClassSelection, GroupSelection
 from weaviate.search.search_messages import SEARCHES, boost_message, is_multi, mmr_message, search_message
 from weaviate.search.stored_objects import uuid_filter
 from weaviate.search.thresholds import FIRST_STEP, MOST_RESULTS, asks_for_all
+from weaviate.types import is_list, is_object
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -371,11 +372,11 @@ def _with_scored_properties(properties: JsonObject, boost: JsonObject) -> JsonOb
 
 def _properties_of(message: Any) -> Iterator[str]:
     """Return the names of all properties that the conditions of a boost use."""
-    if isinstance(message, list):
-        for item in cast("list[Any]", message):
+    if is_list(message):
+        for item in message:
             yield from _properties_of(item)
-    elif isinstance(message, dict):
-        for key, value in cast("JsonObject", message).items():
+    elif is_object(message):
+        for key, value in message.items():
             if key != "property":
                 yield from _properties_of(value)
             elif value.isidentifier() and value[0] != "_":

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from dataclasses import replace
 from itertools import zip_longest
-from typing import TYPE_CHECKING, Any, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.search.additional_fields import AdditionalFields
 from weaviate.search.fields import Selection, merged, select, select_from
 from weaviate.search.plain_rows import PlainRows
 from weaviate.search.reply_values import inner, inner_list, property_value
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -313,20 +314,19 @@ def _selected(
 
 def _united(value: Any, rest: Any) -> Any:
     """Return a nested object or a list of them with the fields of both, at any depth."""
-    if isinstance(value, list) and isinstance(rest, list):
-        return [_united(*pair) for pair in zip(cast("list[Any]", value), cast("list[Any]", rest), strict=False)]
-    if isinstance(value, dict) and isinstance(rest, dict):
-        known, more = cast("JsonObject", value), cast("JsonObject", rest)
-        return known | {key: _united(known.get(key), item) for key, item in more.items()}
-    return cast("Any", value if rest is None else rest)
+    if is_list(value) and is_list(rest):
+        return [_united(*pair) for pair in zip(value, rest, strict=False)]
+    if is_object(value) and is_object(rest):
+        return value | {key: _united(value.get(key), item) for key, item in rest.items()}
+    return value if rest is None else rest
 
 
 def _selected_fields(selection: Selection, value: Any, type_name: str) -> Any:
     """Return the selected fields of an object, or of each object in a list."""
     if value is None:
         return None
-    if isinstance(value, list):
-        return [_selected_fields(selection, item, type_name) for item in cast("list[Any]", value)]
+    if is_list(value):
+        return [_selected_fields(selection, item, type_name) for item in value]
 
     def value_of(field: Field) -> Any:
         inner = value.get(field.name)

@@ -23,6 +23,7 @@ from weaviate.connect.message_api import TOO_MANY_RESULTS, maximum_results
 from weaviate.gql.document import argument_node, int_node
 from weaviate.gql.execute import QueryDocument
 from weaviate.search.reply_values import inner
+from weaviate.types import is_object
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -97,7 +98,7 @@ def asks_for_all(arguments: Mapping[str, Any]) -> bool:
 
 
 def _has_threshold(content: Any) -> bool:
-    near = cast("JsonObject", content) if isinstance(content, dict) else {}
+    near = content if is_object(content) else {}
     return near.get("distance") is not None or bool(near.get("certainty"))  # 0 is no certainty, as servers see it
 
 

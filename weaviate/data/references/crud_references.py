@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate.arguments import beacon_of, check_type, class_name_of
 from weaviate.connect import operations
 from weaviate.data.objects import ReferenceSource, change_references, optional_class, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
+from weaviate.types import is_list_or_tuple
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -105,8 +106,8 @@ def _beacons(
     source: ReferenceSource, targets: list[UUID | Model], class_names: Sequence[ClassName] | ClassName | None
 ) -> list[JsonObject]:
     """Return the beacon of each target. Warns once about missing class names, unless the source has none either."""
-    if isinstance(class_names, (list, tuple)) and class_names:
-        names = [class_name_of(name, "to_class_names") for name in cast("list[object]", class_names)]
+    if is_list_or_tuple(class_names) and class_names:
+        names = [class_name_of(name, "to_class_names") for name in class_names]
         if len(names) != len(targets):
             raise ValueError(f"to_class_names has {len(names)} names for {len(targets)} to_uuids: give one for each")
     else:

@@ -11,11 +11,11 @@ from weaviate.local.graphql.grouping import value_text
 from weaviate.local.graphql.hybrid import DEPTH, hybrid_argument
 from weaviate.local.graphql.near import Near, check_targets, near_argument, vector_search
 from weaviate.local.graphql.resolvers import Members
-from weaviate.local.jsonvalues import is_list
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import date_text, nanoseconds
 from weaviate.local.search import bm25
 from weaviate.local.search.filtering import matching, parse_filter, parse_path
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence, ValuesView

@@ -21,8 +21,8 @@ from weaviate.local.graphql.explore import explore
 from weaviate.local.graphql.get_query import GetResolver
 from weaviate.local.graphql.query_parser import InvalidQuery, insert_vectors, parse_query
 from weaviate.local.graphql.resolvers import selected_names, selections
-from weaviate.local.jsonvalues import is_list, is_object
 from weaviate.local.meta import information
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

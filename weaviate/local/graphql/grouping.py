@@ -12,10 +12,11 @@ import orjson
 
 from weaviate.local.errors import Refusal
 from weaviate.local.graphql.resolvers import Members
-from weaviate.local.jsonvalues import is_list, is_object, sequence
+from weaviate.local.jsonvalues import sequence
 from weaviate.local.objects.beacons import is_reference, missing_property
 from weaviate.local.storage.columns import float32s
 from weaviate.local.storage.partition import StoredObject
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -6,11 +6,12 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal, lacking
-from weaviate.local.jsonvalues import is_list, mapping, objects, parse_uuid, sequence
+from weaviate.local.jsonvalues import mapping, objects, parse_uuid, sequence
 from weaviate.local.objects.beacons import parse as parse_beacon
 from weaviate.local.search.vectors import nearest
 from weaviate.local.storage.columns import VectorColumn, float32s
 from weaviate.local.vectorizer import mean, require_vectorizer
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from array import array

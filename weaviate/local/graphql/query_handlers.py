@@ -6,7 +6,8 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal, ServerError
 from weaviate.local.exchange import LocalRequest, LocalResponse
-from weaviate.local.jsonvalues import excerpt, is_object, mapping, objects
+from weaviate.local.jsonvalues import excerpt, mapping, objects
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from weaviate.local.server import Server

@@ -20,7 +20,7 @@ from graphql import (
     visit,
 )
 
-from weaviate.local.jsonvalues import is_list, is_object
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

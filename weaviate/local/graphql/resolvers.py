@@ -9,9 +9,9 @@ from graphql import FieldNode, FragmentSpreadNode, GraphQLInt, InlineFragmentNod
 
 from weaviate.connect.floats import shortest_float
 from weaviate.gql.server_schema import object_name
-from weaviate.local.jsonvalues import is_list, is_object
 from weaviate.local.objects.beacons import is_reference, parse
 from weaviate.local.storage.columns import shortest
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from array import array

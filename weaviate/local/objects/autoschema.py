@@ -6,11 +6,12 @@ import time
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import excerpt, is_list, is_object, parse_uuid
+from weaviate.local.jsonvalues import excerpt, parse_uuid
 from weaviate.local.objects.beacons import holds, parse
 from weaviate.local.objects.property_values import parse_date
 from weaviate.local.schema import classes
 from weaviate.local.schema.properties import NESTED, complete_all, complete_nested, uncapitalised
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping

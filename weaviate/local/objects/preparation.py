@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal, depth_refused, invalid
-from weaviate.local.jsonvalues import UUID, excerpt, is_list, is_object, mapping
+from weaviate.local.jsonvalues import UUID, excerpt, mapping
 from weaviate.local.objects import autoschema
 from weaviate.local.objects.beacons import classed, exists, is_reference, missing_property, parse
 from weaviate.local.objects.property_values import convert_value
@@ -13,6 +13,7 @@ from weaviate.local.schema.classes import check_tenant
 from weaviate.local.schema.properties import capitalised, uncapitalised
 from weaviate.local.storage.columns import float32s
 from weaviate.local.vectorizer import Draft
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from array import array

@@ -6,10 +6,11 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal, invalid, lacking
-from weaviate.local.jsonvalues import excerpt, is_object, mapping, objects
+from weaviate.local.jsonvalues import excerpt, mapping, objects
 from weaviate.local.schema.properties import CLASS, PROPERTY, capitalised, check_tokenizations, complete_all
 from weaviate.local.storage.collection import MODULE, TEXT_MODULES
 from weaviate.local.tokenization import STOPWORDS
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

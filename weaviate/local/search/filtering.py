@@ -9,11 +9,12 @@ from math import asin, cos, radians, sin, sqrt
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import excerpt, is_list, objects, parse_uuid, sequence
+from weaviate.local.jsonvalues import excerpt, objects, parse_uuid, sequence
 from weaviate.local.objects.beacons import is_reference, missing_property
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.schema.properties import CLASS, FLAGS, NESTED, PROPERTY
 from weaviate.local.tokenization import PATTERN_TOKENIZERS, TOKENIZERS, stopwords_of
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -5,9 +5,10 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import excerpt, is_list, parse_uuid
+from weaviate.local.jsonvalues import excerpt, parse_uuid
 from weaviate.local.objects.beacons import is_reference, missing_property
 from weaviate.local.objects.property_values import nanoseconds
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Any
 from zlib import crc32
 
 from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import is_list
 from weaviate.local.storage.columns import LooseColumn, VectorColumn
 from weaviate.local.tokenization import TOKENIZERS
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from array import array
