@@ -22,7 +22,7 @@ It has REST and GraphQL: weaviate-typed and weaviate-client 3 work with it. weav
 """
 
 
-def serve(host: str, port: int, path: str | None) -> None:
+def _serve(host: str, port: int, path: str | None) -> None:
     """Answer requests until SIGTERM or SIGINT."""
     with HttpServer(host, port) as front:
         path = path or data_file(os.environ)
@@ -48,7 +48,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser.add_argument("--path", help="file for the data, default: memory")
     given = parser.parse_args(arguments)
     try:
-        serve(given.host, given.port, given.path)
+        _serve(given.host, given.port, given.path)
     except (OSError, ValueError) as error:
         reason = error.message if isinstance(error, WeaviateBaseError) else str(error)
         sys.stderr.write(f"python -m weaviate.local: {reason}\n")

@@ -35,11 +35,11 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /backups/{backend}."""
     body = mapping(request.body)
     id: str = body.get("id") or ""
-    folder = backup_folder(server, request, id)
-    classes = choose_classes(body, server.store.collections)
+    folder = _backup_folder(server, request, id)
+    classes = _choose_classes(body, server.store.collections)
     if (folder / BACKUP).exists():
         raise Refusal(f"backup '{id}' already exists in {folder}")
-    started = now(server)
+    started = _now(server)
     try:
         shutil.rmtree(folder, ignore_errors=True)  # of a backup that was interrupted
         folder.mkdir(parents=True)
@@ -52,17 +52,17 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
             copy.journal.close()
         size = (folder / CLASSES).stat().st_size
         state = {"id": id, "classes": classes, "status": "SUCCESS", "serverVersion": VERSION, "size": size}
-        write(folder / BACKUP, {**state, "startedAt": started, "completedAt": now(server)})
+        _write(folder / BACKUP, {**state, "startedAt": started, "completedAt": _now(server)})
     except OSError as error:
         shutil.rmtree(folder, ignore_errors=True)
         raise Refusal(f"can't write the backup: {error}", 500) from error
-    return LocalResponse(200, {**show(folder), "classes": classes, "status": "STARTED"})
+    return LocalResponse(200, {**_show(folder), "classes": classes, "status": "STARTED"})
 
 
 def restore(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /backups/{backend}/{id}/restore. Classes that exist make it fail, as its status tells."""
-    folder = backup_folder(server, request, request.path["id"])
-    classes = choose_classes(mapping(request.body), read(folder / BACKUP)["classes"])
+    folder = _backup_folder(server, request, request.path["id"])
+    classes = _choose_classes(mapping(request.body), _read(folder / BACKUP)["classes"])
     try:
         copy = open_store(str(folder / CLASSES), server.store.now)
         copy.journal.close()
@@ -73,11 +73,11 @@ def restore(server: Server, request: LocalRequest) -> LocalResponse:
                 server.store.adopt(copy.collections[name])
     except WeaviateConnectionError as failure:
         error = failure.message
-    write(folder / RESTORE, {"status": "FAILED", "error": error} if error else {"status": "SUCCESS"})
-    return LocalResponse(200, {**show(folder), "classes": classes, "status": "STARTED"})
+    _write(folder / RESTORE, {"status": "FAILED", "error": error} if error else {"status": "SUCCESS"})
+    return LocalResponse(200, {**_show(folder), "classes": classes, "status": "STARTED"})
 
 
-def choose_classes(body: Mapping[str, Any], existing: Iterable[str]) -> list[str]:
+def _choose_classes(body: Mapping[str, Any], existing: Iterable[str]) -> list[str]:
     """Return the classes that `include` and `exclude` of the body leave."""
     include, exclude = ([str(name) for name in sequence(body.get(key))] for key in ("include", "exclude"))
     if include and exclude:
@@ -94,46 +94,46 @@ def choose_classes(body: Mapping[str, Any], existing: Iterable[str]) -> list[str
 
 def status(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /backups/{backend}/{id}."""
-    folder = backup_folder(server, request, request.path["id"])
-    return LocalResponse(200, {**show(folder), **show_state(folder, "status", "startedAt", "completedAt")})
+    folder = _backup_folder(server, request, request.path["id"])
+    return LocalResponse(200, {**_show(folder), **_show_state(folder, "status", "startedAt", "completedAt")})
 
 
 def restore_status(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /backups/{backend}/{id}/restore."""
-    folder = backup_folder(server, request, request.path["id"], 500)
-    return LocalResponse(200, {**show(folder), **read(folder / RESTORE)})
+    folder = _backup_folder(server, request, request.path["id"], 500)
+    return LocalResponse(200, {**_show(folder), **_read(folder / RESTORE)})
 
 
 def list_all(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /backups/{backend}."""
-    folders = sorted(each.parent for each in backups_folder(server, request).glob(f"*/{BACKUP}"))
+    folders = sorted(each.parent for each in _backups_folder(server, request).glob(f"*/{BACKUP}"))
     return LocalResponse(
-        200, [show_state(each, "id", "classes", "status", "startedAt", "completedAt") for each in folders]
+        200, [_show_state(each, "id", "classes", "status", "startedAt", "completedAt") for each in folders]
     )
 
 
 def cancel(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /backups/{backend}/{id}. A finished backup can't be canceled."""
-    if (backup_folder(server, request, request.path["id"]) / BACKUP).exists():
+    if (_backup_folder(server, request, request.path["id"]) / BACKUP).exists():
         raise Refusal(f"backup '{request.path['id']}' is already finished")
     return LocalResponse(204)
 
 
 def cancel_restore(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /backups/{backend}/{id}/restore. There is nothing to cancel."""
-    backup_folder(server, request, request.path["id"])
+    _backup_folder(server, request, request.path["id"])
     return LocalResponse(204)
 
 
-def backup_folder(server: Server, request: LocalRequest, id: str, error_status: int = 422) -> Path:
+def _backup_folder(server: Server, request: LocalRequest, id: str, error_status: int = 422) -> Path:
     """Return the folder of a backup, which need not exist."""
-    root = backups_folder(server, request, error_status)
+    root = _backups_folder(server, request, error_status)
     if not re.fullmatch(r"[a-z0-9_-]+", id):
         raise Refusal(f"'{id}' is not a valid backup id: use lower-case letters, digits, _ and -")
     return root / id
 
 
-def backups_folder(server: Server, request: LocalRequest, error_status: int = 422) -> Path:
+def _backups_folder(server: Server, request: LocalRequest, error_status: int = 422) -> Path:
     """Return the folder of all backups."""
     if request.path["backend"] != "filesystem" or server.settings.backups is None:
         raise Refusal(
@@ -144,7 +144,7 @@ def backups_folder(server: Server, request: LocalRequest, error_status: int = 42
     return Path(server.settings.backups)
 
 
-def read(path: Path) -> dict[str, Any]:
+def _read(path: Path) -> dict[str, Any]:
     """Return the content of a JSON file. Raises status 404 if it does not exist."""
     try:
         document: dict[str, Any] = orjson.loads(path.read_bytes())
@@ -153,24 +153,24 @@ def read(path: Path) -> dict[str, Any]:
     return document
 
 
-def write(path: Path, document: Mapping[str, Any]) -> None:
+def _write(path: Path, document: Mapping[str, Any]) -> None:
     """Write a JSON file, which is complete when it exists."""
     part = path.with_suffix(".part")
     part.write_bytes(orjson.dumps(document))
     part.replace(path)
 
 
-def show(folder: Path) -> dict[str, str]:
+def _show(folder: Path) -> dict[str, str]:
     """Return what all responses have."""
     return {"backend": "filesystem", "id": folder.name, "path": str(folder)}
 
 
-def show_state(folder: Path, *names: str) -> dict[str, Any]:
+def _show_state(folder: Path, *names: str) -> dict[str, Any]:
     """Return some values of a finished backup, and its size in GB."""
-    state = read(folder / BACKUP)
+    state = _read(folder / BACKUP)
     return {**{name: state[name] for name in names}, "size": state["size"] / GIGABYTE}
 
 
-def now(server: Server) -> str:
+def _now(server: Server) -> str:
     """Return the current time."""
     return date_text(server.store.now() * 10**6)

@@ -55,7 +55,7 @@ class BatchEntry:
     shows_properties_as_given: bool = False
 
 
-def result(error: str) -> Body:
+def _result(error: str) -> Body:
     """Return the result of an item."""
     return {"status": "FAILED", "errors": {"error": [{"message": error}]}} if error else {"status": "SUCCESS"}
 
@@ -69,10 +69,10 @@ def add_objects(server: Server, request: LocalRequest) -> LocalResponse:
     if not bodies:
         raise Refusal("the batch has no objects")
     store = server.store
-    create_all_tenants(server, bodies)
+    _create_all_tenants(server, bodies)
     now = store.now()
-    items = [prepare_item(server, body) for body in bodies]
-    add_all_vectors(server, items)
+    items = [_prepare_item(server, body) for body in bodies]
+    _add_all_vectors(server, items)
     for item in items:
         if item.draft is not None and not item.error:
             draft, tenant = item.draft, item.body.get("tenant") or ""
@@ -81,10 +81,10 @@ def add_objects(server: Server, request: LocalRequest) -> LocalResponse:
                 store.put(draft.collection, tenant, id, draft.properties, draft.vectors, new_creation_time=True)
             except Refusal as refusal:
                 item.error = refusal.message
-    return LocalResponse(200, [show_item(store, item, now) for item in items])
+    return LocalResponse(200, [_show_item(store, item, now) for item in items])
 
 
-def create_all_tenants(server: Server, bodies: list[Body]) -> None:
+def _create_all_tenants(server: Server, bodies: list[Body]) -> None:
     """Create missing tenants. If one can't be created, the whole batch is refused, after auto-schema has run."""
     store = server.store
     tenants: dict[str, dict[str, None]] = {}
@@ -101,7 +101,7 @@ def create_all_tenants(server: Server, bodies: list[Body]) -> None:
         raise
 
 
-def prepare_item(server: Server, body: Body) -> BatchEntry:
+def _prepare_item(server: Server, body: Body) -> BatchEntry:
     """Check an object."""
     item = BatchEntry(body, class_of(body, server.store), body.get("id") or str(uuid.uuid4()))
     try:
@@ -114,7 +114,7 @@ def prepare_item(server: Server, body: Body) -> BatchEntry:
     return item
 
 
-def add_all_vectors(server: Server, items: list[BatchEntry]) -> None:
+def _add_all_vectors(server: Server, items: list[BatchEntry]) -> None:
     """Make missing vectors with one call of the vectorizer. If it fails, the objects without vectors fail."""
     drafts = [item.draft for item in items if item.draft is not None]
     try:
@@ -125,12 +125,12 @@ def add_all_vectors(server: Server, items: list[BatchEntry]) -> None:
                 item.error = refusal.message
 
 
-def show_item(store: Store, item: BatchEntry, now: int) -> Body:
+def _show_item(store: Store, item: BatchEntry, now: int) -> Body:
     """Return an object of the response."""
     properties: Any = item.body.get("properties") if item.draft is None else item.draft.properties
     collection = store.collections.get(item.class_name)
     if collection is not None and not item.shows_properties_as_given and is_object(properties):
-        properties = {name: show_value(value, collection.properties.get(name)) for name, value in properties.items()}
+        properties = {name: _show_value(value, collection.properties.get(name)) for name, value in properties.items()}
     shown: Body = {
         "class": item.class_name,
         "creationTimeUnix": now,
@@ -138,7 +138,7 @@ def show_item(store: Store, item: BatchEntry, now: int) -> Body:
         "lastUpdateTimeUnix": now,
         "properties": properties or {},
         "deprecations": None,
-        "result": result(item.error),
+        "result": _result(item.error),
     }
     if item.body.get("tenant"):
         shown["tenant"] = item.body["tenant"]
@@ -148,7 +148,7 @@ def show_item(store: Store, item: BatchEntry, now: int) -> Body:
     return {**shown, **show_vectors({name: vector for name, vector in given.items() if vector})}
 
 
-def show_value(value: Any, definition: Mapping[str, Any] | None) -> Any:
+def _show_value(value: Any, definition: Mapping[str, Any] | None) -> Any:
     """Return a value as the response shows it. References have only a beacon, with the class if it is known."""
     if definition is None or not is_list(value) or not is_reference(definition):
         return value
@@ -187,13 +187,13 @@ def add_reference(store: Store, body: Body) -> Body:
             errors.append(refusal.message)
     if not errors:
         try:
-            append_reference(store, body, shown)
+            _append_reference(store, body, shown)
         except Refusal as refusal:
             errors.append(refusal.message)
-    return {**shown, "result": result(", ".join(errors))}
+    return {**shown, "result": _result(", ".join(errors))}
 
 
-def append_reference(store: Store, body: Body, shown: Body) -> None:
+def _append_reference(store: Store, body: Body, shown: Body) -> None:
     """Add a reference to its object. `shown` gets the beacon that is stored."""
     class_name, id, name = parse_source(body["from"])
     target, tenant = parse(body["to"]), body.get("tenant") or ""
@@ -205,7 +205,7 @@ def append_reference(store: Store, body: Body, shown: Body) -> None:
         target = classed(target, definition)
         shown["to"] = target.beacon
     if target.class_name:
-        check_ends(store, collection, id, target, tenant)
+        _check_ends(store, collection, id, target, tenant)
     if definition is None:
         raise missing_property(name, collection.name)
     if not is_reference(definition):
@@ -220,7 +220,7 @@ def append_reference(store: Store, body: Body, shown: Body) -> None:
     store.put(collection, tenant, id, properties, partition.vectors(stored.document))
 
 
-def check_ends(store: Store, source: Collection, id: str, target: BeaconTarget, tenant: str) -> None:
+def _check_ends(store: Store, source: Collection, id: str, target: BeaconTarget, tenant: str) -> None:
     """Check the classes of a reference. With multi-tenancy, both objects must exist."""
     goal = store.find(target.class_name)
     if goal is None:
@@ -239,14 +239,14 @@ def delete_objects(server: Server, request: LocalRequest) -> LocalResponse:
     body = mapping(request.body)
     match: Body = mapping(body.get("match"))
     where = mapping(match.get("where"))
-    check_operators(where)
+    _check_operators(where)
     request.check_consistency()
     if not match.get("class") or match.get("where") is None:
         raise Refusal("match needs class and where")
     collection = server.store.find(match["class"])
     if collection is None:
         raise Refusal(f"class '{match['class']}' does not exist")
-    ids = find_ids(server.store, collection, where, request.tenant)
+    ids = _find_ids(server.store, collection, where, request.tenant)
     output: str = body.get("output") or "minimal"
     if output not in ("minimal", "verbose"):
         raise Refusal(f"output must be minimal or verbose, got '{output}'", 500)
@@ -257,7 +257,7 @@ def delete_objects(server: Server, request: LocalRequest) -> LocalResponse:
         for id in writable:
             server.store.remove(collection, request.tenant, id)
     # The server shows each read-only shard as a failed object, whatever the filter finds.
-    shards = [{"status": "DRYRUN"} if dry_run else result(READ_ONLY)] * [*partition.shards.values()].count(CLOSED)
+    shards = [{"status": "DRYRUN"} if dry_run else _result(READ_ONLY)] * [*partition.shards.values()].count(CLOSED)
     status = "DRYRUN" if dry_run else "SUCCESS"
     shown = [] if dry_run and output == "minimal" else shards
     if output == "verbose":
@@ -274,17 +274,17 @@ def delete_objects(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, {"deletionTimeUnixMilli": ZERO_TIME, **answer})
 
 
-def check_operators(where: Mapping[str, Any]) -> None:
+def _check_operators(where: Mapping[str, Any]) -> None:
     """Check that all operators of a filter exist."""
     from weaviate.gql.argument_checker import WHERE_OPERATORS  # it loads graphql-core, which other requests don't need
 
     if where.get("operator") and where["operator"] not in WHERE_OPERATORS:
         raise invalid(606, f"operator must be one of {', '.join(WHERE_OPERATORS)}, got '{where['operator']}'")
     for each in objects(where.get("operands")):
-        check_operators(each)
+        _check_operators(each)
 
 
-def find_ids(store: Store, collection: Collection, where: Mapping[str, Any], tenant: str) -> list[str]:
+def _find_ids(store: Store, collection: Collection, where: Mapping[str, Any], tenant: str) -> list[str]:
     """Return the ids of the objects that match a filter, in the order of their insertion."""
     parsed = parse_filter(where, collection, store)
     partition = collection.partition(tenant)

@@ -30,7 +30,7 @@ def decode(content: bytes, shape: Shape) -> Any:
     except orjson.JSONDecodeError as error:
         raise router(400, f"the request body is not valid JSON: {error}") from error
     try:
-        check(body, shape)
+        _check(body, shape)
     except WrongType as error:
         raise router(400, f"wrong type in the request body: {error}") from error
     return body
@@ -49,7 +49,7 @@ class WrongType(Exception):
         return f"{self.path.lstrip('.') or 'the body'} must be {self.wanted}, got {excerpt(self.value)}"
 
 
-def check(value: Any, shape: Shape) -> None:
+def _check(value: Any, shape: Shape) -> None:
     """Raise `WrongType` for the first value that does not fit."""
     if value is None:
         return
@@ -60,25 +60,25 @@ def check(value: Any, shape: Shape) -> None:
         if not is_list(value):
             raise WrongType("a list", value)
         for position, item in enumerate(value):
-            check_member(item, shape[0], position)
+            _check_member(item, shape[0], position)
     else:
         if not is_object(value):
             raise WrongType("an object", value)
         every = shape.get("*")
         for name, inner in shape.items() if every is None else dict.fromkeys(value, every).items():
-            check_member(value.get(name), inner, name)
+            _check_member(value.get(name), inner, name)
 
 
-def check_member(value: Any, shape: Shape, name: object) -> None:
+def _check_member(value: Any, shape: Shape, name: object) -> None:
     """Check a part of a list or an object, and name it in the error."""
     try:
-        check(value, shape)
+        _check(value, shape)
     except WrongType as error:
         error.path = f".{name}{error.path}"
         raise
 
 
-def is_vector(value: Any) -> bool:
+def _is_vector(value: Any) -> bool:
     """Return True for a list of numbers that float32 can hold."""
     return (
         is_list(value)
@@ -94,8 +94,8 @@ TYPES: Mapping[str, Callable[[Any], bool]] = {
     BOOLEAN: lambda value: isinstance(value, bool),
     INTEGER: lambda value: type(value) is int,
     NUMBER: lambda value: type(value) in NUMBERS,
-    VECTOR: is_vector,
-    VECTORS: lambda value: is_vector(value) or (is_list(value) and all(map(is_vector, value))),
+    VECTOR: _is_vector,
+    VECTORS: lambda value: _is_vector(value) or (is_list(value) and all(map(_is_vector, value))),
 }
 
 NESTED_PROPERTY: dict[str, Shape] = {

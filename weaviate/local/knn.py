@@ -48,8 +48,8 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
     if settings is not None:
         shown["settings"] = settings
     shown.update(id=classifier.id, type=classifier.kind)
-    meta = {"started": now(), "completed": NEVER}
-    server.store.save_classification(shown["id"], {**shown, **outcome(classifier, meta)})
+    meta = {"started": _now(), "completed": NEVER}
+    server.store.save_classification(shown["id"], {**shown, **_outcome(classifier, meta)})
     return LocalResponse(201, {**shown, "status": "running", "meta": meta})
 
 
@@ -61,13 +61,13 @@ def get(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, known)
 
 
-def outcome(classifier: Classifier, meta: dict[str, Any]) -> dict[str, Any]:
+def _outcome(classifier: Classifier, meta: dict[str, Any]) -> dict[str, Any]:
     """Run a classification. Return its status and numbers."""
     try:
         succeeded, errors = classifier.run()
     except Refusal as refusal:
         return {"status": "failed", "error": f"classification failed: {refusal.message}", "meta": meta}
-    meta = {**meta, "completed": now(), "count": succeeded + len(errors)}
+    meta = {**meta, "completed": _now(), "count": succeeded + len(errors)}
     if succeeded:
         meta["countSucceeded"] = succeeded
     if not errors:
@@ -76,7 +76,7 @@ def outcome(classifier: Classifier, meta: dict[str, Any]) -> dict[str, Any]:
     return {"status": "failed", "error": f"classification failed: {', '.join(errors)}", "meta": meta}
 
 
-def now() -> str:
+def _now() -> str:
     """Return the time in the server's format."""
     return datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
 
@@ -99,12 +99,12 @@ class Classifier:
         """Check a request body. Raises status 400."""
         try:
             kind: str = body.get("type") or KNN
-            collection, filters = checked_collection(store, body), mapping(body.get("filters"))
+            collection, filters = _checked_collection(store, body), mapping(body.get("filters"))
             sources, training = (
                 parse_filter(filters[name], collection, store) if filters.get(name) else None
                 for name in ("sourceWhere", "trainingSetWhere")
             )
-            neighbors = neighbors_of(body.get("settings")) if kind == KNN else 0
+            neighbors = _neighbors_of(body.get("settings")) if kind == KNN else 0
             return cls(store, collection, kind, body["classifyProperties"], sources, training, neighbors)
         except Refusal as refusal:
             raise Refusal(refusal.message, 400) from refusal
@@ -148,9 +148,9 @@ class Classifier:
         if not neighbors:
             return
         # The server shows this as metadata of the object, see `Collection.classification`.
-        classification = {"completed": now(), "id": self.id, "scope": self.properties}
+        classification = {"completed": _now(), "id": self.id, "scope": self.properties}
         found = {
-            name: [{**parse(most_frequent(name, neighbors)).stored, "classification": classification}]
+            name: [{**parse(_most_frequent(name, neighbors)).stored, "classification": classification}]
             for name in self.properties
         }
         vectors = self.partition.vectors(stored.document)
@@ -164,7 +164,7 @@ class Classifier:
         return [self.partition.documents[document] for document, _ in found]
 
 
-def most_frequent(name: str, neighbors: Sequence[StoredObject]) -> str:
+def _most_frequent(name: str, neighbors: Sequence[StoredObject]) -> str:
     """Return the beacon that most neighbors have."""
     beacons: dict[str, str] = {}
     for neighbor in neighbors:
@@ -175,7 +175,7 @@ def most_frequent(name: str, neighbors: Sequence[StoredObject]) -> str:
     return beacon
 
 
-def checked_collection(store: Store, body: Mapping[str, Any]) -> Collection:
+def _checked_collection(store: Store, body: Mapping[str, Any]) -> Collection:
     """Return the class to classify, if the properties in the request fit it."""
     if (body.get("type") or KNN) == KNN and mapping(body.get("filters")).get("targetWhere"):
         raise Refusal("knn takes no targetWhere: limit the training data with trainingSetWhere")
@@ -194,7 +194,7 @@ def checked_collection(store: Store, body: Mapping[str, Any]) -> Collection:
     return collection
 
 
-def neighbors_of(settings: Any) -> int:
+def _neighbors_of(settings: Any) -> int:
     """Return the setting `k`."""
     if settings is not None and not is_object(settings):
         raise Refusal(f"settings must be an object, got {excerpt(settings)}")

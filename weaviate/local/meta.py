@@ -101,13 +101,13 @@ def nodes(server: Server, request: LocalRequest) -> LocalResponse:
         "version": VERSION,
     }
     if output == "verbose":
-        shards = [shard for collection in collections for shard in shards_of(collection)]
+        shards = [shard for collection in collections for shard in _shards_of(collection)]
         objects = sum(shard["objectCount"] for shard in shards)
         node.update(shards=shards or None, stats={"objectCount": objects, "shardCount": len(shards)})
     return LocalResponse(200, {"nodes": [node]})
 
 
-def shards_of(collection: Collection) -> list[dict[str, Any]]:
+def _shards_of(collection: Collection) -> list[dict[str, Any]]:
     """Return the shards of a class without those of inactive tenants."""
     return [
         {

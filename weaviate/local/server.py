@@ -39,7 +39,7 @@ NO_GRPC = (
 )
 
 
-def milliseconds() -> int:
+def _milliseconds() -> int:
     """Return the current time in milliseconds since 1970."""
     return time.time_ns() // 1_000_000
 
@@ -55,7 +55,7 @@ class Server:
         self,
         path: str | None = None,
         settings: Settings | None = None,
-        now: Callable[[], int] = milliseconds,
+        now: Callable[[], int] = _milliseconds,
         vectorizer: Callable[[list[str]], Any] | None = None,
     ) -> None:
         self.path = path
@@ -146,8 +146,8 @@ class Server:
 
         route, values = find_route(method, path.removeprefix("/v1"))
         if authorization is not None:
-            check_key(authorization, self.settings, route)
-        body = decode_body(route, content, content_type)
+            _check_key(authorization, self.settings, route)
+        body = _decode_body(route, content, content_type)
         request = LocalRequest(values, dict(parse_qsl(query, keep_blank_values=True)), body)
         with self.store.lock:
             self.store.recover()
@@ -169,7 +169,7 @@ class LocalTransport:
         path: str | None = None,
         *,
         settings: Settings | None = None,
-        now: Callable[[], int] = milliseconds,
+        now: Callable[[], int] = _milliseconds,
         vectorizer: Callable[[list[str]], Any] | None = None,
     ) -> None:
         settings = settings or Settings(backups=os.environ.get("BACKUP_FILESYSTEM_PATH") or None)
@@ -191,7 +191,7 @@ class LocalTransport:
         )
 
 
-def check_key(authorization: str, settings: Settings, route: Route) -> None:
+def _check_key(authorization: str, settings: Settings, route: Route) -> None:
     """Raise status 401 for an invalid API key, and for none if anonymous access is off."""
     if authorization.startswith("Bearer "):
         if authorization.removeprefix("Bearer ") not in settings.keys:
@@ -200,7 +200,7 @@ def check_key(authorization: str, settings: Settings, route: Route) -> None:
         raise router(401, "anonymous access is not enabled: send an API key")
 
 
-def decode_body(route: Route, content: bytes, content_type: str) -> Any:
+def _decode_body(route: Route, content: bytes, content_type: str) -> Any:
     """Decode the body of a request; None if the operation has no body."""
     if route.body is None:
         return None

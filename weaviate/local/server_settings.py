@@ -45,27 +45,27 @@ class Settings:
     def from_environment(cls, environ: Mapping[str, str], url: str) -> Settings:
         """Return the settings of a server at `url`. Raises `ValueError` for invalid variables."""
         keys = frozenset(environ.get("AUTHENTICATION_APIKEY_ALLOWED_KEYS", "").split(",")) - {""}
-        with_keys = is_enabled(environ, "AUTHENTICATION_APIKEY_ENABLED")
+        with_keys = _is_enabled(environ, "AUTHENTICATION_APIKEY_ENABLED")
         if with_keys and not keys:
             raise ValueError("AUTHENTICATION_APIKEY_ENABLED needs keys in AUTHENTICATION_APIKEY_ALLOWED_KEYS")
         return cls(
-            default_limit=number(environ, "QUERY_DEFAULTS_LIMIT", 10),
-            default_query_limit=number(environ, "QUERY_DEFAULTS_LIMIT_GRAPHQL", 100),
-            maximum_results=number(environ, "QUERY_MAXIMUM_RESULTS", 10000),
+            default_limit=_number(environ, "QUERY_DEFAULTS_LIMIT", 10),
+            default_query_limit=_number(environ, "QUERY_DEFAULTS_LIMIT_GRAPHQL", 100),
+            maximum_results=_number(environ, "QUERY_MAXIMUM_RESULTS", 10000),
             node=environ.get("CLUSTER_HOSTNAME") or socket.gethostname(),
             hostname=url,
             backups=environ.get("BACKUP_FILESYSTEM_PATH") or None,
             keys=keys if with_keys else frozenset(),
-            anonymous=not with_keys or is_enabled(environ, "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"),
+            anonymous=not with_keys or _is_enabled(environ, "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"),
         )
 
 
-def is_enabled(environ: Mapping[str, str], name: str) -> bool:
+def _is_enabled(environ: Mapping[str, str], name: str) -> bool:
     """Return True if a variable is on. The server takes unknown values for off."""
     return environ.get(name, "").lower() in ("on", "enabled", "1", "true")
 
 
-def number(environ: Mapping[str, str], name: str, default: int) -> int:
+def _number(environ: Mapping[str, str], name: str, default: int) -> int:
     """Return a variable that holds a number."""
     text = environ.get(name) or str(default)
     try:

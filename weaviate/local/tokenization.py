@@ -23,32 +23,32 @@ def stopwords_of(class_document: Mapping[str, Any]) -> frozenset[str]:
     return (STOPWORDS[settings["preset"]] | set(settings["additions"] or ())) - set(settings["removals"] or ())
 
 
-def word(text: str) -> list[str]:
+def _word(text: str) -> list[str]:
     """Split at everything but letters and digits, in lower case."""
-    return ASCII_WORD.findall(text.lower()) if text.isascii() else alphanumeric(text)
+    return ASCII_WORD.findall(text.lower()) if text.isascii() else _alphanumeric(text)
 
 
-def alphanumeric(text: str, also: str = "") -> list[str]:
+def _alphanumeric(text: str, also: str = "") -> list[str]:
     """Split at all characters that are no letters, digits or in `also`, in lower case."""
     return "".join(each if each.isalnum() or each in also else " " for each in text).lower().split()
 
 
-def trigram(text: str, also: str = "") -> list[str]:
+def _trigram(text: str, also: str = "") -> list[str]:
     """Return every three adjacent letters or digits, in lower case."""
-    letters = "".join(alphanumeric(text, also))
+    letters = "".join(_alphanumeric(text, also))
     return [letters[at : at + 3] for at in range(len(letters) - 2)]
 
 
 TOKENIZERS: Mapping[str, Callable[[str], list[str]]] = {
-    "word": word,
+    "word": _word,
     "lowercase": lambda text: text.lower().split(),
     "whitespace": str.split,
     "field": lambda text: [text.strip()],
-    "trigram": trigram,
+    "trigram": _trigram,
 }
 PATTERN_TOKENIZERS: Mapping[str, Callable[[str], list[str]]] = {
     **TOKENIZERS,
-    "word": lambda text: alphanumeric(text, "*?"),
-    "trigram": lambda text: trigram(text, "*?"),
+    "word": lambda text: _alphanumeric(text, "*?"),
+    "trigram": lambda text: _trigram(text, "*?"),
 }
 """The tokenizers for the patterns of `Like`, which keep wildcards."""

@@ -38,10 +38,10 @@ def aggregate(
     tenant: str = arguments.get("tenant") or ""
     partition = collection.partition(tenant)
     path = None if arguments.get("groupBy") is None else parse_path(arguments["groupBy"])
-    documents = searched_documents(server, collection, tenant, arguments)
+    documents = _searched_documents(server, collection, tenant, arguments)
     everything = documents is None and path is None
     for name in selected:
-        check_property(collection, name, indexed=everything)
+        _check_property(collection, name, indexed=everything)
     if everything:
         return [AggregateResolver(collection, partition.documents.values(), None, exact=False)]
     objects = list(partition.inserted(partition.documents if documents is None else documents))
@@ -49,11 +49,11 @@ def aggregate(
         return [AggregateResolver(collection, objects, None, exact=True)]
     return [
         AggregateResolver(collection, members, {"path": list(path), "value": value}, exact=True)
-        for value, members in grouped(collection, objects, path, arguments.get("limit"))
+        for value, members in _grouped(collection, objects, path, arguments.get("limit"))
     ]
 
 
-def check_property(collection: Collection, name: str, *, indexed: bool) -> None:
+def _check_property(collection: Collection, name: str, *, indexed: bool) -> None:
     """Refuse a property without statistics. If nothing is searched, numbers need an index."""
     definition = collection.properties.get(name)
     if definition is None:
@@ -65,7 +65,7 @@ def check_property(collection: Collection, name: str, *, indexed: bool) -> None:
         raise Refusal(f"can't aggregate '{name}': set indexFilterable of the property to true")
 
 
-def searched_documents(
+def _searched_documents(
     server: Server, collection: Collection, tenant: str, arguments: Mapping[str, Any]
 ) -> AbstractSet[int] | None:
     """Return the documents that filter and search find, None without both."""
@@ -78,15 +78,15 @@ def searched_documents(
     if where is not None:
         allowed = matching(parse_filter(where, collection, server.store), collection, tenant, server.store)
     if hybrid is not None:
-        return hybrid_documents(server, collection, tenant, hybrid, allowed, limit)
+        return _hybrid_documents(server, collection, tenant, hybrid, allowed, limit)
     if near is None:
         return allowed
     if limit is None and near.within is None:
         raise Refusal(f"aggregates with {near.kind} need objectLimit, distance or certainty")
-    return {document for document, _ in nearest(server, collection, tenant, near, allowed, limit)}
+    return {document for document, _ in _nearest(server, collection, tenant, near, allowed, limit)}
 
 
-def nearest(
+def _nearest(
     server: Server,
     collection: Collection,
     tenant: str,
@@ -100,7 +100,7 @@ def nearest(
     return search.run(collection.partition(tenant), allowed, limit)
 
 
-def hybrid_documents(
+def _hybrid_documents(
     server: Server,
     collection: Collection,
     tenant: str,
@@ -118,7 +118,7 @@ def hybrid_documents(
     most = DEPTH if limit is None else limit
     near: list[tuple[int, float]] = []
     if hybrid.near is not None:
-        near = nearest(server, collection, tenant, hybrid.near, allowed, most)
+        near = _nearest(server, collection, tenant, hybrid.near, allowed, most)
     scored: list[tuple[int, float]] = []
     if hybrid.alpha < 1 and collection.searchable:
         wanted = bm25.keywords(collection, hybrid.text, (), argument.get("bm25SearchOperator"))
@@ -129,7 +129,7 @@ def hybrid_documents(
     return {document for document, _ in (*near, *scored)}
 
 
-def grouped(
+def _grouped(
     collection: Collection, objects: Iterable[StoredObject], path: Sequence[str], limit: int | None
 ) -> list[tuple[str, list[StoredObject]]]:
     """Group objects by the values of a property, the largest groups first, equal ones by value."""
@@ -219,7 +219,7 @@ class Statistics:
             low, high = ordered[middle - 1][0], ordered[middle][0]
             return date_text(low + (high - low) // 2)
         if name == "mode":
-            wanted = mode([instant for instant, _ in ordered])
+            wanted = _mode([instant for instant, _ in ordered])
             instant, text = next(pair for pair in ordered if pair[0] == wanted)
         else:
             place = {"minimum": 0, "maximum": -1, "median": (len(ordered) - 1) // 2}[name]
@@ -227,13 +227,13 @@ class Statistics:
         return text if self.exact else date_text(instant)
 
 
-def median(values: Sequence[float]) -> float:
+def _median(values: Sequence[float]) -> float:
     """Return the middle value, or the mean of the two in the middle."""
     ordered, middle = sorted(values), len(values) // 2
     return ordered[middle] if len(ordered) % 2 else (ordered[middle - 1] + ordered[middle]) / 2
 
 
-def mode(values: Sequence[float]) -> float:
+def _mode(values: Sequence[float]) -> float:
     """Return the most frequent value, the smallest of several."""
     counts = Counter(values)
     most = max(counts.values())
@@ -245,6 +245,6 @@ NUMBERS: Mapping[str, Callable[[Sequence[float]], float]] = {
     "maximum": max,
     "sum": sum,
     "mean": lambda values: sum(values) / len(values),
-    "median": median,
-    "mode": mode,
+    "median": _median,
+    "mode": _mode,
 }

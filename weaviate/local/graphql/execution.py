@@ -49,11 +49,11 @@ class Queries:
         short, vectors = extract_vectors(text)
         try:
             document = self.documents.get(short) or self._parse(text, short)
-            return execute(self.schema, document, Root(self.server), variables, operation, vectors)
+            return _execute(self.schema, document, Root(self.server), variables, operation, vectors)
         except InvalidQuery as invalid:
-            return {"errors": [{**formatted(error), "path": None} for error in invalid.errors]}
+            return {"errors": [{**_formatted(error), "path": None} for error in invalid.errors]}
         except RecursionError:
-            return {"errors": [formatted(GraphQLError(lacking("queries that are nested so deeply")))]}
+            return {"errors": [_formatted(GraphQLError(lacking("queries that are nested so deeply")))]}
 
     def _update_schema(self) -> None:
         """Build the GraphQL schema again if a class has changed."""
@@ -81,13 +81,13 @@ class Queries:
         return document
 
 
-def formatted(error: GraphQLError) -> dict[str, Any]:
+def _formatted(error: GraphQLError) -> dict[str, Any]:
     """Return an error in the server's form."""
     locations = [{"line": each.line, "column": each.column} for each in error.locations or ()]
     return {"locations": locations, "message": error.message, "path": error.path}
 
 
-def execute(
+def _execute(
     schema: GraphQLSchema,
     document: DocumentNode,
     root: Root,
@@ -103,17 +103,17 @@ def execute(
         vectors,
         dict(variables),
         operation,
-        field_resolver=resolve,
+        field_resolver=_resolve,
         type_resolver=lambda value, _info, _type: value.type_name,
     )
-    errors = [formatted(error) for error in executed.errors or ()]
+    errors = [_formatted(error) for error in executed.errors or ()]
     if executed.data is None and errors and errors[0]["path"] is None:
         return {"errors": errors}
-    data = plain_numbers(executed.data)
+    data = _plain_numbers(executed.data)
     return {"data": data, "errors": errors} if errors else {"data": data}
 
 
-def resolve(source: Any, info: GraphQLResolveInfo[Any], **arguments: Any) -> Any:
+def _resolve(source: Any, info: GraphQLResolveInfo[Any], **arguments: Any) -> Any:
     """Resolve a field with the method `resolve` of its parent."""
     try:
         return source.resolve(
@@ -123,14 +123,14 @@ def resolve(source: Any, info: GraphQLResolveInfo[Any], **arguments: Any) -> Any
         raise GraphQLError(refusal.message) from refusal
 
 
-def plain_numbers(value: Any) -> Any:
+def _plain_numbers(value: Any) -> Any:
     """Return JSON with numbers as the server writes them."""
     if type(value) is float:
         return json_number(value)
     if is_object(value):
-        return {name: plain_numbers(each) for name, each in value.items()}
+        return {name: _plain_numbers(each) for name, each in value.items()}
     if is_list(value):
-        return [plain_numbers(each) for each in value]
+        return [_plain_numbers(each) for each in value]
     return value
 
 
@@ -156,7 +156,7 @@ class Classes:
 
     def resolve(self, name: str, info: GraphQLResolveInfo[Any], arguments: Mapping[str, Any]) -> Sequence[Any]:
         """Return the results of one class."""
-        check_fragments(list(selections(info.field_nodes)))
+        _check_fragments(list(selections(info.field_nodes)))
         collection = self.server.store.find(name)
         if collection is None:
             raise Refusal(f"class '{name}' does not exist")
@@ -165,17 +165,17 @@ class Classes:
         return GetResolver(self.server, collection, arguments, info).results()
 
 
-def check_fragments(selected: Sequence[SelectionNode]) -> None:
+def _check_fragments(selected: Sequence[SelectionNode]) -> None:
     """Refuse fragments that the server can't follow: directly inside a class, and on Beacon."""
     if not all(isinstance(node, FieldNode) for node in selected):
         raise Refusal("fragments directly inside a class are not supported: select its properties")
-    if any(map(has_beacon_fragment, selected)):
+    if any(map(_has_beacon_fragment, selected)):
         raise Refusal("fragments on Beacon are not supported: use a fragment on the class of the target")
 
 
-def has_beacon_fragment(node: SelectionNode) -> bool:
+def _has_beacon_fragment(node: SelectionNode) -> bool:
     """Return True for a selection with a fragment on Beacon inside."""
     if isinstance(node, InlineFragmentNode) and node.type_condition and node.type_condition.name.value == "Beacon":
         return True
     inner = node.selection_set if isinstance(node, FieldNode | InlineFragmentNode) else None
-    return inner is not None and any(map(has_beacon_fragment, inner.selections))
+    return inner is not None and any(map(_has_beacon_fragment, inner.selections))

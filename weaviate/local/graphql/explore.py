@@ -48,7 +48,7 @@ def explore(server: Server, arguments: Mapping[str, Any], selected: AbstractSet[
     offset, limit = arguments.get("offset") or 0, arguments.get("limit") or DEFAULT_LIMIT
     if offset < 0 or limit < 0:
         raise Refusal("offset and limit must not be negative")
-    search = search_anywhere(server, near, collections)
+    search = _search_anywhere(server, near, collections)
     found: list[tuple[float, str, str]] = []
     for collection in collections:
         partition = collection.partition("")
@@ -58,10 +58,10 @@ def explore(server: Server, arguments: Mapping[str, Any], selected: AbstractSet[
             for document, distance in nearest
             if search.reaches(distance)
         ]
-    return [result(*each) for each in sorted(found)[offset : offset + limit]]
+    return [_result(*each) for each in sorted(found)[offset : offset + limit]]
 
 
-def search_anywhere(server: Server, near: Near, collections: Sequence[Collection]) -> VectorSearch:
+def _search_anywhere(server: Server, near: Near, collections: Sequence[Collection]) -> VectorSearch:
     """Look up the vector to search for in the first class that has it. An object without a vector has an empty one."""
     problem = Refusal("there is no class to search")
     for collection in collections:
@@ -77,7 +77,7 @@ def search_anywhere(server: Server, near: Near, collections: Sequence[Collection
     raise problem
 
 
-def result(distance: float, class_name: str, id: str) -> Members:
+def _result(distance: float, class_name: str, id: str) -> Members:
     """Return one result."""
     return Members(
         {

@@ -264,18 +264,18 @@ class GetResolver:
     def check_references(self, rows: Sequence[Row]) -> None:
         """Refuse results of a tenant with selected references to a class without this tenant, as the server does."""
         if self.tenant:
-            check_tenant(self.info, rows, list(selected_below(self.info, self.info.field_nodes)))
+            _check_tenant(self.info, rows, list(_selected_below(self.info, self.info.field_nodes)))
 
 
-def selected_below(info: GraphQLResolveInfo[Any], nodes: Sequence[FieldNode]) -> Iterator[FieldNode]:
+def _selected_below(info: GraphQLResolveInfo[Any], nodes: Sequence[FieldNode]) -> Iterator[FieldNode]:
     """Yield the fields selected of results, and of the hits of their groups."""
     for node in fields(info, selections(nodes)):
         yield node
         if node.name.value in ("_additional", "group", "hits"):
-            yield from selected_below(info, [node])
+            yield from _selected_below(info, [node])
 
 
-def check_tenant(info: GraphQLResolveInfo[Any], rows: Sequence[Row], selected: Sequence[FieldNode]) -> None:
+def _check_tenant(info: GraphQLResolveInfo[Any], rows: Sequence[Row], selected: Sequence[FieldNode]) -> None:
     """Refuse references to classes without the tenant of the rows, at every level."""
     steps = [
         (node.name.value, type_name, list(fields(info, inner.selections)))
@@ -293,4 +293,4 @@ def check_tenant(info: GraphQLResolveInfo[Any], rows: Sequence[Row], selected: S
             for reference in row.stored.properties.get(name, ())
             for found in row.target(type_name, parse_beacon(reference["beacon"]).id)
         ]
-        check_tenant(info, below, inner)
+        _check_tenant(info, below, inner)

@@ -71,9 +71,9 @@ def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collecti
         value = row.stored.properties.get(name)
         if is_reference(definition):
             return [each["beacon"] for each in value or ()] or [""]
-        return [json_text(each) for each in (value if is_list(value) else [value])] or [""]
+        return [_json_text(each) for each in (value if is_list(value) else [value])] or [""]
 
-    return grouped(rows, name, group_by, values)
+    return _grouped(rows, name, group_by, values)
 
 
 def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[GroupResolver]:
@@ -88,10 +88,10 @@ def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection:
         value = row.stored.properties.get(name)
         return [each for each in (value if is_list(value) else [value]) if each]
 
-    return grouped(rows, name, group_by, values)
+    return _grouped(rows, name, group_by, values)
 
 
-def grouped(
+def _grouped(
     rows: Sequence[Row], name: str, group_by: Mapping[str, Any], values: Callable[[Row], Iterable[str]]
 ) -> list[GroupResolver]:
     """Collect groups in the order of their first hits, up to the limits in `groupBy`.
@@ -110,7 +110,7 @@ def grouped(
     return [GroupResolver(position, name, value, hits) for position, (value, hits) in enumerate(found.items())]
 
 
-def json_text(value: Any) -> str:
+def _json_text(value: Any) -> str:
     """Return the text of a value in a group: JSON without the quotes of texts."""
     if is_object(value):
         return orjson.dumps(value, option=orjson.OPT_SORT_KEYS).decode()
@@ -138,18 +138,18 @@ def merge_similar(rows: Sequence[Row], group: Mapping[str, Any]) -> list[Row]:
     """Return one row for each cluster of similar vectors: the first one (closest), or a merged one (merge)."""
     if group.get("type") is None:
         raise Refusal("group needs a type: closest or merge")
-    found = clusters(rows, group["force"])
-    return [cluster[0] if group["type"] == "closest" else merged_row(cluster) for cluster in found]
+    found = _clusters(rows, group["force"])
+    return [cluster[0] if group["type"] == "closest" else _merged_row(cluster) for cluster in found]
 
 
-def clusters(rows: Iterable[Row], force: float) -> list[list[Row]]:
+def _clusters(rows: Iterable[Row], force: float) -> list[list[Row]]:
     """Put each row into the first cluster that has a vector closer than the force."""
     found: list[list[tuple[Row, array[float] | None]]] = []
     for row in rows:
         vector = row.partition.vector(row.stored.document, "")
         for cluster in found:
             if vector is not None and any(
-                other is not None and half_cosine(vector, other) < force for _, other in cluster
+                other is not None and _half_cosine(vector, other) < force for _, other in cluster
             ):
                 cluster.append((row, vector))
                 break
@@ -158,19 +158,19 @@ def clusters(rows: Iterable[Row], force: float) -> list[list[Row]]:
     return [[row for row, _ in cluster] for cluster in found]
 
 
-def half_cosine(one: array[float], other: array[float]) -> float:
+def _half_cosine(one: array[float], other: array[float]) -> float:
     """Return the cosine distance scaled to 0 to 1. It is 1 for zero vectors."""
     lengths = sqrt(sum(a * a for a in one) * sum(b * b for b in other))
     return (1 - sum(a * b for a, b in zip(one, other, strict=True)) / lengths) / 2 if lengths else 1.0
 
 
-def merged_row(cluster: Sequence[Row]) -> Row:
+def _merged_row(cluster: Sequence[Row]) -> Row:
     """Merge rows into one without an id, with the mean of their vectors."""
     first = cluster[0]
     properties: dict[str, Any] = {}
     for name, definition in first.collection.properties.items():
         given = [row.stored.properties.get(name) for row in cluster]
-        value = merged_value(definition, [each for each in given if each is not None])
+        value = _merged_value(definition, [each for each in given if each is not None])
         if value is not None:
             properties[name] = value
     found = [row.partition.vector(row.stored.document, "") for row in cluster]
@@ -180,7 +180,7 @@ def merged_row(cluster: Sequence[Row]) -> Row:
     return replace(first, stored=StoredObject("", -1, 0, 0, properties), distance=distance, vector=float32s(mean))
 
 
-def merged_value(definition: Mapping[str, Any], values: Sequence[Any]) -> Any:
+def _merged_value(definition: Mapping[str, Any], values: Sequence[Any]) -> Any:
     """Merge the values of a property. None for types that can't be merged."""
     data_type: str = definition["dataType"][0]
     if not values:
@@ -196,22 +196,22 @@ def merged_value(definition: Mapping[str, Any], values: Sequence[Any]) -> Any:
     return []
 
 
-def merged_text(values: Sequence[str]) -> str:
+def _merged_text(values: Sequence[str]) -> str:
     """Return the first text, with the other ones in parentheses."""
     first, *others = dict.fromkeys(values)
     return f"{first} ({', '.join(others)})" if others else first
 
 
-def merged_geo(values: Sequence[Mapping[str, float]]) -> dict[str, float]:
+def _merged_geo(values: Sequence[Mapping[str, float]]) -> dict[str, float]:
     """Return the mean of coordinates."""
     return {axis: sum(each[axis] for each in values) / len(values) for axis in ("latitude", "longitude")}
 
 
 MERGED: Mapping[str, Callable[[Sequence[Any]], Any]] = {
-    **dict.fromkeys(("text", "date", "uuid", "blob"), merged_text),
+    **dict.fromkeys(("text", "date", "uuid", "blob"), _merged_text),
     "number": lambda values: sum(values) / len(values),
     "int": lambda values: int(sum(values) / len(values)),
     "boolean": lambda values: sum(values) * 2 >= len(values),
-    "geoCoordinates": merged_geo,
+    "geoCoordinates": _merged_geo,
     "object[]": lambda _values: [],
 }

@@ -65,10 +65,10 @@ def hybrid_argument(argument: Mapping[str, Any]) -> HybridSearch:
     if own.get("targetVectors") or own.get("targets"):
         raise Refusal("set targetVectors of hybrid, not of the search in it")
     name = "vector,hybridVector" if near_vector is None and near_text is None else "vector,nearVector"
-    return HybridSearch(argument, alpha, near_of(argument, near_vector, near_text) if alpha > 0 else None, name)
+    return HybridSearch(argument, alpha, _near_of(argument, near_vector, near_text) if alpha > 0 else None, name)
 
 
-def near_of(
+def _near_of(
     argument: Mapping[str, Any], near_vector: Mapping[str, Any] | None, near_text: Mapping[str, Any] | None
 ) -> Near:
     """Return the vector search of a hybrid one."""

@@ -64,16 +64,16 @@ def near_argument(arguments: Mapping[str, Any]) -> Near | None:
         raise Refusal("nearVector needs vector or vectorPerTarget")
     if argument.get("certainty") is not None and argument.get("distance") is not None:
         raise Refusal(f"{near.kind} takes either certainty or distance, got both")
-    weights_of(near.targets, mapping(argument.get("targets")))
+    _weights_of(near.targets, mapping(argument.get("targets")))
     for name, vectors in per_target.items():
-        if is_several(vectors) and len(vectors) != list(near.targets).count(name):
+        if _is_several(vectors) and len(vectors) != list(near.targets).count(name):
             raise Refusal(
                 f"vectorPerTarget has {len(vectors)} vectors for '{name}': targetVectors must name it as often"
             )
     return near
 
 
-def weights_of(names: Sequence[str], combined: Mapping[str, Any]) -> list[float]:
+def _weights_of(names: Sequence[str], combined: Mapping[str, Any]) -> list[float]:
     """Return the weight of each target vector."""
     method, given = combined.get("combinationMethod"), mapping(combined.get("weights"))
     if method == "average":
@@ -89,7 +89,7 @@ def weights_of(names: Sequence[str], combined: Mapping[str, Any]) -> list[float]
     return weights
 
 
-def is_several(vectors: Any) -> bool:
+def _is_several(vectors: Any) -> bool:
     """Return True for a list of vectors."""
     return is_list(vectors) and bool(vectors) and is_list(vectors[0])
 
@@ -138,7 +138,7 @@ class VectorSearch:
             return nearest(partition, name, metric, self.vectors[0], allowed, within, limit)
         found = self._combined(partition, allowed, limit)
         pairs = [(document, distance) for document, distance in found.items() if within is None or distance <= within]
-        return by_distance(pairs)[:limit]
+        return _by_distance(pairs)[:limit]
 
     def reaches(self, distance: float) -> bool:
         """Return True for a distance within the threshold."""
@@ -171,16 +171,16 @@ class VectorSearch:
         common = met.intersection(*found)
         found = [{document: each[document] for document in common} for each in found]
         if self.method == "relativeScore":
-            found = list(map(normalized, found))
-        return {document: weighted_sum(self.weights, [each[document] for each in found]) for document in common}
+            found = list(map(_normalized, found))
+        return {document: _weighted_sum(self.weights, [each[document] for each in found]) for document in common}
 
 
-def by_distance(pairs: Sequence[tuple[int, float]]) -> list[tuple[int, float]]:
+def _by_distance(pairs: Sequence[tuple[int, float]]) -> list[tuple[int, float]]:
     """Sort documents by distance, equal ones by insertion."""
     return sorted(pairs, key=lambda pair: (pair[1], pair[0]))
 
 
-def weighted_sum(weights: Sequence[float], distances: Sequence[float]) -> float:
+def _weighted_sum(weights: Sequence[float], distances: Sequence[float]) -> float:
     """Return the weighted sum in float32."""
     total = 0.0
     for weight, distance in zip(weights, distances, strict=True):
@@ -188,7 +188,7 @@ def weighted_sum(weights: Sequence[float], distances: Sequence[float]) -> float:
     return total
 
 
-def normalized(found: Mapping[int, float]) -> dict[int, float]:
+def _normalized(found: Mapping[int, float]) -> dict[int, float]:
     """Scale distances to 0 for the smallest and 1 for the largest. Equal ones are 1."""
     least, greatest = min(found.values(), default=0.0), max(found.values(), default=0.0)
     spread = greatest - least
@@ -200,23 +200,23 @@ def vector_search(near: Near, server: Server, collection: Collection, tenant: st
     check_targets(collection, near.targets)
     names = tuple(near.targets or collection.searched_vectors)
     if near.kind == "nearText":
-        vectors = [text_vector(near.argument, names, server, collection, tenant)] * len(names)
+        vectors = [_text_vector(near.argument, names, server, collection, tenant)] * len(names)
     elif near.kind == "nearObject":
-        vectors = [object_vector(near.argument, name, server, collection, tenant) for name in names]
+        vectors = [_object_vector(near.argument, name, server, collection, tenant) for name in names]
     else:
-        vectors = [given_vector(near.argument, name, names[:place].count(name)) for place, name in enumerate(names)]
+        vectors = [_given_vector(near.argument, name, names[:place].count(name)) for place, name in enumerate(names)]
     combined = mapping(near.argument.get("targets"))
     method = combined.get("combinationMethod") or "minimum"
-    return VectorSearch(collection, names, vectors, method, weights_of(names, combined), near.within)
+    return VectorSearch(collection, names, vectors, method, _weights_of(names, combined), near.within)
 
 
-def given_vector(argument: Mapping[str, Any], name: str, occurrence: int) -> array[float]:
+def _given_vector(argument: Mapping[str, Any], name: str, occurrence: int) -> array[float]:
     """Return the vector that nearVector has for a target vector, which may be named several times."""
     per_target: Mapping[str, Any] | None = argument.get("vectorPerTarget")
     vector: Any = argument.get("vector") if per_target is None else per_target.get(name)
     if vector is None:
         raise Refusal(f"vectorPerTarget has no vector for '{name}'")
-    if is_several(vector):
+    if _is_several(vector):
         if per_target is None:
             raise Refusal(lacking("vectors that are lists of vectors"))
         vector = vector[occurrence]
@@ -229,7 +229,7 @@ class NoVector(Refusal):
     """The object of nearObject has no vector."""
 
 
-def object_vector(
+def _object_vector(
     argument: Mapping[str, Any], name: str, server: Server, collection: Collection, tenant: str
 ) -> array[float]:
     """Return a vector of the object that `id` or `beacon` names."""
@@ -247,11 +247,11 @@ def object_vector(
     return vector
 
 
-def text_vector(
+def _text_vector(
     argument: Mapping[str, Any], names: Sequence[str], server: Server, collection: Collection, tenant: str
 ) -> array[float]:
     """Return the vector of the concepts, moved towards and away from other texts and objects."""
-    check_vectorized(collection, names)
+    _check_vectorized(collection, names)
     vectorizer = require_vectorizer(server.vectorizer, collection)
     vector = vectorizer.mean_vector(sequence(argument.get("concepts")) or [""])
     for name, sign in (("moveTo", 1), ("moveAwayFrom", -1)):
@@ -261,13 +261,13 @@ def text_vector(
             continue
         concepts = sequence(move.get("concepts"))
         others = [vectorizer.mean_vector(concepts)] if concepts else []
-        others += [object_vector(each, names[0], server, collection, tenant) for each in objects(move.get("objects"))]
+        others += [_object_vector(each, names[0], server, collection, tenant) for each in objects(move.get("objects"))]
         if others:
-            vector = moved(vector, mean(others), force, sign)
+            vector = _moved(vector, mean(others), force, sign)
     return vector
 
 
-def check_vectorized(collection: Collection, names: Sequence[str]) -> None:
+def _check_vectorized(collection: Collection, names: Sequence[str]) -> None:
     """Refuse texts for vectors that no vectorizer makes."""
     if not set(names) <= set(collection.vectorized):
         raise Refusal(
@@ -276,7 +276,7 @@ def check_vectorized(collection: Collection, names: Sequence[str]) -> None:
         )
 
 
-def moved(vector: array[float], target: array[float], force: float, sign: int) -> array[float]:
+def _moved(vector: array[float], target: array[float], force: float, sign: int) -> array[float]:
     """Move a vector towards a target (sign 1), or away from it (sign -1). A force of 1 goes half of the way."""
     if len(vector) != len(target):
         raise Refusal(f"can't move a vector with {len(vector)} dimensions to one with {len(target)}")

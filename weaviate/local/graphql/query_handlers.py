@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 def query(server: Server, request: LocalRequest) -> LocalResponse:
     """Answer POST /v1/graphql."""
-    return LocalResponse(200, result(server, mapping(request.body)))
+    return LocalResponse(200, _result(server, mapping(request.body)))
 
 
 def query_batch(server: Server, request: LocalRequest) -> LocalResponse:
@@ -23,18 +23,18 @@ def query_batch(server: Server, request: LocalRequest) -> LocalResponse:
     bodies = objects(request.body)
     if not bodies:
         raise ServerError(422, {"error": None})
-    return LocalResponse(200, [result_or_error(server, body) for body in bodies])
+    return LocalResponse(200, [_result_or_error(server, body) for body in bodies])
 
 
-def result_or_error(server: Server, body: dict[str, Any]) -> dict[str, Any]:
+def _result_or_error(server: Server, body: dict[str, Any]) -> dict[str, Any]:
     """Return the result of one query of a batch."""
     try:
-        return result(server, body)
+        return _result(server, body)
     except Refusal as refusal:
         return {"errors": [{"locations": None, "message": refusal.message, "path": None}]}
 
 
-def result(server: Server, body: dict[str, Any]) -> dict[str, Any]:
+def _result(server: Server, body: dict[str, Any]) -> dict[str, Any]:
     """Return `data`, `errors` or both."""
     variables: Any = body.get("variables")
     if not body.get("query"):

@@ -75,23 +75,23 @@ class Members:
         value = self.values.get(name)
         kind = cast("object", get_named_type(cast("Any", info).return_type))
         if value is not None and kind is GraphQLInt:
-            return graphql_int(value)
-        return resolvable(value)
+            return _graphql_int(value)
+        return _resolvable(value)
 
 
-def resolvable(value: Any) -> Any:
+def _resolvable(value: Any) -> Any:
     """Return a value in which mappings are `Members`, and numbers are floats, as graphql-core needs large ones."""
     if is_object(value):
         return Members(value)
     if is_list(value) and value and type(value[0]) in (dict, int, float):
-        return list(map(resolvable, value))
+        return list(map(_resolvable, value))
     return float(value) if type(value) is int else value
 
 
-def graphql_int(value: Any) -> Any:
+def _graphql_int(value: Any) -> Any:
     """Return integers, or null for those beyond the 32 bits of GraphQL."""
     if is_list(value):
-        return [graphql_int(each) for each in value]
+        return [_graphql_int(each) for each in value]
     return value if -LARGEST_INT - 1 <= value <= LARGEST_INT else None
 
 
@@ -131,10 +131,10 @@ class Row:
             return None
         data_type: str = definition["dataType"][0]
         if data_type.startswith("int"):
-            return graphql_int(value)
+            return _graphql_int(value)
         if data_type == "phoneNumber":
             return Members({"defaultCountry": "", **value})
-        return resolvable(value)
+        return _resolvable(value)
 
     def _has_value(self, names: set[str]) -> bool:
         """Return True if one of these fields of `_additional` has a value."""

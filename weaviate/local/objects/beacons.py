@@ -50,7 +50,7 @@ def is_uri(text: str) -> bool:
 
 def parse(beacon: str) -> BeaconTarget:
     """Return the target of a beacon."""
-    host, names = split(beacon)
+    host, names = _split(beacon)
     if len(names) not in (1, 2) or not UUID.fullmatch(names[-1]):
         raise Refusal(f"'{beacon}' is not a valid beacon: use weaviate://localhost/<class>/<uuid>")
     return BeaconTarget(host, names[0] if len(names) == 2 else "", names[-1].lower())
@@ -58,13 +58,13 @@ def parse(beacon: str) -> BeaconTarget:
 
 def parse_source(beacon: str) -> tuple[str, str, str]:
     """Return class, id and property of the source of a reference."""
-    _, names = split(beacon)
+    _, names = _split(beacon)
     if len(names) != 3 or not UUID.fullmatch(names[1]) or not names[0][:1].isupper() or not names[2]:
         raise Refusal(f"'{beacon}' is not a valid source: use weaviate://localhost/<Class>/<uuid>/<property>")
     return names[0], names[1].lower(), names[2]
 
 
-def split(beacon: str) -> tuple[str, list[str]]:
+def _split(beacon: str) -> tuple[str, list[str]]:
     """Return the host and the path segments of a beacon."""
     try:
         parts = urlsplit(beacon)

@@ -37,18 +37,18 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
         and collection is not None
         and not (tenant and collection.multi_tenant and tenant not in collection.tenants)
     ):
-        check_new(collection, tenant, id)
+        _check_new(collection, tenant, id)
     draft = prepare(server, body)
     add_vectors(server.vectorizer, [draft])
     stored = server.store.put(draft.collection, tenant, id, draft.properties, draft.vectors)
-    shown = {**show(draft.collection, stored, tenant), **show_given_vectors(draft.vectors, body)}
+    shown = {**_show(draft.collection, stored, tenant), **show_given_vectors(draft.vectors, body)}
     shown["id"] = (body.get("id") or id).lower()
     if body.get("additional"):
         shown["additional"] = body["additional"]
     return LocalResponse(200, shown)
 
 
-def check_new(collection: Collection, tenant: str, id: str) -> None:
+def _check_new(collection: Collection, tenant: str, id: str) -> None:
     """Check that no object has the id."""
     if id in collection.partition(tenant).objects:
         raise Refusal(f"id '{id}' already exists")
@@ -70,7 +70,7 @@ def validate(server: Server, request: LocalRequest) -> LocalResponse:
 
 def list_objects(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /objects: a page of the objects of one class, or of all."""
-    include = included(request)
+    include = _included(request)
     offset, limit = request.integer("offset") or 0, request.integer("limit")
     if limit is None:
         limit = server.settings.default_limit
@@ -81,7 +81,7 @@ def list_objects(server: Server, request: LocalRequest) -> LocalResponse:
         collection = server.store.find(name)
         if collection is None:
             raise empty(404)
-        page = [(collection, stored) for stored in page_of(server, collection, request, offset, limit)]
+        page = [(collection, stored) for stored in _page_of(server, collection, request, offset, limit)]
     elif request.query.get("after"):
         raise Refusal("after needs a class: set the query parameter class", 500)
     else:
@@ -92,7 +92,7 @@ def list_objects(server: Server, request: LocalRequest) -> LocalResponse:
             for stored in collection.partitions[request.tenant].listed()
         )
         page = list(islice(every, offset, offset + limit))
-    shown = [show(*each, request.tenant, include) | {"vectorWeights": None} for each in page]
+    shown = [_show(*each, request.tenant, include) | {"vectorWeights": None} for each in page]
     if name:
         for each in shown:
             each.pop("tenant", None)
@@ -100,7 +100,7 @@ def list_objects(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, {"deprecations": [] if name else None, "objects": shown, **total})
 
 
-def page_of(
+def _page_of(
     server: Server, collection: Collection, request: LocalRequest, offset: int, limit: int
 ) -> Iterable[StoredObject]:
     """Return a page of the objects of a class."""
@@ -120,12 +120,12 @@ def page_of(
     return partition.listed(offset, limit)
 
 
-def tenant_of(request: LocalRequest) -> str:
+def _tenant_of(request: LocalRequest) -> str:
     """Return the tenant of the request. A path without a class can't have one."""
     return request.tenant if "className" in request.path else ""
 
 
-def find_object(server: Server, request: LocalRequest) -> tuple[Collection, StoredObject]:
+def _find_object(server: Server, request: LocalRequest) -> tuple[Collection, StoredObject]:
     """Return the object of the path. Raises status 404 without a body if it does not exist."""
     id = check_id(request.path["id"])
     if "className" in request.path:
@@ -142,21 +142,21 @@ def find_object(server: Server, request: LocalRequest) -> tuple[Collection, Stor
 def get(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /objects/{className}/{id}, and without the class."""
     check_id(request.path["id"])
-    include = included(request)
+    include = _included(request)
     request.check_consistency()
     try:
-        collection, stored = find_object(server, request)
+        collection, stored = _find_object(server, request)
     except ServerError as error:
         if "vector" not in include or "className" in request.path:
             raise
         raise Refusal(f"no object has the id '{request.path['id']}'", 400) from error
-    shown = show(collection, stored, tenant_of(request), include)
+    shown = _show(collection, stored, _tenant_of(request), include)
     return LocalResponse(200, shown | {"vectorWeights": None})
 
 
 def head(server: Server, request: LocalRequest) -> LocalResponse:
     """HEAD /objects/{className}/{id}, and without the class."""
-    find_object(server, request)
+    _find_object(server, request)
     return LocalResponse(204)
 
 
@@ -181,7 +181,7 @@ def replace(server: Server, request: LocalRequest) -> LocalResponse:
     draft.keep_vectors(partition, partition.objects[id])
     add_vectors(server.vectorizer, [draft])
     stored = server.store.put(collection, tenant, id, draft.properties, draft.vectors)
-    return LocalResponse(200, {**show(collection, stored, tenant), **show_given_vectors(draft.vectors, body)})
+    return LocalResponse(200, {**_show(collection, stored, tenant), **show_given_vectors(draft.vectors, body)})
 
 
 def update(server: Server, request: LocalRequest) -> LocalResponse:
@@ -226,48 +226,48 @@ def delete(server: Server, request: LocalRequest) -> LocalResponse:
         if collection is None:
             raise Refusal(f"class '{request.path['className']}' does not exist", 500)
     else:
-        collection, _ = find_object(server, request)
-    server.store.remove(collection, tenant_of(request), id)
+        collection, _ = _find_object(server, request)
+    server.store.remove(collection, _tenant_of(request), id)
     return LocalResponse(204)
 
 
 def add_reference(server: Server, request: LocalRequest) -> LocalResponse:
     """POST .../references/{propertyName}. A reference can be there twice."""
-    (given,) = check_beacons(request, [mapping(request.body)])
-    collection = source_class(server, request)
-    name, target = check_target(server, request, collection, given)
-    stored = source_object(collection, request)
-    write_references(server, request, collection, stored, name, [*stored.properties.get(name, []), target.stored])
+    (given,) = _check_beacons(request, [mapping(request.body)])
+    collection = _source_class(server, request)
+    name, target = _check_target(server, request, collection, given)
+    stored = _source_object(collection, request)
+    _write_references(server, request, collection, stored, name, [*stored.properties.get(name, []), target.stored])
     return LocalResponse(200)
 
 
 def replace_references(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT .../references/{propertyName}."""
-    given = check_beacons(request, objects(request.body))
-    collection = source_class(server, request)
-    stored = source_object(collection, request)
-    name = reference_property(collection, request)["name"]
-    targets = [check_target(server, request, collection, each)[1] for each in given]
-    write_references(server, request, collection, stored, name, [target.stored for target in targets])
+    given = _check_beacons(request, objects(request.body))
+    collection = _source_class(server, request)
+    stored = _source_object(collection, request)
+    name = _reference_property(collection, request)["name"]
+    targets = [_check_target(server, request, collection, each)[1] for each in given]
+    _write_references(server, request, collection, stored, name, [target.stored for target in targets])
     return LocalResponse(200)
 
 
 def delete_reference(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE .../references/{propertyName}. Removes all equal references. A missing one is no error."""
-    (given,) = check_beacons(request, [mapping(request.body)])
-    collection = source_class(server, request)
+    (given,) = _check_beacons(request, [mapping(request.body)])
+    collection = _source_class(server, request)
     target = parse(given)
-    stored = source_object(collection, request)
-    definition = reference_property(collection, request)
+    stored = _source_object(collection, request)
+    definition = _reference_property(collection, request)
     deleted = classed(target, definition).beacon
     before: list[dict[str, str]] = stored.properties.get(definition["name"], [])
     after = [each for each in before if each["beacon"] != deleted]
     if len(after) != len(before):
-        write_references(server, request, collection, stored, definition["name"], after)
+        _write_references(server, request, collection, stored, definition["name"], after)
     return LocalResponse(204)
 
 
-def check_beacons(request: LocalRequest, bodies: list[dict[str, Any]]) -> list[str]:
+def _check_beacons(request: LocalRequest, bodies: list[dict[str, Any]]) -> list[str]:
     """Return the beacons of the request, which must be URIs."""
     beacons: list[str] = [body.get("beacon") or "" for body in bodies]
     for beacon in beacons:
@@ -277,26 +277,26 @@ def check_beacons(request: LocalRequest, bodies: list[dict[str, Any]]) -> list[s
     return beacons
 
 
-def source_class(server: Server, request: LocalRequest) -> Collection:
+def _source_class(server: Server, request: LocalRequest) -> Collection:
     """Return the class of the path, or of its object if the path has no class."""
     check_id(request.path["id"])
     if "className" not in request.path:
-        return find_object(server, request)[0]
+        return _find_object(server, request)[0]
     collection = server.store.find(request.path["className"])
     if collection is None:
         raise Refusal(f"class '{request.path['className']}' does not exist")
     return collection
 
 
-def source_object(collection: Collection, request: LocalRequest) -> StoredObject:
+def _source_object(collection: Collection, request: LocalRequest) -> StoredObject:
     """Return the object of the path."""
-    stored = collection.partition(tenant_of(request)).objects.get(check_id(request.path["id"]))
+    stored = collection.partition(_tenant_of(request)).objects.get(check_id(request.path["id"]))
     if stored is None:
         raise empty(404)
     return stored
 
 
-def reference_property(collection: Collection, request: LocalRequest) -> Mapping[str, Any]:
+def _reference_property(collection: Collection, request: LocalRequest) -> Mapping[str, Any]:
     """Return the definition of the property of the path, which must be a reference."""
     name = request.path["propertyName"]
     definition = collection.properties.get(uncapitalised(name))
@@ -307,21 +307,21 @@ def reference_property(collection: Collection, request: LocalRequest) -> Mapping
     return definition
 
 
-def check_target(
+def _check_target(
     server: Server, request: LocalRequest, collection: Collection, beacon: str
 ) -> tuple[str, BeaconTarget]:
     """Return the name of the reference property, and the target of a beacon, which must exist."""
-    definition = reference_property(collection, request)
+    definition = _reference_property(collection, request)
     target = parse(beacon)
     if target.host != "localhost":
         raise Refusal(f"the host of a beacon must be localhost, got '{target.host}'")
     target = classed(target, definition)
-    if not exists(server.store, target, tenant_of(request)):
+    if not exists(server.store, target, _tenant_of(request)):
         raise Refusal(f"the reference points to {target.beacon}, which does not exist")
     return definition["name"], target
 
 
-def write_references(
+def _write_references(
     server: Server,
     request: LocalRequest,
     collection: Collection,
@@ -330,11 +330,11 @@ def write_references(
     references: list[Any],
 ) -> None:
     """Store an object with other references."""
-    vectors = collection.partition(tenant_of(request)).vectors(stored.document)
-    server.store.put(collection, tenant_of(request), stored.id, {**stored.properties, name: references}, vectors)
+    vectors = collection.partition(_tenant_of(request)).vectors(stored.document)
+    server.store.put(collection, _tenant_of(request), stored.id, {**stored.properties, name: references}, vectors)
 
 
-def included(request: LocalRequest) -> Sequence[str]:
+def _included(request: LocalRequest) -> Sequence[str]:
     """Return the additional properties that the response must have."""
     wanted = request.listed("include")
     if unknown := set(wanted) - {"vector", "classification", "interpretation"}:
@@ -342,7 +342,7 @@ def included(request: LocalRequest) -> Sequence[str]:
     return wanted
 
 
-def show(collection: Collection, stored: StoredObject, tenant: str, include: Sequence[str] = ()) -> dict[str, Any]:
+def _show(collection: Collection, stored: StoredObject, tenant: str, include: Sequence[str] = ()) -> dict[str, Any]:
     """Return an object as the API shows it."""
     shown: dict[str, Any] = {
         "class": collection.name,

@@ -115,13 +115,13 @@ def convert_properties(body: Body, collection: Collection, store: Store) -> dict
         if definition is None:
             raise missing_property(name, collection.name)
         if is_reference(definition):
-            converted[name] = convert_references(value, definition, body.get("tenant") or "", store)
+            converted[name] = _convert_references(value, definition, body.get("tenant") or "", store)
         else:
             converted[name] = convert_value(value, definition, f"{collection.name}.{name}")
     return converted
 
 
-def convert_references(value: Any, definition: Mapping[str, Any], tenant: str, store: Store) -> list[dict[str, str]]:
+def _convert_references(value: Any, definition: Mapping[str, Any], tenant: str, store: Store) -> list[dict[str, str]]:
     """Return references, whose targets must exist."""
     if not is_list(value):
         raise Refusal(f"a reference property must be a list of beacons, got {excerpt(value)}")

@@ -28,69 +28,69 @@ RFC3339 = re.compile(
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 
-def wrong_type(place: str, wanted: str, value: Any) -> Refusal:
+def _wrong_type(place: str, wanted: str, value: Any) -> Refusal:
     """Return the error for a value that a property can't hold."""
     return Refusal(f"{place} must be {wanted}, got {excerpt(value)}")
 
 
-def text(value: Any, place: str) -> str:
+def _text(value: Any, place: str) -> str:
     """Return a string."""
     if not isinstance(value, str):
-        raise wrong_type(place, "a string", value)
+        raise _wrong_type(place, "a string", value)
     return value
 
 
-def integer(value: Any, place: str) -> float:
+def _integer(value: Any, place: str) -> float:
     """Return an integer of 64 bits. It is stored as float64, which has 53 bits."""
     if type(value) is not int or not -(2**63) <= value < 2**63:
-        raise wrong_type(place, "an integer", value)
+        raise _wrong_type(place, "an integer", value)
     return json_number(float(value))
 
 
-def number(value: Any, place: str) -> float:
+def _number(value: Any, place: str) -> float:
     """Return a number."""
     if type(value) is not float and type(value) is not int:
-        raise wrong_type(place, "a number", value)
+        raise _wrong_type(place, "a number", value)
     return json_number(float(value))
 
 
-def boolean(value: Any, place: str) -> bool:
+def _boolean(value: Any, place: str) -> bool:
     """Return a boolean."""
     if not isinstance(value, bool):
-        raise wrong_type(place, "a boolean", value)
+        raise _wrong_type(place, "a boolean", value)
     return value
 
 
-def date(value: Any, place: str) -> str:
+def _date(value: Any, place: str) -> str:
     """Return a date with a time zone."""
     parsed = parse_date(value) if isinstance(value, str) else None
     if parsed is None:
-        raise wrong_type(place, "an RFC 3339 date like 2024-01-31T12:00:00Z", value)
+        raise _wrong_type(place, "an RFC 3339 date like 2024-01-31T12:00:00Z", value)
     return parsed[1]
 
 
-def uuid(value: Any, place: str) -> str:
+def _uuid(value: Any, place: str) -> str:
     """Return a UUID in its canonical form."""
     try:
-        return parse_uuid(text(value, place))
+        return parse_uuid(_text(value, place))
     except Refusal as refusal:
-        raise wrong_type(place, "a UUID", value) from refusal
+        raise _wrong_type(place, "a UUID", value) from refusal
 
 
-def geo(value: Any, place: str) -> dict[str, float]:
+def _geo(value: Any, place: str) -> dict[str, float]:
     """Return coordinates in float32. Their range is not checked, as on the server."""
     if not is_object(value):
-        raise wrong_type(place, "an object with latitude and longitude", value)
+        raise _wrong_type(place, "an object with latitude and longitude", value)
     names = ("latitude", "longitude")
-    given = [number(value.get(name), f"{place}.{name}") for name in names]
+    given = [_number(value.get(name), f"{place}.{name}") for name in names]
     return dict(zip(names, map(shortest_float, float32s(given)), strict=True))
 
 
-def phone(value: Any, place: str) -> dict[str, Any]:
+def _phone(value: Any, place: str) -> dict[str, Any]:
     """Return a phone number with its country code and formatted forms."""
     given, country = (value.get("input"), value.get("defaultCountry")) if is_object(value) else (None, None)
     if not isinstance(given, str) or not isinstance(country, str | None):
-        raise wrong_type(place, "an object with input and optionally defaultCountry", value)
+        raise _wrong_type(place, "an object with input and optionally defaultCountry", value)
     try:
         library: Any = import_module("phonenumbers")
     except ImportError as error:
@@ -114,21 +114,21 @@ def phone(value: Any, place: str) -> dict[str, Any]:
     }
 
 
-def blob(value: Any, place: str) -> str:
+def _blob(value: Any, place: str) -> str:
     """Return base64 data."""
     try:
         valid = isinstance(value, str) and bool(base64.b64decode(value, validate=True))
     except (binascii.Error, ValueError):
         valid = False
     if not valid:
-        raise wrong_type(place, "base64 data that is not empty", value)
+        raise _wrong_type(place, "base64 data that is not empty", value)
     return str(value)
 
 
-def nested(value: Any, definition: Mapping[str, Any], place: str) -> dict[str, Any]:
+def _nested(value: Any, definition: Mapping[str, Any], place: str) -> dict[str, Any]:
     """Return an object inside an object. Nulls stay."""
     if not is_object(value):
-        raise wrong_type(place, "an object", value)
+        raise _wrong_type(place, "an object", value)
     definitions: dict[str, Any] = {each["name"]: each for each in definition["nestedProperties"]}
     for name in value:
         if name not in definitions:
@@ -140,15 +140,15 @@ def nested(value: Any, definition: Mapping[str, Any], place: str) -> dict[str, A
 
 
 CONVERTERS: Mapping[str, Callable[[Any, str], Any]] = {
-    "text": text,
-    "int": integer,
-    "number": number,
-    "boolean": boolean,
-    "date": date,
-    "uuid": uuid,
-    "geoCoordinates": geo,
-    "phoneNumber": phone,
-    "blob": blob,
+    "text": _text,
+    "int": _integer,
+    "number": _number,
+    "boolean": _boolean,
+    "date": _date,
+    "uuid": _uuid,
+    "geoCoordinates": _geo,
+    "phoneNumber": _phone,
+    "blob": _blob,
 }
 
 
@@ -158,12 +158,12 @@ def convert_value(value: Any, definition: Mapping[str, Any], place: str) -> Any:
     base = data_type.removesuffix("[]")
 
     def convert(each: Any) -> Any:
-        return nested(each, definition, place) if base == "object" else CONVERTERS[base](each, place)
+        return _nested(each, definition, place) if base == "object" else CONVERTERS[base](each, place)
 
     if base == data_type:
         return convert(value)
     if not is_list(value):
-        raise wrong_type(place, "a list", value)
+        raise _wrong_type(place, "a list", value)
     return [convert(each) for each in value]
 
 
@@ -174,7 +174,7 @@ def parse_date(text: str) -> tuple[int, str] | None:
         return None
     year, month, day, hour, minute, second = map(int, match.group(1, 2, 3, 4, 5, 6))
     try:
-        moment = datetime(year, month, day, hour, minute, second, tzinfo=time_zone(match))
+        moment = datetime(year, month, day, hour, minute, second, tzinfo=_time_zone(match))
     except ValueError:
         return None
     fraction = (match[7] or "")[:9]
@@ -186,7 +186,7 @@ def parse_date(text: str) -> tuple[int, str] | None:
     return nanoseconds, f"{match[1]}-{match[2]}-{match[3]}T{hour:02}:{match[5]}:{match[6]}{decimals}{offset}"
 
 
-def time_zone(match: re.Match[str]) -> timezone:
+def _time_zone(match: re.Match[str]) -> timezone:
     """Return the time zone of a date. Raises `ValueError` if it is invalid."""
     if match[8]:
         return UTC

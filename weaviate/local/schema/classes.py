@@ -72,46 +72,46 @@ FLAT: Document = {
 
 def complete(body: Mapping[str, Any], server: Server) -> Document:
     """Return the definition of a new class with all defaults."""
-    check_enums(body)
+    _check_enums(body)
     name = capitalised(body.get("class") or "")
     check_name(name)
     if existing := next((other for other in server.store.collections if other.lower() == name.lower()), None):
         raise Refusal(f"class '{existing}' already exists")
     document: Document = {"class": name}
     document.update({key: body[key] for key in ("description", "moduleConfig") if body.get(key)})
-    document["multiTenancyConfig"] = multi_tenancy(mapping(body.get("multiTenancyConfig")))
-    document.update(vectors(body, server))
-    document["invertedIndexConfig"] = inverted_index(mapping(body.get("invertedIndexConfig")))
-    document["properties"] = properties(body, name, server)
-    document["shardingConfig"] = sharding(body.get("shardingConfig"), document["multiTenancyConfig"])
-    document["replicationConfig"] = replication(mapping(body.get("replicationConfig")))
+    document["multiTenancyConfig"] = _multi_tenancy(mapping(body.get("multiTenancyConfig")))
+    document.update(_vectors(body, server))
+    document["invertedIndexConfig"] = _inverted_index(mapping(body.get("invertedIndexConfig")))
+    document["properties"] = _properties(body, name, server)
+    document["shardingConfig"] = _sharding(body.get("shardingConfig"), document["multiTenancyConfig"])
+    document["replicationConfig"] = _replication(mapping(body.get("replicationConfig")))
     return document
 
 
 def update(collection: Collection, body: Mapping[str, Any], server: Server) -> Document:
     """Return the definition of a class after an update. Settings that the body does not have are reset."""
     old = collection.document
-    check_unchanged("the name", old["class"], capitalised(body.get("class") or ""))
+    _check_unchanged("the name", old["class"], capitalised(body.get("class") or ""))
     new: Document = {"class": old["class"]}
     if body.get("description"):
         new["description"] = body["description"]
     if modules := body.get("moduleConfig") or old.get("moduleConfig"):
         new["moduleConfig"] = modules
     if given := mapping(body.get("multiTenancyConfig")):
-        check_unchanged("multiTenancyConfig.enabled", collection.multi_tenant, bool(given.get("enabled")))
-        new["multiTenancyConfig"] = multi_tenancy(given)
-    new.update(updated_vectors(old, body, server))
+        _check_unchanged("multiTenancyConfig.enabled", collection.multi_tenant, bool(given.get("enabled")))
+        new["multiTenancyConfig"] = _multi_tenancy(given)
+    new.update(_updated_vectors(old, body, server))
     shards = old["shardingConfig"]["desiredCount"]
-    check_unchanged("desiredCount", shards, sharding_settings(body.get("shardingConfig")).get("desiredCount", shards))
+    _check_unchanged("desiredCount", shards, _sharding_settings(body.get("shardingConfig")).get("desiredCount", shards))
     new["shardingConfig"] = old["shardingConfig"]
-    new["properties"] = updated_properties(old, body, server)
-    new["invertedIndexConfig"] = inverted_index(mapping(body.get("invertedIndexConfig")))
+    new["properties"] = _updated_properties(old, body, server)
+    new["invertedIndexConfig"] = _inverted_index(mapping(body.get("invertedIndexConfig")))
     copies = body.get("replicationConfig")
-    new["replicationConfig"] = {"factor": 1, "asyncEnabled": False} if copies is None else replication(copies)
+    new["replicationConfig"] = {"factor": 1, "asyncEnabled": False} if copies is None else _replication(copies)
     return new
 
 
-def check_enums(body: Mapping[str, Any]) -> None:
+def _check_enums(body: Mapping[str, Any]) -> None:
     """Check the settings that have fixed values."""
     check_tokenizations(objects(body.get("properties")))
     strategy = mapping(body.get("replicationConfig")).get("deletionStrategy")
@@ -131,22 +131,22 @@ def check_tenant(name: str) -> None:
         raise Refusal(f"'{name}' is not a valid tenant name: use 1 to 64 letters, digits, _ and -")
 
 
-def check_unchanged(what: str, old: Any, new: Any) -> None:
+def _check_unchanged(what: str, old: Any, new: Any) -> None:
     """Raise an error if an update changes a setting that is fixed."""
     if old != new:
         raise Refusal(f"{what} can't be changed from {excerpt(old)} to {excerpt(new)}")
 
 
-def properties(body: Mapping[str, Any], name: str, server: Server) -> list[Document] | None:
+def _properties(body: Mapping[str, Any], name: str, server: Server) -> list[Document] | None:
     """Return the properties of a class with all defaults, None if the body has none."""
     given = body.get("properties")
     return None if given is None else complete_all(objects(given), (), {name, *server.store.collections}.__contains__)
 
 
-def updated_properties(old: Document, body: Mapping[str, Any], server: Server) -> list[Document] | None:
+def _updated_properties(old: Document, body: Mapping[str, Any], server: Server) -> list[Document] | None:
     """Return the properties after an update. Only descriptions can change."""
     before: list[Document] | None = old.get("properties")
-    after = {each["name"]: each for each in properties(body, old["class"], server) or []}
+    after = {each["name"]: each for each in _properties(body, old["class"], server) or []}
     fixed = [{**each, "description": None} for each in before or []]
     if fixed != [{**each, "description": None} for each in after.values()]:
         raise Refusal(
@@ -158,7 +158,7 @@ def updated_properties(old: Document, body: Mapping[str, Any], server: Server) -
     ]
 
 
-def multi_tenancy(given: Mapping[str, Any]) -> Document:
+def _multi_tenancy(given: Mapping[str, Any]) -> Document:
     """Return the settings of multi-tenancy."""
     settings = {key: bool(given.get(key)) for key in ("enabled", "autoTenantCreation", "autoTenantActivation")}
     if any(settings.values()) and not settings["enabled"]:
@@ -166,64 +166,64 @@ def multi_tenancy(given: Mapping[str, Any]) -> Document:
     return settings
 
 
-def vectors(body: Mapping[str, Any], server: Server) -> Document:
+def _vectors(body: Mapping[str, Any], server: Server) -> Document:
     """Return the settings of the default vector, or of the named vectors."""
     named: dict[str, Any] = mapping(body.get("vectorConfig"))
     if not named:
-        return {"vectorizer": vectorizer(body.get("vectorizer"), server), **vector_index(body, named=False)}
+        return {"vectorizer": _vectorizer(body.get("vectorizer"), server), **_vector_index(body, named=False)}
     for name, config in named.items():
         if not config:
             raise invalid(602, f"vectorConfig.{name} is required")
     if any(body.get(key) for key in ("vectorizer", "vectorIndexType", "vectorIndexConfig")):
         raise Refusal("a class with vectorConfig can't have vectorizer, vectorIndexType or vectorIndexConfig")
-    return {"vectorConfig": {name: named_vector(name, config, server) for name, config in named.items()}}
+    return {"vectorConfig": {name: _named_vector(name, config, server) for name, config in named.items()}}
 
 
-def named_vector(name: str, config: Mapping[str, Any], server: Server) -> Document:
+def _named_vector(name: str, config: Mapping[str, Any], server: Server) -> Document:
     """Return the settings of a named vector."""
     if not PROPERTY.fullmatch(name) or len(name) > 230:
         raise Refusal(f"'{name}' is not a valid name for a vector: use up to 230 letters, digits and _")
     given = config.get("vectorizer")
     if not is_object(given) or len(given) != 1:
         raise Refusal(f"vectorizer of vector '{name}' must be an object with one key, got {excerpt(given)}")
-    vectorizer(next(iter(given)), server)
-    return {"vectorizer": given, **vector_index(config, named=True)}
+    _vectorizer(next(iter(given)), server)
+    return {"vectorizer": given, **_vector_index(config, named=True)}
 
 
-def updated_vectors(old: Document, body: Mapping[str, Any], server: Server) -> Document:
+def _updated_vectors(old: Document, body: Mapping[str, Any], server: Server) -> Document:
     """Return the settings of vectors after an update, which may add named vectors."""
     new: Document = {}
     if "vectorIndexType" in old:
-        check_unchanged("vectorizer", old["vectorizer"], vectorizer(body.get("vectorizer"), server))
-        check_unchanged("vectorIndexType", old["vectorIndexType"], body.get("vectorIndexType") or "hnsw")
+        _check_unchanged("vectorizer", old["vectorizer"], _vectorizer(body.get("vectorizer"), server))
+        _check_unchanged("vectorIndexType", old["vectorIndexType"], body.get("vectorIndexType") or "hnsw")
         new = {key: old[key] for key in ("vectorizer", "vectorIndexType")}
-        new["vectorIndexConfig"] = updated_index(old, body)
+        new["vectorIndexConfig"] = _updated_index(old, body)
     else:
-        check_unchanged("vectorizer", "", body.get("vectorizer") or "")
+        _check_unchanged("vectorizer", "", body.get("vectorizer") or "")
     before: dict[str, Document] = old.get("vectorConfig") or {}
     after: dict[str, Any] = mapping(body.get("vectorConfig"))
     if not before.keys() <= after.keys():
-        check_unchanged("the names of vectors", sorted(before), sorted(after))
+        _check_unchanged("the names of vectors", sorted(before), sorted(after))
     if after:
         new["vectorConfig"] = {
-            name: {**before[name], "vectorIndexConfig": updated_index(before[name], config)}
+            name: {**before[name], "vectorIndexConfig": _updated_index(before[name], config)}
             if name in before
-            else named_vector(name, config, server)
+            else _named_vector(name, config, server)
             for name, config in after.items()
         }
     return new
 
 
-def updated_index(old: Mapping[str, Any], body: Mapping[str, Any]) -> Document:
+def _updated_index(old: Mapping[str, Any], body: Mapping[str, Any]) -> Document:
     """Return the settings of a vector index after an update."""
     given = {"vectorIndexType": old["vectorIndexType"], "vectorIndexConfig": mapping(body).get("vectorIndexConfig")}
-    settings: Document = vector_index(given, named=False)["vectorIndexConfig"]
+    settings: Document = _vector_index(given, named=False)["vectorIndexConfig"]
     for name in ("efConstruction", "maxConnections", "distance"):
-        check_unchanged(name, old["vectorIndexConfig"].get(name), settings.get(name))
+        _check_unchanged(name, old["vectorIndexConfig"].get(name), settings.get(name))
     return settings
 
 
-def vectorizer(name: str | None, server: Server) -> str:
+def _vectorizer(name: str | None, server: Server) -> str:
     """Return the vectorizer of a class. The function that the client was given stands in for all text2vec modules."""
     if not name:
         return "none" if server.vectorizer is None else MODULE
@@ -238,7 +238,7 @@ def vectorizer(name: str | None, server: Server) -> str:
     return name
 
 
-def vector_index(config: Mapping[str, Any], *, named: bool) -> Document:
+def _vector_index(config: Mapping[str, Any], *, named: bool) -> Document:
     """Return the type and the settings of a vector index with all defaults."""
     index_type: str = config.get("vectorIndexType") or "hnsw"
     if index_type not in ("hnsw", "flat"):
@@ -246,7 +246,7 @@ def vector_index(config: Mapping[str, Any], *, named: bool) -> Document:
     given = config.get("vectorIndexConfig")
     if given is not None and not is_object(given):
         raise Refusal(f"vectorIndexConfig must be an object, got {excerpt(given)}")
-    settings = merge(HNSW if index_type == "hnsw" else FLAT, mapping(given))
+    settings = _merge(HNSW if index_type == "hnsw" else FLAT, mapping(given))
     if settings["distance"] not in DISTANCES:
         raise Refusal(f"distance must be one of {', '.join(DISTANCES)}, got '{settings['distance']}'")
     if index_type == "hnsw":
@@ -260,15 +260,15 @@ def vector_index(config: Mapping[str, Any], *, named: bool) -> Document:
     return {"vectorIndexType": index_type, "vectorIndexConfig": settings}
 
 
-def merge(defaults: Mapping[str, Any], given: Mapping[str, Any]) -> Document:
+def _merge(defaults: Mapping[str, Any], given: Mapping[str, Any]) -> Document:
     """Return the defaults with the given settings in their place. Unknown keys and wrong types are ignored."""
-    return {key: merge_value(key, default, given.get(key)) for key, default in defaults.items()}
+    return {key: _merge_value(key, default, given.get(key)) for key, default in defaults.items()}
 
 
-def merge_value(key: str, default: Any, given: Any) -> Any:
+def _merge_value(key: str, default: Any, given: Any) -> Any:
     """Return the value of one setting."""
     if is_object(default):
-        return merge(default, given if is_object(given) else {})
+        return _merge(default, given if is_object(given) else {})
     if given is None or type(given) is type(default):
         return default if given is None else given
     if type(default) is not int:
@@ -278,7 +278,7 @@ def merge_value(key: str, default: Any, given: Any) -> Any:
     return 0  # as on the server
 
 
-def inverted_index(given: Mapping[str, Any]) -> Document:
+def _inverted_index(given: Mapping[str, Any]) -> Document:
     """Return the settings of the inverted index with all defaults."""
     bm25: Mapping[str, Any] | None = given.get("bm25")
     if bm25 is not None and not (0 <= (bm25.get("b") or 0) <= 1 and (bm25.get("k1") or 0) >= 0):
@@ -290,13 +290,13 @@ def inverted_index(given: Mapping[str, Any]) -> Document:
     return {
         "bm25": {"b": 0.75, "k1": 1.2} if bm25 is None else {key: bm25[key] for key in ("b", "k1") if bm25.get(key)},
         "cleanupIntervalSeconds": interval,
-        "stopwords": stopwords(mapping(given.get("stopwords"))),
+        "stopwords": _stopwords(mapping(given.get("stopwords"))),
         "usingBlockMaxWAND": True,
         **{flag: True for flag in flags if given.get(flag)},
     }
 
 
-def stopwords(given: Mapping[str, Any]) -> Document:
+def _stopwords(given: Mapping[str, Any]) -> Document:
     """Return the settings of stop words. Additions that the preset has are dropped."""
     preset: str = given.get("preset") or "en"
     if preset not in STOPWORDS:
@@ -311,13 +311,13 @@ def stopwords(given: Mapping[str, Any]) -> Document:
     return {"preset": preset, "additions": kept, "removals": removals}
 
 
-def sharding(given: Any, tenancy: Mapping[str, Any]) -> Document:
+def _sharding(given: Any, tenancy: Mapping[str, Any]) -> Document:
     """Return the settings of sharding. A class with multi-tenancy has none."""
     if tenancy["enabled"]:
         if given:
             raise Refusal("a class can't have both shardingConfig and multiTenancyConfig")
-        return {**sharding_counts(0, 0), "key": "", "strategy": "", "function": ""}
-    settings = sharding_settings(given)
+        return {**_sharding_counts(0, 0), "key": "", "strategy": "", "function": ""}
+    settings = _sharding_settings(given)
     fixed = {"key": "_id", "strategy": "hash", "function": "murmur3"}
     for name, value in fixed.items():
         if settings.get(name, value) != value:
@@ -325,23 +325,23 @@ def sharding(given: Any, tenancy: Mapping[str, Any]) -> Document:
     desired = settings.get("desiredCount", 1)
     if type(desired) is not int or not 1 <= desired <= MAX_SHARDS:
         raise Refusal(f"desiredCount must be an integer from 1 to {MAX_SHARDS}, got {excerpt(desired)}")
-    return {**sharding_counts(VIRTUAL_PER_PHYSICAL, desired), **fixed}
+    return {**_sharding_counts(VIRTUAL_PER_PHYSICAL, desired), **fixed}
 
 
-def sharding_counts(per_physical: int, desired: int) -> dict[str, int]:
+def _sharding_counts(per_physical: int, desired: int) -> dict[str, int]:
     """Return the numbers in the settings of sharding."""
     virtual = {f"{name}VirtualCount": desired * per_physical for name in ("desired", "actual")}
     return {"virtualPerPhysical": per_physical, "desiredCount": desired, "actualCount": desired, **virtual}
 
 
-def sharding_settings(given: Any) -> Mapping[str, Any]:
+def _sharding_settings(given: Any) -> Mapping[str, Any]:
     """Return the given settings of sharding."""
     if given is not None and not is_object(given):
         raise Refusal(f"shardingConfig must be an object, got {excerpt(given)}")
     return mapping(given)
 
 
-def replication(given: Mapping[str, Any]) -> Document:
+def _replication(given: Mapping[str, Any]) -> Document:
     """Return the settings of replication."""
     if (given.get("factor") or 1) > 1:
         raise Refusal(f"local mode has one node, so the replication factor can't be {given['factor']}")

@@ -61,7 +61,7 @@ def complete_all(
         if name.lower() in taken:
             raise Refusal(f"property '{name}' already exists")
         taken.add(name.lower())
-        finished.append(complete(body, name, name, class_exists))
+        finished.append(_complete(body, name, name, class_exists))
         if body.get("moduleConfig"):
             finished[-1]["moduleConfig"] = body["moduleConfig"]
     return finished
@@ -72,16 +72,16 @@ def complete_nested(body: Mapping[str, Any], parent: str) -> Definition:
     name: str = body.get("name") or ""
     if not PROPERTY.fullmatch(name):
         raise Refusal(f"'{name}' is not a valid name for a nested property of '{parent}': use letters, digits and _")
-    return complete(body, name, f"{parent}.{name}", None)
+    return _complete(body, name, f"{parent}.{name}", None)
 
 
-def complete(body: Mapping[str, Any], name: str, path: str, class_exists: Callable[[str], bool] | None) -> Definition:
+def _complete(body: Mapping[str, Any], name: str, path: str, class_exists: Callable[[str], bool] | None) -> Definition:
     """Return a property with all defaults. Only properties with `class_exists` can be references."""
     data_type = [each or "" for each in sequence(body.get("dataType"))]
-    check_data_type(data_type, path, class_exists)
+    _check_data_type(data_type, path, class_exists)
     definition: Definition = {"name": name, "dataType": data_type}
-    complete_indexes(definition, body, path)
-    complete_tokenization(definition, body, path)
+    _complete_indexes(definition, body, path)
+    _complete_tokenization(definition, body, path)
     nested = objects(body.get("nestedProperties"))
     if bool(nested) != (data_type[0] in NESTED):
         raise Refusal(f"property '{path}': object and object[] need nestedProperties, other data types can't have them")
@@ -92,7 +92,7 @@ def complete(body: Mapping[str, Any], name: str, path: str, class_exists: Callab
     return definition
 
 
-def check_data_type(data_type: list[str], path: str, class_exists: Callable[[str], bool] | None) -> None:
+def _check_data_type(data_type: list[str], path: str, class_exists: Callable[[str], bool] | None) -> None:
     """Check that a data type exists."""
     if len(data_type) == 1 and (data_type[0] in SCALARS or (class_exists and data_type[0] in TOP_LEVEL)):
         return
@@ -105,7 +105,7 @@ def check_data_type(data_type: list[str], path: str, class_exists: Callable[[str
             raise Refusal(f"property '{path}' refers to class '{each}', which does not exist")
 
 
-def complete_indexes(definition: Definition, body: Mapping[str, Any], path: str) -> None:
+def _complete_indexes(definition: Definition, body: Mapping[str, Any], path: str) -> None:
     """Add the flags for the indexes of a property."""
     data_type = definition["dataType"][0]
     inverted = body.get("indexInverted")
@@ -120,7 +120,7 @@ def complete_indexes(definition: Definition, body: Mapping[str, Any], path: str)
         definition[flag] = default if body.get(flag) is None else body[flag]
 
 
-def complete_tokenization(definition: Definition, body: Mapping[str, Any], path: str) -> None:
+def _complete_tokenization(definition: Definition, body: Mapping[str, Any], path: str) -> None:
     """Add the tokenization. The old data type `string` becomes `text` with the tokenization of the same meaning."""
     given: str = body.get("tokenization") or ""
     data_type: str = definition["dataType"][0]

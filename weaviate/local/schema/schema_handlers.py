@@ -25,7 +25,7 @@ OTHER_STATUSES = {"OFFLOADED", "OFFLOADING", "ONLOADING", "FROZEN", "FREEZING", 
 
 
 @contextmanager
-def schema_errors() -> Generator[None]:
+def _schema_errors() -> Generator[None]:
     """Give errors the shape that changes of classes have."""
     try:
         yield
@@ -33,7 +33,7 @@ def schema_errors() -> Generator[None]:
         raise schema_refused(refusal.message) from refusal
 
 
-def find_class(server: Server, request: LocalRequest) -> Collection:
+def _find_class(server: Server, request: LocalRequest) -> Collection:
     """Return the class of the path. Raises status 404 without a body."""
     collection = server.store.find(request.path["className"])
     if collection is None:
@@ -48,19 +48,19 @@ def list_classes(server: Server, request: LocalRequest) -> LocalResponse:  # noq
 
 def create_class(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema."""
-    with schema_errors():
+    with _schema_errors():
         return LocalResponse(200, server.store.create_class(classes.complete(mapping(request.body), server)).document)
 
 
 def get_class(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /schema/{className}."""
-    return LocalResponse(200, find_class(server, request).document)
+    return LocalResponse(200, _find_class(server, request).document)
 
 
 def update_class(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}."""
-    collection = find_class(server, request)
-    with schema_errors():
+    collection = _find_class(server, request)
+    with _schema_errors():
         collection.document = classes.update(collection, mapping(request.body), server)
     server.store.save_class(collection)
     return LocalResponse(200, collection.document)
@@ -78,7 +78,7 @@ def add_property(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema/{className}/properties."""
     body = mapping(request.body)
     check_tokenizations([body])
-    with schema_errors():
+    with _schema_errors():
         collection = server.store.find(request.path["className"])
         if collection is None:
             raise Refusal(f"class '{request.path['className']}' does not exist")
@@ -116,7 +116,7 @@ def update_shard(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, {"status": status})
 
 
-def find_tenants(server: Server, request: LocalRequest) -> Collection:
+def _find_tenants(server: Server, request: LocalRequest) -> Collection:
     """Return the class of the path, which must have multi-tenancy."""
     collection = server.store.find(request.path["className"])
     if collection is None:
@@ -126,7 +126,7 @@ def find_tenants(server: Server, request: LocalRequest) -> Collection:
     return collection
 
 
-def parse_tenants(request: LocalRequest) -> dict[str, str | None]:
+def _parse_tenants(request: LocalRequest) -> dict[str, str | None]:
     """Return the status of each tenant of the body, None if it has none."""
     bodies = objects(request.body)
     for each in bodies:
@@ -145,56 +145,56 @@ def parse_tenants(request: LocalRequest) -> dict[str, str | None]:
     return tenants
 
 
-def show_tenants(tenants: Mapping[str, str | None]) -> list[dict[str, str]]:
+def _show_tenants(tenants: Mapping[str, str | None]) -> list[dict[str, str]]:
     """Return tenants as the API shows them."""
     return [{"name": name, **({"activityStatus": status} if status else {})} for name, status in tenants.items()]
 
 
 def create_tenants(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema/{className}/tenants. Tenants that exist are not changed."""
-    tenants = parse_tenants(request)
-    collection = find_tenants(server, request)
+    tenants = _parse_tenants(request)
+    collection = _find_tenants(server, request)
     for name, status in tenants.items():
         if name not in collection.tenants:
             server.store.save_tenant(collection, name, status or "HOT")
-    return LocalResponse(200, show_tenants(tenants))
+    return LocalResponse(200, _show_tenants(tenants))
 
 
 def update_tenants(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}/tenants. Tenants that do not exist are an error, but the others are updated."""
-    tenants = parse_tenants(request)
+    tenants = _parse_tenants(request)
     if missing := [name for name, status in tenants.items() if status is None]:
         raise Refusal(f"tenants without activityStatus: {', '.join(missing)}")
-    collection = find_tenants(server, request)
+    collection = _find_tenants(server, request)
     for name, status in tenants.items():
         if name in collection.tenants and status:
             server.store.save_tenant(collection, name, status)
     if unknown := tenants.keys() - collection.tenants.keys():
         raise Refusal(f"tenants that do not exist: {', '.join(sorted(unknown))}")
-    return LocalResponse(200, show_tenants(tenants))
+    return LocalResponse(200, _show_tenants(tenants))
 
 
 def delete_tenants(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /schema/{className}/tenants. Tenants that do not exist are no error."""
-    server.store.drop_tenants(find_tenants(server, request), request.body or [])
+    server.store.drop_tenants(_find_tenants(server, request), request.body or [])
     return LocalResponse(200)
 
 
 def list_tenants(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /schema/{className}/tenants."""
-    return LocalResponse(200, show_tenants(find_tenants(server, request).tenants))
+    return LocalResponse(200, _show_tenants(_find_tenants(server, request).tenants))
 
 
 def get_tenant(server: Server, request: LocalRequest) -> LocalResponse:
     """GET and HEAD /schema/{className}/tenants/{tenantName}."""
-    collection = find_tenants(server, request)
+    collection = _find_tenants(server, request)
     name = request.path["tenantName"]
     if name not in collection.tenants:
         raise empty(404)
     return LocalResponse(200, {"name": name, "activityStatus": collection.tenants[name]})
 
 
-def alias_target(server: Server, request: LocalRequest) -> str:
+def _alias_target(server: Server, request: LocalRequest) -> str:
     """Return the class of the body, which must exist."""
     target = capitalised(mapping(request.body).get("class") or "")
     if target not in server.store.collections:
@@ -202,7 +202,7 @@ def alias_target(server: Server, request: LocalRequest) -> str:
     return target
 
 
-def find_alias(server: Server, request: LocalRequest) -> str:
+def _find_alias(server: Server, request: LocalRequest) -> str:
     """Return the alias of the path, which must exist."""
     alias = capitalised(request.path["aliasName"])
     if alias not in server.store.aliases:
@@ -224,7 +224,7 @@ def list_aliases(server: Server, request: LocalRequest) -> LocalResponse:
 def create_alias(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /aliases."""
     alias = capitalised(mapping(request.body).get("alias") or "")
-    target = alias_target(server, request)
+    target = _alias_target(server, request)
     classes.check_name(alias)
     if alias in server.store.collections:
         raise Refusal(f"class '{alias}' already exists", 500)
@@ -236,18 +236,18 @@ def create_alias(server: Server, request: LocalRequest) -> LocalResponse:
 
 def get_alias(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /aliases/{aliasName}."""
-    alias = find_alias(server, request)
+    alias = _find_alias(server, request)
     return LocalResponse(200, {"alias": alias, "class": server.store.aliases[alias]})
 
 
 def update_alias(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /aliases/{aliasName}."""
-    alias, target = find_alias(server, request), alias_target(server, request)
+    alias, target = _find_alias(server, request), _alias_target(server, request)
     server.store.save_alias(alias, target)
     return LocalResponse(200, {"alias": alias, "class": target})
 
 
 def delete_alias(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /aliases/{aliasName}."""
-    server.store.save_alias(find_alias(server, request), None)
+    server.store.save_alias(_find_alias(server, request), None)
     return LocalResponse(204)

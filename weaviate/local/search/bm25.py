@@ -42,7 +42,7 @@ def keywords(
     collection: Collection, text: str, properties: Sequence[str], operator: Mapping[str, object] | None
 ) -> Keywords:
     """Return a checked keyword search. A property may have a weight, as in `title^2`."""
-    weights = dict(map(weighted, properties)) or dict.fromkeys(collection.searchable, 1.0)
+    weights = dict(map(_weighted, properties)) or dict.fromkeys(collection.searchable, 1.0)
     if not weights:
         raise Refusal(f"class '{collection.name}' has no property with indexSearchable")
     for name in weights:
@@ -58,7 +58,7 @@ def keywords(
     return Keywords(text, weights, str(operator["operator"]), minimum if isinstance(minimum, int) else 1)
 
 
-def weighted(given: str) -> tuple[str, float]:
+def _weighted(given: str) -> tuple[str, float]:
     """Split `title^2` into name and weight. A weight that is no number is 0, as on the server."""
     name, *weights = given.split("^")
     try:

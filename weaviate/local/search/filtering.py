@@ -54,12 +54,12 @@ class WhereClause:
 
 def parse_filter(where: Mapping[str, Any], collection: Collection, store: Store) -> WhereClause:
     """Parse a `where` clause and check that it fits the schema."""
-    parsed = parse(where)
-    check(parsed, collection, store)
+    parsed = _parse(where)
+    _check(parsed, collection, store)
     return parsed
 
 
-def parse(where: Mapping[str, Any]) -> WhereClause:
+def _parse(where: Mapping[str, Any]) -> WhereClause:
     """Parse a `where` clause of the REST API, or a `where` argument of GraphQL, which has the same keys."""
     from weaviate.gql.argument_checker import WHERE_OPERATORS  # loads graphql-core, which is slow
 
@@ -71,7 +71,7 @@ def parse(where: Mapping[str, Any]) -> WhereClause:
         operands = objects(where.get("operands"))
         if where.get("path") is not None or given or not operands:
             raise Refusal(f"operator {operator} needs operands, and takes no path and no value")
-        return WhereClause(operator, tuple(map(parse, operands)))
+        return WhereClause(operator, tuple(map(_parse, operands)))
     if len(given) != 1:
         raise Refusal(f"operator {operator} needs exactly one value, got {', '.join(given) or 'none'}")
     value = where[given[0]]
@@ -84,46 +84,46 @@ def parse_path(path: Sequence[str | None]) -> tuple[str, ...]:
     """Check that a path ends with a property and that properties and classes alternate."""
     names = tuple(each or "" for each in path)
     nested = len(names) == 1 and ("." in names[0] or "[" in names[0])
-    properties = all(PROPERTY.fullmatch(measured_property(name) or name) for name in names[::2])
+    properties = all(PROPERTY.fullmatch(_measured_property(name) or name) for name in names[::2])
     if not nested and not (len(names) % 2 and properties and all(map(CLASS.fullmatch, names[1::2]))):
         raise Refusal(f'invalid path {excerpt(path)}: use ["property"] or ["reference", "Class", "property"]')
     return names
 
 
-def measured_property(element: str) -> str | None:
+def _measured_property(element: str) -> str | None:
     """Return the property of a path element like `len(title)`, None for other elements."""
     return element[4:-1] if element.startswith("len(") and element.endswith(")") else None
 
 
-def value_key(kind: str) -> str:
+def _value_key(kind: str) -> str:
     """Return the key for values of a data type."""
     return f"value{kind[0].upper()}{kind[1:]}"
 
 
-def check(clause: WhereClause, collection: Collection, store: Store) -> None:
+def _check(clause: WhereClause, collection: Collection, store: Store) -> None:
     """Refuse a filter that does not fit the schema."""
     for operand in clause.operands:
-        check(operand, collection, store)
+        _check(operand, collection, store)
     if clause.operands:
         return
     element = clause.path[-1]
     if element in IDS | TIMES:
         if clause.kind not in ("text", "string") and not (element in TIMES and clause.kind == "date"):
-            raise Refusal(f"'{element}' needs valueText, got {value_key(clause.kind)}")
+            raise Refusal(f"'{element}' needs valueText, got {_value_key(clause.kind)}")
         return
-    measured = measured_property(element)
-    definition = definition_at(clause.path, measured or element, collection, store)
+    measured = _measured_property(element)
+    definition = _definition_at(clause.path, measured or element, collection, store)
     if clause.operator == "IsNull":
         if clause.kind != "boolean":
-            raise Refusal(f"IsNull needs valueBoolean, got {value_key(clause.kind)}")
+            raise Refusal(f"IsNull needs valueBoolean, got {_value_key(clause.kind)}")
     elif measured is not None:
         if clause.kind != "int" or clause.operator not in COMPARISONS or clause.value < 0:
             raise Refusal(f"'{element}' needs a comparison with a valueInt that is not negative")
     else:
-        check_kind(clause, definition)
+        _check_kind(clause, definition)
 
 
-def definition_at(path: Sequence[str], element: str, collection: Collection, store: Store) -> Mapping[str, Any]:
+def _definition_at(path: Sequence[str], element: str, collection: Collection, store: Store) -> Mapping[str, Any]:
     """Return the definition of the property at the end of a path."""
     target = collection if len(path) == 1 else store.collections.get(path[-2])
     if target is None:
@@ -137,7 +137,7 @@ def definition_at(path: Sequence[str], element: str, collection: Collection, sto
     return definition
 
 
-def check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
+def _check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
     """Refuse a value of another type than the property has."""
     name, data_type = definition["name"], definition["dataType"][0]
     if is_reference(definition):
@@ -152,7 +152,7 @@ def check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
         raise Refusal(f"'{name}' is of type {data_type}: filters can't use {clause.operator}")
     wanted = "text" if base == "uuid" else base
     if clause.kind != wanted and not (clause.kind == "string" and wanted == "text"):
-        raise Refusal(f"'{name}' is of type {data_type}: use {value_key(wanted)}, not {value_key(clause.kind)}")
+        raise Refusal(f"'{name}' is of type {data_type}: use {_value_key(wanted)}, not {_value_key(clause.kind)}")
 
 
 class OnlyStopwords(Refusal):
@@ -185,10 +185,10 @@ class Evaluation:
             return self.contained(clause)
         name = clause.path[0]
         if name in IDS:
-            return self.compared(clause, self.partition.index("_id", lambda stored: (stored.id,)), [single(clause)])
+            return self.compared(clause, self.partition.index("_id", lambda stored: (stored.id,)), [_single(clause)])
         if name in TIMES:
-            return self.compared(clause, self.time_index(name), [time_term(clause)])
-        measured = measured_property(name)
+            return self.compared(clause, self.time_index(name), [_time_term(clause)])
+        measured = _measured_property(name)
         definition = self.collection.properties.get(measured or name)
         if definition is None:
             raise missing_property(name, self.collection.name)
@@ -197,7 +197,7 @@ class Evaluation:
         if is_reference(definition) and len(clause.path) > 1:
             return self.referring(clause)
         if clause.operator == "IsNull":
-            return self.null_index(definition).having(single(clause))
+            return self.null_index(definition).having(_single(clause))
         if is_reference(definition):
             index = self.partition.index(f"count {name}", lambda stored: (len(stored.properties.get(name, ())),))
             return self.compared(clause, index, [clause.value])
@@ -232,11 +232,11 @@ class Evaluation:
         name, data_type = definition["name"], definition["dataType"][0]
         if data_type == "geoCoordinates":
             if not definition["indexFilterable"]:
-                raise missing_index(name)
+                raise _missing_index(name)
             return self.nearby(name, clause.value)
         if clause.operator == "WithinGeoRange":
             return set()
-        check_indexed(definition)
+        _check_indexed(definition)
         base: str = data_type.removesuffix("[]")
         terms = self.text_terms(clause, definition) if base == "text" else [TERMS[base](clause)]
         found = self.compared(clause, self.value_index(definition), terms)
@@ -247,7 +247,7 @@ class Evaluation:
 
     def text_terms(self, clause: WhereClause, definition: Mapping[str, Any]) -> list[Term]:
         """Split a text into tokens. Stopwords are dropped where the tokens are words."""
-        text, tokenization = single(clause), definition["tokenization"]
+        text, tokenization = _single(clause), definition["tokenization"]
         if clause.operator == "Like":
             tokens = PATTERN_TOKENIZERS[tokenization](text)
         else:
@@ -311,7 +311,7 @@ class Evaluation:
         return {
             document
             for document, stored in self.partition.documents.items()
-            if name in stored.properties and meters(center, stored.properties[name]) <= furthest
+            if name in stored.properties and _meters(center, stored.properties[name]) <= furthest
         }
 
     def value_index(self, definition: Mapping[str, Any]) -> TermIndex:
@@ -337,8 +337,8 @@ class Evaluation:
         """Index a property by whether it is missing. Empty texts and lists count as missing."""
         name: str = definition["name"]
         if not self.settings.get("indexNullState"):
-            raise missing_index(name, "invertedIndexConfig.indexNullState")
-        check_indexed(definition)
+            raise _missing_index(name, "invertedIndexConfig.indexNullState")
+        _check_indexed(definition)
         if definition["dataType"][0] in ("geoCoordinates", "phoneNumber", "blob"):
             return self.partition.index(f"null {name}", lambda _stored: ())
         return self.partition.index(f"null {name}", lambda stored: (stored.properties.get(name) in (None, "", []),))
@@ -347,8 +347,8 @@ class Evaluation:
         """Index a property by length. Missing values have length 0 if nulls are indexed."""
         name, data_type = definition["name"], definition["dataType"][0]
         if not self.settings.get("indexPropertyLength"):
-            raise missing_index(f"len({name})", "invertedIndexConfig.indexPropertyLength")
-        check_indexed(definition)
+            raise _missing_index(f"len({name})", "invertedIndexConfig.indexPropertyLength")
+        _check_indexed(definition)
         if not (data_type in ("text", "uuid") or data_type.endswith("[]") or is_reference(definition)):
             raise Refusal(f"'{name}' has no length: its data type is {data_type}")
 
@@ -363,24 +363,24 @@ class Evaluation:
     def time_index(self, name: str) -> TermIndex:
         """Index objects by the time of their creation or last update, in milliseconds as text."""
         if not self.settings.get("indexTimestamps"):
-            raise missing_index(name, "invertedIndexConfig.indexTimestamps")
+            raise _missing_index(name, "invertedIndexConfig.indexTimestamps")
         if name == "_creationTimeUnix":
             return self.partition.index(name, lambda stored: (str(stored.created),))
         return self.partition.index(name, lambda stored: (str(stored.updated),))
 
 
-def missing_index(name: str, setting: str = "indexFilterable of the property") -> Refusal:
+def _missing_index(name: str, setting: str = "indexFilterable of the property") -> Refusal:
     """Return the error for a filter that needs an index."""
     return Refusal(f"filtering by '{name}' needs an inverted index: set {setting} to true")
 
 
-def check_indexed(definition: Mapping[str, Any]) -> None:
+def _check_indexed(definition: Mapping[str, Any]) -> None:
     """Refuse a property without any inverted index."""
     if not any(definition[flag] for flag in FLAGS):
-        raise missing_index(definition["name"])
+        raise _missing_index(definition["name"])
 
 
-def meters(one: Mapping[str, float], other: Mapping[str, float]) -> float:
+def _meters(one: Mapping[str, float], other: Mapping[str, float]) -> float:
     """Return the great-circle distance between two places."""
     latitude, other_latitude = radians(one["latitude"]), radians(other["latitude"])
     half = sin((other_latitude - latitude) / 2) ** 2
@@ -388,16 +388,16 @@ def meters(one: Mapping[str, float], other: Mapping[str, float]) -> float:
     return 2 * EARTH_RADIUS * asin(min(1.0, sqrt(half + cos(latitude) * cos(other_latitude) * across)))
 
 
-def single(clause: WhereClause) -> Any:
+def _single(clause: WhereClause) -> Any:
     """Return a value that must not be a list."""
     if is_list(clause.value):
         raise Refusal(f"{clause.operator} needs a single value, got {excerpt(clause.value)}: use ContainsAny for lists")
     return clause.value
 
 
-def time_term(clause: WhereClause) -> str:
+def _time_term(clause: WhereClause) -> str:
     """Return a time in milliseconds as text."""
-    value: str = single(clause)
+    value: str = _single(clause)
     if clause.kind == "date":
         return str(nanoseconds(value) // 1_000_000)
     if not value.removeprefix("-").isdigit():
@@ -406,9 +406,9 @@ def time_term(clause: WhereClause) -> str:
 
 
 TERMS: Mapping[str, Callable[[WhereClause], Term]] = {
-    "int": lambda clause: float(single(clause)),
-    "number": lambda clause: float(single(clause)),
-    "boolean": single,
-    "date": lambda clause: nanoseconds(single(clause)),
-    "uuid": lambda clause: parse_uuid(single(clause)),
+    "int": lambda clause: float(_single(clause)),
+    "number": lambda clause: float(_single(clause)),
+    "boolean": _single,
+    "date": lambda clause: nanoseconds(_single(clause)),
+    "uuid": lambda clause: parse_uuid(_single(clause)),
 }

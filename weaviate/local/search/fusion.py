@@ -55,7 +55,7 @@ def fuse(lists: Sequence[Results], id_of: Callable[[int], str], *, ranked: bool)
             each.last_score = score
             each.parts.append((results.name, single(score), contribution))
     by_id = sorted(found.values(), key=lambda each: id_of(each.document))
-    return sorted(by_id, key=cmp_to_key(compare))
+    return sorted(by_id, key=cmp_to_key(_compare))
 
 
 def single(value: float) -> float:
@@ -63,7 +63,7 @@ def single(value: float) -> float:
     return float32s((value,))[0]
 
 
-def compare(one: Fused, other: Fused) -> int:
+def _compare(one: Fused, other: Fused) -> int:
     """Compare two documents for sorting, better ones first."""
     for mine, others in ((one.score, other.score), (one.last_score, other.last_score)):
         if abs(mine - others) >= CLOSE:
@@ -90,7 +90,7 @@ def autocut(values: Sequence[float], jumps: int) -> int:
     last = len(values) - 1
     if jumps <= 0 or last < 1 or values[-1] == values[0]:
         return len(values)
-    heights = heights_above_line(values)
+    heights = _heights_above_line(values)
     found = 0
     for position in range(1, len(heights)):
         before = heights[position - 1]
@@ -102,7 +102,7 @@ def autocut(values: Sequence[float], jumps: int) -> int:
     return len(values)
 
 
-def heights_above_line(values: Sequence[float]) -> Sequence[float]:
+def _heights_above_line(values: Sequence[float]) -> Sequence[float]:
     """Return how far values are above the line from the first to the last. In float32, because ties depend on it."""
     rises = float32s([value - values[0] for value in values])
     shares = float32s([rise / rises[-1] for rise in rises])

@@ -24,7 +24,7 @@ def nearest(
     limit: int,
 ) -> list[tuple[int, float]]:
     """Return the nearest documents with their distances. Equal distances stay in the order of insertion."""
-    found = distances(column, metric, query)
+    found = _distances(column, metric, query)
     documents = np.frombuffer(column.documents, dtype=np.int64)
     if allowed is not None:
         kept = np.isin(documents, np.fromiter(allowed, np.int64, len(allowed)))
@@ -39,13 +39,13 @@ def nearest(
     return list(zip(documents[order].tolist(), found[order].tolist(), strict=True))
 
 
-def distances(column: VectorColumn, metric: str, query: array[float]) -> NDArray[np.float32]:
+def _distances(column: VectorColumn, metric: str, query: array[float]) -> NDArray[np.float32]:
     """Return the distance of every row from a vector."""
     matrix = np.frombuffer(column.values, dtype=np.float32).reshape(-1, column.dimensions)
     wanted = np.array(query, dtype=np.float32)
     found: NDArray[Any]
     if metric == "cosine":
-        found = cosine_distances(column, matrix, wanted)
+        found = _cosine_distances(column, matrix, wanted)
     elif metric == "dot":
         found = -(matrix @ wanted)
     elif metric == "hamming":
@@ -58,7 +58,7 @@ def distances(column: VectorColumn, metric: str, query: array[float]) -> NDArray
     return found.astype(np.float32, copy=False)
 
 
-def cosine_distances(
+def _cosine_distances(
     column: VectorColumn, matrix: NDArray[np.float32], query: NDArray[np.float32]
 ) -> NDArray[np.float32]:
     """Return cosine distances, never negative, and 1 for zero vectors. The norms of rows are cached."""

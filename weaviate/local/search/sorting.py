@@ -35,11 +35,11 @@ COMPARED: Mapping[str, Callable[[Any], Any]] = {
 
 def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]]) -> list[Key]:
     """Return the keys for some paths and orders. Properties without an order have none."""
-    keys = [(key_of(collection, path), order == "desc") for path, order in wanted]
+    keys = [(_key_of(collection, path), order == "desc") for path, order in wanted]
     return [(key, descending) for key, descending in keys if key is not None]
 
 
-def key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObject], Any] | None:
+def _key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObject], Any] | None:
     """Return the key for one path, None if its values have no order."""
     if len(path) != 1:
         raise Refusal(f"the path to sort by must be one property, got {excerpt(path)}")
@@ -52,10 +52,10 @@ def key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObjec
     base = definition["dataType"][0].removesuffix("[]")
     if is_reference(definition) or base == "uuid":
         raise Refusal(f"can't sort by '{name}': its data type is {definition['dataType'][0]}")
-    return None if base == "object" else key_of_values(name, COMPARED.get(base, lambda value: value))
+    return None if base == "object" else _key_of_values(name, COMPARED.get(base, lambda value: value))
 
 
-def key_of_values(name: str, compared: Callable[[Any], Any]) -> Callable[[StoredObject], Any]:
+def _key_of_values(name: str, compared: Callable[[Any], Any]) -> Callable[[StoredObject], Any]:
     """Return a key that puts missing values and empty lists first, and compares lists item by item."""
 
     def key(stored: StoredObject) -> tuple[Any, ...]:

@@ -45,10 +45,10 @@ def nearest(
             pass
         else:
             return numpy_vectors.nearest(column, metric, query, allowed, within, limit)
-    return nearest_without_numpy(column, metric, query, allowed, within, limit)
+    return _nearest_without_numpy(column, metric, query, allowed, within, limit)
 
 
-def nearest_without_numpy(
+def _nearest_without_numpy(
     column: VectorColumn,
     metric: str,
     query: array[float],
@@ -59,46 +59,46 @@ def nearest_without_numpy(
     """Do the work of `nearest` in plain Python."""
     pairs = (
         (distance, document)
-        for document, distance in zip(column.documents, distances(column, metric, query), strict=True)
+        for document, distance in zip(column.documents, _distances(column, metric, query), strict=True)
         if (allowed is None or document in allowed) and (within is None or distance <= within)
     )
     return [(document, distance) for distance, document in nsmallest(limit, pairs)]
 
 
-def distances(column: VectorColumn, metric: str, query: array[float]) -> Iterable[float]:
+def _distances(column: VectorColumn, metric: str, query: array[float]) -> Iterable[float]:
     """Return the distance of every row from a vector."""
     size = column.dimensions
     rows = (column.values[row * size : (row + 1) * size] for row in range(len(column.documents)))
     if metric == "cosine":
-        cosines = float32s([cosine(column, row, vector, query) for row, vector in enumerate(rows)])
+        cosines = float32s([_cosine(column, row, vector, query) for row, vector in enumerate(rows)])
         return float32s([max(0.0, 1.0 - each) for each in cosines])
     measure = METRICS[metric]
     return float32s([measure(vector, query) for vector in rows])
 
 
-def cosine(column: VectorColumn, row: int, vector: array[float], query: array[float]) -> float:
+def _cosine(column: VectorColumn, row: int, vector: array[float], query: array[float]) -> float:
     """Return the cosine of a row and a vector, 0 for a zero vector. The norms of rows are cached."""
     norm = column.norms[row]
     if isnan(norm):
-        norm = column.norms[row] = sqrt(product(vector, vector))
-    norms = norm * sqrt(product(query, query))
-    return product(vector, query) / norms if norms else 0.0
+        norm = column.norms[row] = sqrt(_product(vector, vector))
+    norms = norm * sqrt(_product(query, query))
+    return _product(vector, query) / norms if norms else 0.0
 
 
-def product(one: Sequence[float], other: Sequence[float]) -> float:
+def _product(one: Sequence[float], other: Sequence[float]) -> float:
     """Return the dot product."""
     return float(sum(map(mul, one, other)))
 
 
-def squared_distance(one: Sequence[float], other: Sequence[float]) -> float:
+def _squared_distance(one: Sequence[float], other: Sequence[float]) -> float:
     """Return the squared Euclidean distance."""
     differences = list(map(sub, one, other))
-    return product(differences, differences)
+    return _product(differences, differences)
 
 
 METRICS: Mapping[str, Callable[[Sequence[float], Sequence[float]], float]] = {
-    "dot": lambda one, other: -product(one, other),
-    "l2-squared": squared_distance,
+    "dot": lambda one, other: -_product(one, other),
+    "l2-squared": _squared_distance,
     "manhattan": lambda one, other: float(sum(map(abs, map(sub, one, other)))),
     "hamming": lambda one, other: float(sum(map(ne, one, other))),
 }

@@ -134,7 +134,7 @@ class SqliteJournal(Journal):
     def load(self, store: Store) -> None:
         """Read everything into an empty store. Raises status 500 if that fails."""
         try:
-            load(store, self.connection)
+            _load(store, self.connection)
         except sqlite3.Error as error:
             raise Refusal(f"can't read {self.path} again after a failed write: {error}", 500) from error
 
@@ -164,10 +164,10 @@ class OpenFiles:
         """Return the store of a file, the same one for each client. Every call needs one call of `close`."""
         while True:
             with self._opening:
-                store = self._stores.get(identity(path))
+                store = self._stores.get(_identity(path))
                 if store is None:
                     store = open_store(path, now)
-                    self._stores[identity(path)] = store
+                    self._stores[_identity(path)] = store
             with store.lock:
                 if not store.refusal:
                     store.users += 1
@@ -204,7 +204,7 @@ FILES = OpenFiles()
 os.register_at_fork(after_in_child=FILES.abandon)
 
 
-def identity(path: str) -> tuple[int, int] | None:
+def _identity(path: str) -> tuple[int, int] | None:
     """Device and inode of a file, None if it does not exist."""
     try:
         status = Path(path).stat()
@@ -218,18 +218,18 @@ def open_store(path: str, now: Callable[[], int]) -> Store:
     try:
         connection = sqlite3.connect(path, timeout=0, isolation_level=None, check_same_thread=False)
         try:
-            prepare(connection, path)
+            _prepare(connection, path)
             store = Store(now, SqliteJournal(path, connection))
-            load(store, connection)
+            _load(store, connection)
         except BaseException:
             connection.close()
             raise
     except sqlite3.Error as error:
-        raise WeaviateConnectionError(explained(path, error)) from error
+        raise WeaviateConnectionError(_explained(path, error)) from error
     return store
 
 
-def explained(path: str, error: sqlite3.Error) -> str:
+def _explained(path: str, error: sqlite3.Error) -> str:
     """Return the message for a file that can't be opened."""
     if error.sqlite_errorcode == sqlite3.SQLITE_BUSY:
         return f"{path} is in use by another process: close it there first, or use another file. {SEVERAL.format(path)}"
@@ -241,11 +241,11 @@ def explained(path: str, error: sqlite3.Error) -> str:
     return f"{path} can't be opened as a local mode file: {error}"
 
 
-def prepare(connection: sqlite3.Connection, path: str) -> None:
+def _prepare(connection: sqlite3.Connection, path: str) -> None:
     """Lock the file, check that it is one of local mode, and create its tables if it is new."""
     connection.execute("PRAGMA locking_mode = EXCLUSIVE")
     connection.execute("BEGIN EXCLUSIVE")
-    is_new = check_format(connection, path)
+    is_new = _check_format(connection, path)
     connection.execute("COMMIT")  # the lock stays
     connection.execute("PRAGMA journal_mode = WAL")  # changes the file, so it comes after the check
     connection.execute("PRAGMA synchronous = NORMAL")
@@ -258,7 +258,7 @@ def prepare(connection: sqlite3.Connection, path: str) -> None:
         connection.execute("COMMIT")
 
 
-def check_format(connection: sqlite3.Connection, path: str) -> bool:
+def _check_format(connection: sqlite3.Connection, path: str) -> bool:
     """Return True if the file is empty. Refuse files of other programs, and of other formats."""
     (tables,) = connection.execute("SELECT count(*) FROM sqlite_master").fetchone()
     (application,) = connection.execute("PRAGMA application_id").fetchone()
@@ -273,7 +273,7 @@ def check_format(connection: sqlite3.Connection, path: str) -> bool:
     return not tables
 
 
-def load(store: Store, connection: sqlite3.Connection) -> None:
+def _load(store: Store, connection: sqlite3.Connection) -> None:
     """Read everything into an empty store."""
     for name, document in connection.execute("SELECT name, document FROM classes ORDER BY rowid"):
         store.collections[name] = Collection(orjson.loads(document))
@@ -294,11 +294,11 @@ def load(store: Store, connection: sqlite3.Connection) -> None:
     for name, tenant, document, id, created, updated, properties, lengths, values in rows:
         collection = store.collections[name]
         stored = StoredObject(id, document, created, updated, orjson.loads(properties))
-        collection.partitions[tenant].put(stored, split(orjson.loads(lengths), values), collection.unindexed_vectors)
+        collection.partitions[tenant].put(stored, _split(orjson.loads(lengths), values), collection.unindexed_vectors)
     store.version += 1
 
 
-def split(lengths: Mapping[str, int], values: bytes) -> dict[str, array[float]]:
+def _split(lengths: Mapping[str, int], values: bytes) -> dict[str, array[float]]:
     """Split the values of several vectors by their lengths."""
     every = array("f")
     every.frombytes(values)
