@@ -1,4 +1,4 @@
-"""Tasks of `weaviate.ray` on real servers. `tests/unit/test_ray.py` runs them on a cluster."""
+"""Tasks of `weaviate.ray` on real servers. `tests/packaging/test_ray.py` runs them on a cluster."""
 
 from types import SimpleNamespace
 

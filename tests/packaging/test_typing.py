@@ -8,7 +8,7 @@ from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).parents[3]
+ROOT = Path(__file__).parents[2]
 MISTAKES = ROOT / "tests" / "data" / "typing" / "mistakes.py"
 ENVIRON = os.environ | {"MYPYPATH": os.pathsep.join(map(str, [ROOT, ROOT / "generated", ROOT / "codegen"]))}
 

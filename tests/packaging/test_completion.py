@@ -9,7 +9,7 @@ from pathlib import Path
 import jedi
 import pytest
 
-ROOT = Path(__file__).parents[3]
+ROOT = Path(__file__).parents[2]
 PROGRAM = """\
 import weaviate
 from tests.typing.typed_library import Article, ArticleDetails, Author
