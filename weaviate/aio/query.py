@@ -96,7 +96,7 @@ class AsyncQuery:
 
         For typed classes, `do()` returns a list of objects for each query, in a tuple if the queries are in a tuple.
         """
-        queries = get_builder if is_list_or_tuple(get_builder) else []
+        queries = get_builder if is_list_or_tuple(get_builder) else ()
         if any(isinstance(query, GetQuery) and not isinstance(query, AsyncGetBuilder) for query in queries):
             from weaviate.aio.typed_queries import AsyncTypedMultiGet
 

@@ -76,7 +76,7 @@ class Query:
 
         For typed classes, `do()` returns a list of objects for each query, in a tuple if the queries are in a tuple.
         """
-        queries = get_builder if is_list_or_tuple(get_builder) else []
+        queries = get_builder if is_list_or_tuple(get_builder) else ()
         if any(isinstance(query, GetQuery) and not isinstance(query, GetBuilder) for query in queries):
             from weaviate.classes.queries import TypedMultiGet
 
