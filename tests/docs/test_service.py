@@ -18,7 +18,10 @@ def test_100_searches_at_once(monkeypatch):
     async def search_100_times():
         transport = httpx2.ASGITransport(app=app)
         async with app.router.lifespan_context(app) as state:
-            app_with_state = lambda scope, receive, send: app(scope | {"state": dict(state)}, receive, send)
+
+            def app_with_state(scope, receive, send):
+                return app(scope | {"state": dict(state)}, receive, send)
+
             transport = httpx2.ASGITransport(app=app_with_state)
             async with httpx2.AsyncClient(transport=transport, base_url="http://service") as browser:
                 words = ["sea", "world"] * 50

@@ -153,7 +153,7 @@ def hybrids(draw: st.DrawFn, kind: Kind) -> Argument:
     if draw(st.integers(0, 4)) == 0:
         argument["maxVectorDistance"] = 0.6
     named = [name for name in kind.vectors if name]
-    chosen = draw(st.sampled_from([name for name in kind.vectors]))
+    chosen = draw(st.sampled_from(list(kind.vectors)))
     if len(named) > 1 and draw(st.integers(0, 3)) == 0:
         several = draw(combinations(kind))
         return argument | several | {"searches": {"nearVector": {"vectorPerTarget": draw(vectors_of(kind, several))}}}

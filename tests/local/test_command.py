@@ -12,9 +12,8 @@ import pytest
 
 import weaviate
 
-from .processes import environment, run, serving
-
 from .conftest import exchange_with
+from .processes import environment, run, serving
 
 
 def test_a_client_can_use_it() -> None:

@@ -13,8 +13,8 @@ import pytest
 
 import weaviate
 from weaviate.local import HashingVectorizer, LocalTransport
-from weaviate.local.vectorizer import text_of
 from weaviate.local.storage.collection import Collection
+from weaviate.local.vectorizer import text_of
 
 from .conftest import exchange_with, uid
 from .processes import environment

@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import pytest
-
-import weaviate
 from hypothesis import given
 from hypothesis import strategies as st
 
+import weaviate
 from weaviate.local.search import vectors as plain
 from weaviate.local.storage.columns import VectorColumn, float32s
 

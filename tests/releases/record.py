@@ -57,6 +57,7 @@ def record(folder: Path, checkout: Path) -> None:
 def store() -> dict[str, object]:
     """Write a local file, a backup of it, and a file whose writer is killed. Return what was read."""
     import stored_library
+
     import weaviate
 
     os.environ["BACKUP_FILESYSTEM_PATH"] = "backups"

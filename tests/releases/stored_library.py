@@ -116,7 +116,7 @@ QUERIES = (
     f'Get {{ Article(where: {{path: ["hasAuthors", "Author", "name"], operator: Equal, valueText: "Rachel Carson"}}) {{ {ID} }} }}',
     f'Get {{ Article(where: {{path: ["place"], operator: WithinGeoRange, valueGeoRange: {{geoCoordinates: {{latitude: 52, longitude: 5}}, distance: {{max: 90000}}}}}}) {{ {ID} }} }}',
     "Get { Article { title details { pages printer { city } } hasAuthors { ... on Author { name } } phone { internationalFormatted } } }",
-    f'Get {{ Article(nearVector: {{vector: [0, 1, 0], targetVectors: ["title"]}}) {{ _additional {{ id distance }} }} }}',
+    'Get { Article(nearVector: {vector: [0, 1, 0], targetVectors: ["title"]}) { _additional { id distance } } }',
     f'Get {{ Article(bm25: {{query: "sea tides"}}) {{ {ID} }} }}',
     "Get { Shelf(nearVector: {vector: [25, 2]}, limit: 3) { place _additional { id distance vector } } }",
     f'Get {{ Shelf(sort: [{{path: ["meters"], order: desc}}], limit: 2, offset: 1) {{ {ID} }} }}',

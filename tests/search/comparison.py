@@ -14,12 +14,12 @@ import weaviate
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.protobuf import decode, encode
+from weaviate.connect.transport import Deadline, Request, Response
 from weaviate.exceptions import GraphQLRequiredError, UnexpectedStatusCodeException
 from weaviate.search.translation import answer_document
-from weaviate.connect.transport import Deadline, Request, Response
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    pass
 
 Reply: TypeAlias = "dict[str, Any]"
 POINTER = re.compile(r"\{(.*) 0x[0-9a-f]+\}")

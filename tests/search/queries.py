@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Any
 import weaviate_graphql.tables as tables
 from hypothesis import strategies as st
 
-from tests.local.random_queries import Name, call
 from tests.local.conftest import uid
+from tests.local.random_queries import Name, call
 from tests.search.library import CLASSES, EDGES, SCENE, TENANTS
 
 if TYPE_CHECKING:

@@ -3,11 +3,10 @@
 import pytest
 
 import weaviate
+from tests.local_mode import BACK_ENDS, IN_PROCESS
 from tests.server.issuer import running_issuer
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.exceptions import AuthenticationFailedException, UnexpectedStatusCodeException
-from tests.local_mode import IN_PROCESS
-from tests.local_mode import BACK_ENDS
 
 UUID = "00000000-0000-0000-0000-00000000000a"
 KEYS = {

@@ -12,7 +12,6 @@ from weaviate.connect.protobuf import decode
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.util import generate_uuid5, get_valid_uuid
 
-
 MISSING = "00000000-0000-0000-0000-00000000000a"
 
 

@@ -8,7 +8,6 @@ from uuid import UUID
 import pytest
 
 import weaviate
-
 from tests.local_mode import BACK_ENDS
 from weaviate.schema import Tenant
 

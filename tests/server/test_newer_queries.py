@@ -7,10 +7,10 @@ import math
 import pytest
 
 import weaviate
+from tests.local_mode import BACK_ENDS
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.get import HybridFusion, LinkTo
 from weaviate.schema import Tenant
-from tests.local_mode import BACK_ENDS
 
 CLASS, TENANTS = "NamedProbe", "TenantProbe"
 IDS = [f"{number:08d}-1111-4111-8111-000000000001" for number in range(6)]

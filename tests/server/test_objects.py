@@ -8,9 +8,9 @@ import numpy
 import pytest
 
 import weaviate
+from tests.local_mode import IN_PROCESS
 from weaviate.data.objects import is_same_object
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
-from tests.local_mode import IN_PROCESS
 
 WHEN = datetime.datetime(2024, 5, 1, 12, 30, tzinfo=datetime.timezone(datetime.timedelta(hours=2)))
 KEY = uuid.UUID("6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")

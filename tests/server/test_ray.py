@@ -35,7 +35,7 @@ def test_a_tenant_s_objects_are_written_and_read_by_tasks(weaviate_server):
         (nothing,) = WeaviateDatasource(client, "RayArticle", tenant="b").get_read_tasks(8)
 
         assert (written.stored, len(tasks), read.num_rows) == (2500, 3, 2500)
-        vectors = dict(zip(read["number"].to_pylist(), read["vector"].to_pylist()))
+        vectors = dict(zip(read["number"].to_pylist(), read["vector"].to_pylist(), strict=False))
         assert vectors == {number: [number, 0.5] for number in range(2500)}
         assert sum(block.num_rows for block in matches()) == 50
         assert list(nothing()) == []

@@ -14,9 +14,9 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
-from weaviate.classes import GeoCoordinates, PhoneNumber
 from tests.local_mode import IN_PROCESS
 from tests.servers import WITHOUT_GRAPHQL
+from weaviate.classes import GeoCoordinates, PhoneNumber
 
 ROOT = Path(__file__).parents[2]
 SCHEMA = ROOT / "tests" / "data" / "introspection" / "library.schema.json"

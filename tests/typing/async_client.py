@@ -18,7 +18,6 @@ if TYPE_CHECKING:
     from weaviate.aio.data import AsyncDataObject
     from weaviate.aio.query import AsyncGetBuilder
     from weaviate.batch.results import FailedItem, ImportResult
-    from weaviate.classes.queries import Aggregated
 
 
 async def a_connected_client() -> None:

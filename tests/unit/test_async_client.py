@@ -12,9 +12,8 @@ import pytest
 import trio
 
 import weaviate
-from weaviate.exceptions import WeaviateBaseError
 from tests.unit.connect.loopback import Loopback, respond, silence
-
+from weaviate.exceptions import WeaviateBaseError
 
 BATCH = """configure empty_objects empty_references is_empty_objects is_empty_references num_objects num_references
     pop_object pop_reference snapshot start"""

@@ -91,7 +91,7 @@ def test_every_public_name_is_there(name):
 
 def test_a_name_that_there_is_not():
     with pytest.raises(AttributeError, match="module 'weaviate' has no attribute 'Klient'"):
-        weaviate.Klient
+        _ = weaviate.Klient
     assert not hasattr(weaviate, "_nothing")
 
 

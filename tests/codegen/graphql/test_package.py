@@ -61,7 +61,7 @@ def test_the_package_works_under_any_name(tmp_path, monkeypatch):
     assert mine.features.SINCE == features.SINCE
     assert mine.types.Where.__name__ == "Where"
     with pytest.raises(AttributeError, match="my_queries"):
-        mine.nothing
+        _ = mine.nothing
 
 
 def test_the_package_imports_its_modules_when_they_are_used():

@@ -24,8 +24,7 @@ import urllib.request
 from pathlib import Path
 from urllib.parse import quote, urlencode
 
-from weaviate_codegen.rest.openapi import load
-from weaviate_codegen.rest.openapi import operations
+from weaviate_codegen.rest.openapi import load, operations
 
 from tests.codegen.rest import scenario
 

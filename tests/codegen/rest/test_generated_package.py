@@ -282,9 +282,9 @@ def test_names_are_offered():
     assert "RestApi" in dir(weaviate_rest)
     assert "Object" in dir(models)
     with pytest.raises(AttributeError, match="has no attribute 'Nothing'"):
-        models.Nothing
+        _ = models.Nothing
     with pytest.raises(AttributeError, match="has no attribute 'Nothing'"):
-        weaviate_rest.Nothing
+        _ = weaviate_rest.Nothing
     assert weaviate_rest.SPEC_VERSION == "1.39.0"
 
 
@@ -337,7 +337,7 @@ def test_awkward_names(tmp_path, monkeypatch):
     }
     monkeypatch.syspath_prepend(str(tmp_path))
     package = Package.of(canonical(swagger(paths, definitions)), tmp_path, "awkward_rest")
-    payload = {name: "x" for name in awkward} | {"operation": {"next": {"next": {"more": 1}}}, "model": {}}
+    payload = dict.fromkeys(awkward, "x") | {"operation": {"next": {"next": {"more": 1}}}, "model": {}}
 
     read = package.read("things.list", 200, payload)
     made = call(package.operation("things.list").build, body=read)

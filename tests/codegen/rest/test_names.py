@@ -1,11 +1,11 @@
 """What operations are called in Python."""
 
 import pytest
-
-from tests.codegen.rest.support import VERSIONS, operation, snapshot, swagger
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.rest.names import name_operations, snake_case
 from weaviate_codegen.rest.openapi import canonical
+
+from tests.codegen.rest.support import VERSIONS, operation, snapshot, swagger
 
 
 @pytest.mark.parametrize(

@@ -5,9 +5,9 @@ from pathlib import Path
 
 import attrs
 import pytest
+from weaviate_codegen.rest.openapi import resolve
 
 from tests.codegen.rest.support import VERSIONS, difference, recorded, to_json
-from weaviate_codegen.rest.openapi import resolve
 
 UNCOVERED = json.loads(Path(__file__).with_name("uncovered_models.json").read_text(encoding="utf-8"))
 NEWEST = VERSIONS[-1]

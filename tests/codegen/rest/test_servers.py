@@ -3,13 +3,13 @@
 import importlib
 
 import pytest
-import weaviate
+from weaviate_codegen import cli
+from weaviate_codegen.output import read_tree
 
+import weaviate
 from tests.codegen.rest import scenario
 from tests.codegen.rest.record_payloads import Server
 from tests.codegen.rest.support import ROOT, SNAPSHOTS, VERSIONS, difference, to_json
-from weaviate_codegen import cli
-from weaviate_codegen.output import read_tree
 
 SETTINGS = {
     "REPLICA_MOVEMENT_ENABLED": "true",

@@ -7,13 +7,12 @@ from collections import Counter, deque
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qs, urlsplit
 
-
 from tests.unit.search.support import reply_with
 from tests.unit.support import Clock, connection_over
 from weaviate.batch import Batch
 from weaviate.batch.messages import item_of
-from weaviate.connect.protobuf import decode, encode
 from weaviate.connect import Response
+from weaviate.connect.protobuf import decode, encode
 from weaviate.connect.transport import connection_error
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError, item_error
 

@@ -20,7 +20,10 @@ def signal_offsets(code):
     The exception belongs to the instruction before, so places where the two have different handlers are left out.
     """
     entries = dis.Bytecode(code).exception_entries
-    handlers = lambda offset: [entry.target for entry in entries if entry.start <= offset < entry.end]
+
+    def handlers(offset):
+        return [entry.target for entry in entries if entry.start <= offset < entry.end]
+
     instructions = list(dis.get_instructions(code))
     return {
         after.offset
@@ -92,7 +95,7 @@ def test_no_item_is_lost_or_counted_twice(added, action):
         taken = take(queue, 2)
         taken[0].doubtful = True
 
-        interrupted = interrupt(lambda: action(queue, taken), place)
+        interrupted = interrupt(lambda queue=queue, taken=taken: action(queue, taken), place)
 
         counts = queue.snapshot()
         assert counts.added in added

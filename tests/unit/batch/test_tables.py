@@ -1,7 +1,6 @@
 """`batch.import_objects` with Arrow tables, polars dataframes and Parquet files."""
 
 import datetime as dt
-import json
 import struct
 import sys
 from decimal import Decimal

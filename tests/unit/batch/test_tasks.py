@@ -12,7 +12,6 @@ from tests.unit.batch.fault_server import FaultServer
 from tests.unit.support import URL
 from weaviate.aio.batch import AsyncBatch
 from weaviate.config import Retry
-from weaviate.connect import Response
 from weaviate.connect.connection import AsyncConnection
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import Timeouts

@@ -83,7 +83,7 @@ WRONG = {
     "float for int": ("word_count", 3.0),
     "number": ("score", float("nan")),
     "boolean": ("published", 1),
-    "naive date": ("published_at", datetime.datetime(2024, 1, 1)),  # noqa: DTZ001
+    "naive date": ("published_at", datetime.datetime(2024, 1, 1)),
     "uuid": ("doi", "x"),
     "blob": ("cover", "text"),
     "geo": ("location", (1.0, 2.0)),

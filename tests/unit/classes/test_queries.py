@@ -149,7 +149,7 @@ def test_joining_filters_does_not_change_them():
 
 def test_a_filter_has_no_truth_value():
     with pytest.raises(TypeError, match="&"):
-        Article.word_count > 1 and Article.word_count < 5
+        _ = Article.word_count > 1 and Article.word_count < 5
 
 
 @pytest.mark.parametrize("compare", [operator.eq, operator.ne, operator.lt])

@@ -22,7 +22,6 @@ from hypothesis import strategies as st
 import weaviate
 from tests import copied_library, local_mode
 from tests.copied_library import UUIDS
-
 from weaviate.connect.transport import Request, Response
 from weaviate.local.server import Server
 

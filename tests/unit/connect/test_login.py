@@ -388,7 +388,7 @@ def test_a_server_elsewhere_cannot_send_secrets_to_this_machine(host):
 def test_a_server_on_this_machine_may_have_its_provider_here(host, url):
     endpoint = f"https://{host}/token"
     world = World({f"GET {HREF}": {"token_endpoint": endpoint}})
-    world.answers |= {line: world.issue for line in (f"POST {endpoint}", f"POST {endpoint.lower()}")}
+    world.answers |= dict.fromkeys((f"POST {endpoint}", f"POST {endpoint.lower()}"), world.issue)
 
     world.log_in(PASSWORD, Clock(), url)
 

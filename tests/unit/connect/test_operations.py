@@ -37,7 +37,7 @@ def test_the_facade_is_there():
 
 def test_other_names_are_not():
     with pytest.raises(AttributeError, match="objects_explode"):
-        operations.objects_explode
+        _ = operations.objects_explode
 
 
 def test_nothing_is_imported_before_it_is_used():

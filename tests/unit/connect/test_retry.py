@@ -21,7 +21,10 @@ ONCE = Request("POST", "/v1/schema")
 FOREVER = Deadline()
 
 
-def policy(settings=Retry(), jitter=0.0):
+DEFAULTS = Retry()
+
+
+def policy(settings=DEFAULTS, jitter=0.0):
     return RetryPolicy(settings, now=NOW.timestamp, jitter=lambda: jitter)
 
 

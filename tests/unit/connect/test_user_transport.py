@@ -31,7 +31,8 @@ def library(request):
 def send(request, library):
     """Send a request through a mock transport of the library."""
 
-    def send(handle, url=f"{URL}:8080/prefix", deadline=Deadline()):
+    def send(handle, url=f"{URL}:8080/prefix", deadline=None):
+        deadline = deadline or Deadline()
         transport, address = library.MockTransport(handle), ServerUrl.parse(url)
         if request.param == "blocking":
             return UserTransport(transport, address).send(REQUEST, deadline)

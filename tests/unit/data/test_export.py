@@ -172,7 +172,7 @@ def test_an_export_continues_after_the_last_batch(client, where):
 
     for _ in range(1000):
         with client.data_object.export("Number", where=where, batch_size=10, resume=position) as export:
-            for _, batch in zip(range(3), export):
+            for _, batch in zip(range(3), export, strict=False):
                 found += ids(batch)
             position = export.position
         if position is None:
@@ -265,4 +265,4 @@ def test_progress(client, capsys, where):
     objects = client.data_object.export("Number", where=where, progress=True).to_dicts()
 
     assert len(objects) == (9 if where is None else len(third))
-    assert f"Exporting Number" in capsys.readouterr().err
+    assert "Exporting Number" in capsys.readouterr().err

@@ -11,7 +11,7 @@ import signal
 import sys
 from pathlib import Path
 
-arguments = dict(zip(sys.argv[1::2], sys.argv[2::2]))
+arguments = dict(zip(sys.argv[1::2], sys.argv[2::2], strict=False))
 behaviour = os.environ.get("FAKE", "")
 data = Path(os.environ["PERSISTENCE_DATA_PATH"])
 (data / "pid").write_text(str(os.getpid()))

@@ -13,11 +13,11 @@ import weaviate
 from tests.unit.support import UUID, ScriptedTransport, answer
 from weaviate.exceptions import QueryAttributeError, QueryKeyError, QueryTypeError, QueryValueError
 from weaviate.gql.aggregate import AggregateBuilder
+from weaviate.gql.argument_checker import ArgumentChecker
 from weaviate.gql.builder import QueryBuilder
 from weaviate.gql.execute import QuerySettings
 from weaviate.gql.get import GetBuilder, HybridFusion
 from weaviate.gql.multi_get import MultiGetBuilder
-from weaviate.gql.argument_checker import ArgumentChecker
 
 MOVE = {"concepts": ["x"], "force": 0.5}
 LEAF = {"path": ["title"], "operator": "Equal", "valueText": "x"}

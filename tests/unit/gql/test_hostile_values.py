@@ -8,8 +8,8 @@ from hypothesis import strategies as st
 from tests.unit.gql.test_document import server_decoded
 from weaviate.exceptions import WeaviateQueryError
 from weaviate.gql.aggregate import AggregateBuilder
-from weaviate.gql.get import GetBuilder, LinkTo
 from weaviate.gql.document import print_node, string_node
+from weaviate.gql.get import GetBuilder, LinkTo
 
 
 def get() -> GetBuilder:

@@ -12,12 +12,13 @@ from weaviate.search.query_api import answer_by_messages, known_names
 
 ARTICLE = {"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]}
 ROW = {"properties": {"nonRefProps": {"fields": {"title": {"textValue": "Tides"}}}}, "metadata": {"id": ""}}
+NOT_FOUND = answer(404)
 
 
 class Server:
     """Has search messages and no GraphQL."""
 
-    def __init__(self, classes=(ARTICLE,), aliases=answer(404)):
+    def __init__(self, classes=(ARTICLE,), aliases=NOT_FOUND):
         self.responses = {
             "/v1/schema": answer(200, {"classes": list(classes)}),
             "/v1/meta": answer(200, {"version": "1.39.0", "modules": {}}),

@@ -7,8 +7,8 @@ import pytest
 
 from tests.unit.search.support import found, message_for, row, translate
 from tests.unit.support import answer
-from weaviate.exceptions import GraphQLRequiredError
 from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
+from weaviate.exceptions import GraphQLRequiredError
 
 NEAR = "nearVector: {vector: [1, 0.5]"
 
