@@ -385,7 +385,10 @@ class ServerArguments:
         if not self.is_local:
             raise TypeError('vectorizer is only for local mode, Client(":memory:") or Client(path=...)')
         if not callable(self.vectorizer):  # pyright: ignore[reportUnnecessaryComparison]
-            raise TypeError(f"vectorizer must be a function, {type_name(self.vectorizer)} was given")
+            raise TypeError(
+                f"vectorizer must be a function, {type_name(self.vectorizer)} was given: pass "
+                "weaviate.local.ModelVectorizer(name), or weaviate.local.HashingVectorizer() in tests"
+            )
 
     @property
     def is_local(self) -> bool:

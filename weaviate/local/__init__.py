@@ -8,10 +8,11 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
+    from weaviate.local.embedding_model import ModelVectorizer
     from weaviate.local.server import LocalTransport
     from weaviate.local.vectorizer import HashingVectorizer
 
-__all__ = ["HashingVectorizer", "LocalTransport"]
+__all__ = ["HashingVectorizer", "LocalTransport", "ModelVectorizer"]
 
 
 def __getattr__(name: str) -> object:
@@ -23,4 +24,8 @@ def __getattr__(name: str) -> object:
         from weaviate.local.vectorizer import HashingVectorizer
 
         return HashingVectorizer
+    if name == "ModelVectorizer":
+        from weaviate.local.embedding_model import ModelVectorizer
+
+        return ModelVectorizer
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

@@ -8,10 +8,12 @@ import sys
 from typing import TYPE_CHECKING
 
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.local.embedding_model import DEFAULT_MODEL, ModelVectorizer
 from weaviate.local.http_server import HttpServer
 from weaviate.local.meta import VERSION
 from weaviate.local.server import Server
 from weaviate.local.server_settings import VARIABLES, Settings, data_file
+from weaviate.local.vectorizer import HashingVectorizer
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -22,17 +24,25 @@ It has REST and GraphQL: weaviate-typed and weaviate-client 3 work with it. weav
 """
 
 
-def _serve(host: str, port: int, path: str | None) -> None:
+def _serve(
+    host: str, port: int, path: str | None, vectorizer: HashingVectorizer | ModelVectorizer | None = None
+) -> None:
     """Answer requests until SIGTERM or SIGINT."""
     with HttpServer(host, port) as front:
         path = path or data_file(os.environ)
-        server = Server(path, Settings.from_environment(os.environ, front.url))
+        server = Server(path, Settings.from_environment(os.environ, front.url), vectorizer=vectorizer)
         front.respond = server.respond
         try:
             where = f"in {path}" if path else "in memory"
             front.run(f"Weaviate {VERSION} in local mode is ready at {front.url} ({where})")
         finally:
             server.close()
+
+
+def _vectorizer(given: argparse.Namespace) -> HashingVectorizer | ModelVectorizer | None:
+    if given.model is not None:
+        return ModelVectorizer(given.model)
+    return HashingVectorizer() if given.vectorizer == "hashing" else None
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -46,10 +56,19 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser.add_argument("--port", type=int, default=8080, help="default: 8080; 0 picks a free port")
     parser.add_argument("--host", default="127.0.0.1", help="address to listen at, default: 127.0.0.1")
     parser.add_argument("--path", help="file for the data, default: memory")
+    texts = parser.add_mutually_exclusive_group()
+    texts.add_argument("--vectorizer", choices=["hashing"], help="make vectors from the words of texts, for tests")
+    texts.add_argument(
+        "--model",
+        metavar="NAME",
+        nargs="?",
+        const=DEFAULT_MODEL,
+        help=f"make vectors with an embedding model: a folder, or a name on Hugging Face, by default {DEFAULT_MODEL}",
+    )
     given = parser.parse_args(arguments)
     try:
-        _serve(given.host, given.port, given.path)
-    except (OSError, ValueError) as error:
+        _serve(given.host, given.port, given.path, _vectorizer(given))
+    except (ImportError, OSError, ValueError) as error:
         reason = error.message if isinstance(error, WeaviateBaseError) else str(error)
         sys.stderr.write(f"python -m weaviate.local: {reason}\n")
         return 1

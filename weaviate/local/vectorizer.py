@@ -113,8 +113,8 @@ def require_vectorizer(vectorizer: Vectorizer | None, collection: Collection) ->
     """Return the vectorizer. Raises status 500 if a file was opened without one."""
     if vectorizer is None:
         raise Refusal(
-            f"class {collection.name} has a vectorizer: pass vectorizer= to weaviate.Client, or give objects and"
-            " queries a vector",
+            f"class {collection.name} has a vectorizer: pass vectorizer= to weaviate.Client, start"
+            " python -m weaviate.local with --vectorizer or --model, or give objects and queries a vector",
             500,
         )
     return vectorizer

@@ -231,7 +231,8 @@ def _vectorizer(name: str | None, server: Server) -> str:
         if server.vectorizer is None:
             raise Refusal(
                 f"vectorizer '{name}' needs a function that makes vectors in local mode: pass"
-                " vectorizer=weaviate.local.HashingVectorizer() or the function of your model to weaviate.Client"
+                " vectorizer=weaviate.local.HashingVectorizer() or ModelVectorizer() to weaviate.Client, or start"
+                " python -m weaviate.local with --vectorizer hashing or --model"
             )
     elif name != "none":
         raise Refusal(f"vectorizer '{name}' is not available in local mode: use none, or a text2vec module")

@@ -1,0 +1,167 @@
+"""An embedding model as the vectorizer of local mode. It runs on ONNX Runtime, which is much smaller than PyTorch."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections import defaultdict
+from contextlib import suppress
+from importlib import import_module
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, Literal
+
+from weaviate.version import install_command
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+DEFAULT_MODEL = "Xenova/all-MiniLM-L6-v2"
+"""Never change it: stored vectors fit only the model that made them."""
+
+_WEIGHTS = ("onnx/model.onnx", "model.onnx")
+_FILES = (
+    *(f"{name}*" for name in _WEIGHTS),  # large models continue in model.onnx_data
+    *("tokenizer.json", "tokenizer_config.json", "modules.json", "sentence_bert_config.json", "1_Pooling/config.json"),
+)
+_POOLING_KEYS = {"cls_token": "cls", "mean_tokens": "mean"}
+_POOLED = "sentence_embedding"
+_MOST_TOKENS = 512
+_TOKENS_PER_RUN = 4096
+
+
+class ModelVectorizer:
+    """Vectors from an embedding model, for searches by meaning. It needs the extra "model".
+
+    `model`: the name of a model on Hugging Face, or a folder. It must have the files "tokenizer.json" and
+    "onnx/model.onnx" or "model.onnx". It is downloaded once. The default is for English, and has 90 MB.
+    `pooling`: how the vectors of tokens become one. By default what the model's files say, or else "mean".
+
+    The model runs in this process, and texts do not leave it. It reads the beginning of a long text: 512 tokens, unless
+    its files give another number. Raises `OSError` if it can't be downloaded, and `ValueError` if it can't be used.
+    """
+
+    def __init__(
+        self, model: str | os.PathLike[str] = DEFAULT_MODEL, *, pooling: Literal["mean", "cls"] | None = None
+    ) -> None:
+        self.model = os.fspath(model)
+        # ONNX Runtime reports its use to Microsoft, unless this is set before it is imported.
+        os.environ.setdefault("ORT_DISABLE_TELEMETRY", "1")
+        runtime, tokenizers = _package("onnxruntime"), _package("tokenizers")
+        folder = _model_folder(model)
+        weights = _weights(folder)
+        if weights is None:
+            raise ValueError(
+                f"the model {self.model!r} must have the files tokenizer.json and onnx/model.onnx: "
+                f"use a model in the format ONNX, such as {DEFAULT_MODEL!r}"
+            )
+        try:
+            self._tokenizer = _tokenizer(tokenizers, folder)
+            self._session = runtime.InferenceSession(str(weights), providers=["CPUExecutionProvider"])
+        except Exception as error:  # the errors of both libraries have no other base class
+            raise ValueError(f"can't read the model in {folder}: {error}") from error
+        outputs = [each.name for each in self._session.get_outputs()]
+        self._output = _POOLED if _POOLED in outputs and pooling is None else outputs[0]
+        self._pooling = None if self._output == _POOLED else pooling or _pooling(folder)
+        if self._pooling not in (None, "mean", "cls"):
+            raise ValueError(
+                f"the model {self.model!r} needs {self._pooling!r}, but only the poolings 'mean' and 'cls' are "
+                "supported: pass a function that runs the model as vectorizer="
+            )
+
+    def __repr__(self) -> str:
+        return f"{type(self).__name__}({self.model!r})"
+
+    def __call__(self, texts: Sequence[str]) -> list[list[float]]:
+        """Return a vector of length 1 for each text."""
+        if isinstance(texts, str):
+            raise TypeError("texts must be a list, str was given: use .vector(text) for one text")
+        tokens: list[list[int]] = [self._tokenizer.encode(text).ids for text in texts]
+        # Texts with the same number of tokens run together, so no time is spent on padding.
+        by_length: defaultdict[int, list[int]] = defaultdict(list)
+        for index, ids in enumerate(tokens):
+            by_length[len(ids)].append(index)
+        vectors: dict[int, list[float]] = {}
+        for length, indexes in by_length.items():
+            step = _TOKENS_PER_RUN // (length + 1) + 1
+            for start in range(0, len(indexes), step):
+                part = indexes[start : start + step]
+                vectors.update(zip(part, self._run([tokens[index] for index in part]), strict=True))
+        return [vectors[index] for index in range(len(tokens))]
+
+    def vector(self, text: str) -> list[float]:
+        """Return the vector of one text."""
+        return self([text])[0]
+
+    def _run(self, tokens: list[list[int]]) -> list[list[float]]:
+        numpy = _package("numpy")
+        ids = numpy.array(tokens, dtype=numpy.int64)
+        inputs = {"input_ids": ids, "attention_mask": numpy.ones_like(ids), "token_type_ids": numpy.zeros_like(ids)}
+        wanted = {each.name for each in self._session.get_inputs()}
+        [vectors] = self._session.run([self._output], {name: inputs[name] for name in wanted & inputs.keys()})
+        if vectors.ndim == 3:
+            vectors = vectors[:, 0] if self._pooling == "cls" else vectors.mean(axis=1)
+        lengths = numpy.linalg.norm(vectors, axis=1, keepdims=True)
+        return list((vectors / numpy.where(lengths > 0, lengths, 1)).tolist())
+
+
+def _package(name: str) -> Any:
+    try:
+        return import_module(name)
+    except ImportError as error:
+        raise ImportError(f"embedding models need the package {name}: {install_command('model')}") from error
+
+
+def _model_folder(model: str | os.PathLike[str]) -> Path:
+    """Return the folder of a model. One that was downloaded before needs no network."""
+    folder = Path(model).expanduser()
+    if folder.is_dir():
+        return folder
+    if not isinstance(model, str) or model.startswith(".") or folder.is_absolute():
+        raise FileNotFoundError(f"{folder} is not a folder: give the folder of a model, or its name on Hugging Face")
+    download = _package("huggingface_hub").snapshot_download
+    with suppress(OSError, ValueError):
+        folder = Path(download(model, allow_patterns=list(_FILES), local_files_only=True))
+        if _weights(folder):
+            return folder
+    try:
+        return Path(download(model, allow_patterns=list(_FILES)))
+    except Exception as error:  # those of its HTTP library too
+        reason = str(error).strip().partition("\n")[0]
+        raise OSError(
+            f"can't download the model {model!r} from Hugging Face: check the network and the name, which looks like "
+            f"{DEFAULT_MODEL!r}, or give a folder ({reason})"
+        ) from error
+
+
+def _weights(folder: Path) -> Path | None:
+    """Return the ONNX file of a model, or None if it or the tokenizer is missing."""
+    found = (folder / name for name in _WEIGHTS if (folder / name).is_file())
+    return next(found, None) if (folder / "tokenizer.json").is_file() else None
+
+
+def _settings(path: Path) -> Any:
+    return json.loads(path.read_bytes()) if path.is_file() else {}
+
+
+def _tokenizer(tokenizers: Any, folder: Path) -> Any:
+    """Return a tokenizer that cuts texts to the model's length. Its own file has the length of the training."""
+    length = _settings(folder / "sentence_bert_config.json").get("max_seq_length") or min(
+        _settings(folder / "tokenizer_config.json").get("model_max_length", _MOST_TOKENS), _MOST_TOKENS
+    )
+    truncation = {"direction": "Right", "max_length": length, "strategy": "LongestFirst", "stride": 0}
+    settings = _settings(folder / "tokenizer.json") | {"truncation": truncation, "padding": None}
+    tokenizer = tokenizers.Tokenizer.from_str(json.dumps(settings))
+    return tokenizer.compile() if hasattr(tokenizer, "compile") else tokenizer  # new in tokenizers 1.0
+
+
+def _pooling(folder: Path) -> str:
+    """Return the steps after the network that the files of sentence-transformers name: "cls", "mean and Dense"."""
+    settings = _settings(folder / "1_Pooling" / "config.json")
+    modes = [
+        str(value) if key == "pooling_mode" else key.removeprefix("pooling_mode_")
+        for key, value in settings.items()
+        if key.startswith("pooling_mode") and value
+    ]
+    layers = [each["type"].rpartition(".")[2] for each in _settings(folder / "modules.json")]
+    steps = [_POOLING_KEYS.get(mode, mode) for mode in modes] or ["mean"]
+    return " and ".join(steps + [name for name in layers if name not in ("Transformer", "Pooling", "Normalize")])
