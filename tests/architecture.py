@@ -24,7 +24,12 @@ PACKAGES = ("weaviate", *GENERATED, "weaviate_codegen")
 
 # Everything that weaviate uses of the generated packages is listed in these.
 SEAMS = frozenset(
-    {"weaviate/connect/operations.py", "weaviate/connect/protobuf.py", "weaviate/gql/argument_checker.py"}
+    {
+        "weaviate/connect/operations.py",
+        "weaviate/connect/protobuf.py",
+        "weaviate/gql/argument_checker.py",
+        "weaviate/gql/server_schema/server_types.py",
+    }
 )
 
 # What a folder or module of weaviate may import is what stands on its own line or above. Names that are not listed, such

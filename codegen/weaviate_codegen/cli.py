@@ -14,6 +14,7 @@ from weaviate_codegen.source import access, add_source_arguments, endpoint, fetc
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
+    from weaviate_codegen.graphql.document import Document
     from weaviate_codegen.output import Files
 
 Namespace = argparse.Namespace
@@ -61,27 +62,52 @@ def _add_graphql(parser: argparse.ArgumentParser) -> None:
         nargs="+",
         help="answers to introspection queries, with the server version in the file's name, or files of --document",
     )
-    source.add_argument("--url", metavar="URL", help="a running server with at least two classes")
+    source.add_argument("--url", metavar="URL", help="a running server")
+    source.add_argument(
+        "--messages", metavar="FILE", type=Path, help="for servers without GraphQL: a file of `messages --document`"
+    )
     add_source_arguments(parser)
     _add_output(parser)
 
 
 def _graphql(args: Namespace) -> int:
+    from weaviate_codegen import messages
     from weaviate_codegen.graphql import document, package
+    from weaviate_codegen.graphql.from_messages import all_documents, from_messages
 
     _check_output(args)
+    known = all_documents(document.shipped_folder())
     if args.url:
-        found = [document.fetch(args.url, access(args))]
+        found = [_server_document(args, known)]
+    elif args.messages:
+        found = [from_messages(messages.read(args.messages), document.shipped_folder())]
     else:
         found = [document.read(path) for path in dict.fromkeys(args.introspection)]
     versions = ", ".join(sorted({item.version for item in found}))
     if args.document is not None and "," in versions:
         raise CodegenError(f"--document holds one server version, {versions} were given", args.document)
-    known = document.shipped()
     if args.check and args.out is not None:
         known = package.known_to(args.out, known)
     files = package.generate(found, known)
-    return _write(args, files, b"" if args.document is None else document.unite(found).to_bytes(), versions)
+    if args.document is None:
+        return _write(args, files, b"", versions)
+    united = document.unite(found)
+    return _write(args, files, (united.in_format_of(args.document) if args.check else united).to_bytes(), versions)
+
+
+def _server_document(args: Namespace, known: Sequence[Document]) -> Document:
+    """Ask a server for its query types. If it can't tell them, take those that are known of its version."""
+    from weaviate_codegen.graphql import document, history
+
+    try:
+        return document.fetch(args.url, access(args))
+    except document.NoIntrospectionError as error:
+        found = history.document_at(error.version, known)
+        note = f"{error.message}: using the installed description of Weaviate {found.version}"
+        if document.version_numbers(found.version) < document.version_numbers(error.version):
+            note += f". For what {error.version} adds, give its message definitions with --messages"
+        sys.stderr.write(f"{note}\n")
+        return found
 
 
 def _add_messages(parser: argparse.ArgumentParser) -> None:

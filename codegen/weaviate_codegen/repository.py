@@ -15,7 +15,9 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate_codegen import aio, messages
 from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.graphql import document, package
+from weaviate_codegen.graphql import package
+from weaviate_codegen.graphql.from_messages import all_documents
+from weaviate_codegen.graphql.schema_module import schema_module
 from weaviate_codegen.output import Files, compare, read_tree, replace_file, replace_folder
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.generate import TOOLS, generate
@@ -44,9 +46,10 @@ def main(arguments: Sequence[str] | None = None) -> int:
 def run(root: Path, *, check: bool) -> list[str]:
     """Update the packages and the lock file of the repository at `root`, or list what differs."""
     snapshots = root / "codegen" / "snapshots"
+    documents = all_documents(snapshots)
     packages = {
         "weaviate_rest": _rest(snapshots),
-        "weaviate_graphql": package.generate(document.read_all(snapshots)),
+        "weaviate_graphql": package.generate(documents) | {"schema.py": schema_module(documents)},
         "weaviate_messages": messages.generate(
             [messages.read(path) for path in sorted(snapshots.glob("messages-*.json"))]
         ),

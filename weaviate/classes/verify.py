@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.classes.record import properties_of
 from weaviate.classes.relations import Nesting, Reference
+from weaviate.schema.definitions import has_tenants
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
@@ -27,9 +28,8 @@ def _of_class(model: type[Model], definition: JsonObject | None) -> list[str]:
     if definition is None:
         return [f"{name} is not on the server"]
     lines = _of_properties(model, definition.get("properties") or [], name)
-    tenancy: JsonObject = definition.get("multiTenancyConfig") or {}
-    if bool(tenancy.get("enabled")) != model.__multi_tenant__:
-        lines.append(f"{name} is {'' if tenancy.get('enabled') else 'not '}multi-tenant on the server")
+    if has_tenants(definition) != model.__multi_tenant__:
+        lines.append(f"{name} is {'' if has_tenants(definition) else 'not '}multi-tenant on the server")
     vectors: JsonObject = definition.get("vectorConfig") or {}
     if sorted(vectors) != sorted(model.__vectors__):
         there, here = (", ".join(sorted(names)) or "none" for names in (vectors, model.__vectors__))

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
+from weaviate.schema.definitions import replication_factor, vectorizers
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -22,32 +23,10 @@ _ANY_INDEX = frozenset({"distance", "multivector"})
 _NOT_COMPARED = _CHOSEN_BY_THE_SERVER | _COMPRESSION | {"description", "replicationConfig", "vectorIndexType"}
 
 
-def has_tenants(definition: JsonObject) -> bool:
-    """Return True if the class has multi-tenancy."""
-    settings: JsonObject = definition.get("multiTenancyConfig") or {}
-    return bool(settings.get("enabled"))
-
-
 def names_of_hashes(definition: JsonObject) -> list[str]:
     """Return the names of the properties that take a blob and keep its hash."""
     properties: list[JsonObject] = definition.get("properties") or []
     return [item["name"] for item in properties if item["dataType"] == ["blobHash"]]
-
-
-def vectorizers(definition: JsonObject) -> list[str]:
-    """Return the modules that make the vectors of a class."""
-    vectors: dict[str, JsonObject] = definition.get("vectorConfig") or {}
-    names = [
-        definition.get("vectorizer") or "none",
-        *(name for each in vectors.values() for name in each["vectorizer"]),
-    ]
-    return [name for name in dict.fromkeys(names) if name != "none"]
-
-
-def replication_factor(definition: JsonObject) -> int:
-    """Return the number of copies of each object."""
-    settings: JsonObject = definition.get("replicationConfig") or {}
-    return settings.get("factor") or 1
 
 
 def portable(definition: JsonObject, nodes: int, modules: Collection[str]) -> JsonObject:

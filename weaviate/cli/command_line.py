@@ -10,11 +10,11 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
-from weaviate.cli.class_definitions import has_tenants
 from weaviate.cli.connection_options import UsageError, add_connection_options, connect
 from weaviate.cli.file_options import add_file_options, file_options
 from weaviate.cli.run_report import RunReport, printable
 from weaviate.exceptions import AuthenticationFailedException, WeaviateBaseError
+from weaviate.schema.definitions import has_tenants
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence

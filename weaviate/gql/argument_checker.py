@@ -233,6 +233,7 @@ _SCALARS: dict[str, Check] = {
     "Float": float_value,
     "ID": string_value,
     "Int": int_value,
+    "Json": json_value,
     "String": string_value,
     "[Float]": vector_value,
     "[[Float]]": vector_value,

@@ -37,6 +37,7 @@ from weaviate.connect.operations import decode_object
 from weaviate.connect.transport import Request
 from weaviate.gql.document import VectorValueNode
 from weaviate.gql.ranking import MESSAGE_ARGUMENTS
+from weaviate.schema.definitions import has_tenants
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
@@ -186,8 +187,7 @@ def _field_errors(field: FieldNode, classes: Mapping[str, Any]) -> Iterator[str]
     if definition is None:
         return
     arguments = {argument.name.value: argument.value for argument in field.arguments or ()}
-    tenancy: Mapping[str, Any] = definition.get("multiTenancyConfig") or {}
-    if tenancy.get("enabled") and "tenant" not in arguments:
+    if has_tenants(definition) and "tenant" not in arguments:
         yield f"class {name} is multi-tenant and the query has no tenant: use with_tenant"
     if "where" in arguments:
         yield from _where_errors(arguments["where"], name, classes, "where")

@@ -28,7 +28,7 @@ from weaviate_codegen.graphql.introspection import (
 from weaviate_codegen.source import Access, endpoint, fetch_json, post_json, read_json
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterable, Mapping, Sequence
 
 _ENUM = re.compile(r"<(.*)>")
 _ROOTS_OF_ARGUMENTS = frozenset({"Aggregate", "Explore", "Get"})
@@ -42,11 +42,29 @@ class Document:
     classes: int
     facts: Facts
     where: str
+    names: dict[str, str] = field(default_factory=dict[str, str])
+    """The server's names of the types by path. Documents of 0.1.0 and 0.2.0 have none."""
 
     def to_bytes(self) -> bytes:
         """Return the document as it is stored. The same facts give the same bytes."""
         content = {"weaviate": self.version, "classes": self.classes, "facts": self.facts}
-        return (json.dumps(content, indent=1, ensure_ascii=False) + "\n").encode()
+        names = {"names": self.names} if self.names else {}
+        return (json.dumps({**content, **names}, indent=1, ensure_ascii=False) + "\n").encode()
+
+    def in_format_of(self, path: Path) -> Document:
+        """Return the document without what 0.1.0 and 0.2.0 did not store, if one of them wrote the file."""
+        if not path.is_file() or b'"names":' in path.read_bytes():
+            return self
+        facts = {place: type_ for place, type_ in self.facts.items() if not place.startswith("Property.")}
+        return Document(self.version, self.classes, facts, self.where)
+
+
+class NoIntrospectionError(CodegenError):
+    """A server that can't describe its GraphQL schema: it has no classes, or GraphQL is off."""
+
+    def __init__(self, message: str, where: str, version: str) -> None:
+        super().__init__(message, where)
+        self.version = version
 
 
 def fetch(url: str, access: Access) -> Document:
@@ -59,16 +77,13 @@ def fetch(url: str, access: Access) -> Document:
     try:
         answer = post_json(address, {"query": get_introspection_query(descriptions=False)}, access)
     except CodegenError as error:
-        if not error.message.startswith("the server answered 422"):
-            raise
-        if "disabled" in error.message:
-            reason = (
-                "GraphQL is disabled on this server. The query types that are installed with weaviate-typed fit all "
-                f"servers up to version {shipped()[-1].version}"
-            )
-        else:
-            reason = "the server has no GraphQL schema yet: create at least two classes, so that they can be compared"
-        raise CodegenError(reason, address) from error
+        # Clusters with namespaces answer 410.
+        if error.message.startswith(("the server answered 410", "the server answered 422")):
+            if "graphql api is " in error.message:
+                raise NoIntrospectionError("GraphQL is off on this server", address, version) from error
+            if "no graphql provider" in error.message:
+                raise NoIntrospectionError("the server has no classes", address, version) from error
+        raise
     return from_introspection(parse(answer, address, version))
 
 
@@ -80,16 +95,16 @@ def from_introspection(source: Introspection) -> Document:
             source.where,
         )
     try:
-        facts, classes = shared_shape(source)
+        facts, names, classes = shared_shape(source)
     except (KeyError, TypeError, AttributeError, RecursionError) as error:
         raise CodegenError(f"incomplete introspection: {error!r}", source.where) from error
-    return Document(source.version, classes, facts, source.where)
+    return Document(source.version, classes, facts, source.where, names)
 
 
 def read(path: Path) -> Document:
     """Read a stored document, or an introspection. The server version of an introspection is in the file's name."""
     content = read_json(path)
-    if isinstance(content, dict) and {"weaviate", "classes", "facts"} == content.keys():
+    if isinstance(content, dict) and {"weaviate", "classes", "facts"} <= content.keys():
         return _stored(cast("dict[str, Any]", content), str(path))
     return from_introspection(parse(cast("object", content), str(path), version_in(path.name)))
 
@@ -106,20 +121,23 @@ def read_all(folder: Path) -> list[Document]:
     return found
 
 
-def shipped() -> list[Document]:
-    """Read the documents that come with this program."""
+def shipped_folder() -> Path:
+    """Return the folder of the snapshots that come with this program."""
     package = Path(__file__).parents[1]
     installed, checkout = package / "snapshots", package.parent / "snapshots"
-    return read_all(installed if installed.is_dir() else checkout)
+    return installed if installed.is_dir() else checkout
 
 
 def _stored(content: dict[str, Any], where: str) -> Document:
     version, classes = content["weaviate"], content["classes"]
-    facts: dict[str, Any] = cast("dict[str, Any]", content["facts"]) if isinstance(content["facts"], dict) else {}
-    texts = {path: type_ for path, type_ in facts.items() if isinstance(type_, str)}
-    if not texts or texts != facts or not isinstance(classes, int) or not isinstance(version, str):
+    facts, names = content["facts"], content.get("names", {})
+    if not (facts and _has_texts(facts) and _has_texts(names) and type(classes) is int and isinstance(version, str)):
         raise CodegenError("not a stored document: expected a version, a number of classes, and facts", where)
-    return Document(version, classes, texts, where)
+    return Document(version, classes, facts, where, names)
+
+
+def _has_texts(value: object) -> bool:
+    return isinstance(value, dict) and all(isinstance(text, str) for text in cast("dict[str, Any]", value).values())
 
 
 def unite(documents: Sequence[Document]) -> Document:
@@ -132,12 +150,8 @@ def unite(documents: Sequence[Document]) -> Document:
         )
         facts |= document.facts
     classes = sum(document.classes for document in documents)
-    if classes < 2:
-        raise CodegenError(
-            "one class is not enough to find what all classes have in common: create a second class and try again",
-            first.where,
-        )
-    return Document(first.version, classes, dict(sorted(facts.items())), first.where)
+    names = dict(sorted(item for document in documents for item in document.names.items()))
+    return Document(first.version, classes, dict(sorted(facts.items())), first.where, names)
 
 
 @dataclass(frozen=True)
@@ -177,17 +191,18 @@ def merge(documents: Sequence[Document], known: Sequence[Document] = ()) -> Merg
     for document in known:
         if _order(document) <= newest:
             by_version[document.version] = document.facts | by_version.get(document.version, {})
-    versions = sorted(by_version, key=_numbers)
+    versions = sorted(by_version, key=version_numbers)
     by_version = {version: by_version[version] for version in versions}
     paths = sorted(set[str]().union(*by_version.values()))
     return Merged({path: _fact(path, by_version) for path in paths}, tuple(versions))
 
 
 def _order(document: Document) -> tuple[int, ...]:
-    return _numbers(document.version)
+    return version_numbers(document.version)
 
 
-def _numbers(version: str) -> tuple[int, ...]:
+def version_numbers(version: str) -> tuple[int, ...]:
+    """Return a version in a form that can be compared."""
     return tuple(map(int, version.split(".")))
 
 
@@ -197,14 +212,14 @@ def _fact(path: str, by_version: Mapping[str, Facts]) -> Fact:
     types: dict[str, str] = {}
     last = ""
     for version, type_ in present.items():
-        for value in _values(type_):
+        for value in enum_values(type_):
             values.setdefault(value, version)
         if _ENUM.sub("<>", type_) != last:
             types[version] = type_
             last = _ENUM.sub("<>", type_)
     newest = list(types.values())[-1]
     if values:
-        newest = _ENUM.sub(f"<{'|'.join(sorted(values))}>", newest)
+        newest = with_values(newest, values)
     return Fact(
         newest,
         since=next(iter(present)),
@@ -225,9 +240,15 @@ def _until(path: str, by_version: Mapping[str, Facts], last: str) -> str | None:
     return last if any(root is None or (root != path and root in by_version[version]) for version in later) else None
 
 
-def _values(type_: str) -> list[str]:
+def enum_values(type_: str) -> list[str]:
+    """Return the values of an enum, and nothing for other types."""
     found = _ENUM.search(type_)
     return found[1].split("|") if found else []
+
+
+def with_values(type_: str, values: Iterable[str]) -> str:
+    """Return the type of an enum with other values."""
+    return _ENUM.sub(f"<{'|'.join(sorted(set(values)))}>", type_)
 
 
 class Tree:

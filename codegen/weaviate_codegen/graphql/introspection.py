@@ -4,6 +4,9 @@ Facts are paths with types. They name no class: "Get.where.operator" is the fiel
 any class in `Get`, and "_additional.rerank(query)" an argument of a field. A type is written as GraphQL does, "[Int]!",
 with "{}" for an object (its fields are facts too), "<a|b>" for an enum, "scalar" for a custom scalar, and "^path" for
 an object that repeats the one at that path.
+
+The server's names of these types are kept by path too, with placeholders for what users choose: "{class}" for the
+class, and the kind of a property or "{vector}" for their names, as in "Aggregate{class}{text}Obj".
 """
 
 from __future__ import annotations
@@ -24,6 +27,9 @@ Facts = dict[str, str]
 ANY_NAME = "*"
 """Stands for names that users choose: properties and named vectors."""
 
+JSON = "Json"
+"""The type of any value: for the maps and structs of messages, which GraphQL has no type for."""
+
 _BUILT_IN = frozenset({"Boolean", "Float", "ID", "Int", "String"})
 _OF_EVERY_CLASS = frozenset({"groupedBy", "meta"})
 
@@ -32,13 +38,32 @@ _VERSION = re.compile(r"(?<![\d.])(\d+\.\d+)(?!\d)")
 BY_PROPERTY = "a property of the kind"
 MODULES = "modules"
 
-_MODULE_ARGUMENTS = (
-    "ask", "nearAudio", "nearDepth", "nearIMU", "nearImage", "nearText", "nearThermal", "nearVideo",
-)  # fmt: skip
-_MODULE_FIELDS = (
-    "answer", "featureProjection", "generate", "interpretation", "nearestNeighbors", "rerank", "semanticPath",
-    "spellCheck", "summary", "tokens",
-)  # fmt: skip
+# What modules add, and a pattern for the names of the modules that do.
+MODULE_ARGUMENTS = {
+    "ask": "qna-.*",
+    "nearAudio": "multi2vec-bind",
+    "nearDepth": "multi2vec-bind",
+    "nearIMU": "multi2vec-bind",
+    "nearImage": "(img2|multi2).*",
+    "nearText": "(text2|multi2).*",
+    "nearThermal": "multi2vec-bind",
+    "nearVideo": "multi2vec-(bind|google|palm)",
+}
+MODULE_FIELDS = {
+    "answer": "qna-.*",
+    "featureProjection": "text2.*",
+    "generate": "generative-.*",
+    "interpretation": "text2vec-contextionary",
+    "nearestNeighbors": "text2vec-contextionary",
+    "rerank": "reranker-.*",
+    "semanticPath": "text2vec-contextionary",
+    "spellCheck": "text-spellcheck",
+    "summary": "sum-.*",
+    "tokens": "ner-.*",
+}
+
+_OBJECT_DATA_TYPES = {"GeoCoordinatesObj": "geoCoordinates", "PhoneNumberObj": "phoneNumber"}
+"""Data types whose values have fields that the server defines, by the end of their type's name."""
 
 PROPERTY_KINDS = {
     "topOccurrences": "text",
@@ -59,9 +84,10 @@ CONDITIONS = {
     "Get.tenant": "multi-tenancy",
     "_additional.isConsistent": "replication",
     "_additional.vectors": "named vectors",
+    **{f"Property.{data_type}": BY_PROPERTY for data_type in _OBJECT_DATA_TYPES.values()},
     **{f"AggregateProperty.{kind}": BY_PROPERTY for kind in PROPERTY_KINDS.values()},
-    **{f"{root}.{name}": MODULES for root in ("Get", "Aggregate", "Explore") for name in _MODULE_ARGUMENTS},
-    **{f"_additional.{name}": MODULES for name in _MODULE_FIELDS},
+    **{f"{root}.{name}": MODULES for root in ("Get", "Aggregate", "Explore") for name in MODULE_ARGUMENTS},
+    **{f"_additional.{name}": MODULES for name in MODULE_FIELDS},
 }
 
 
@@ -135,8 +161,8 @@ def steps(path: str) -> list[str]:
     return re.findall(r"\([^)]*\)|[^.(]+", path)
 
 
-def shared_shape(source: Introspection) -> tuple[Facts, int]:
-    """Return the facts that hold for all classes of a server, and the number of classes that were compared."""
+def shared_shape(source: Introspection) -> tuple[Facts, dict[str, str], int]:
+    """Return the facts that hold for all classes of a server, the names of their types, and the number of classes."""
     get, aggregate = _classes(source, "Get"), _classes(source, "Aggregate")
     if not get or get.keys() != aggregate.keys():
         raise CodegenError(
@@ -146,14 +172,14 @@ def shared_shape(source: Introspection) -> tuple[Facts, int]:
     shared: Facts = {}
     for name in sorted(get):
         shape: Facts = {}
-        for path, type_ in walk.of_class(get[name], aggregate[name]):
+        for path, type_ in walk.of_class(name, get[name], aggregate[name]):
             if shape.setdefault(path, type_) != type_:
                 raise CodegenError(f"class {name} has two shapes of {path}: {shape[path]} and {type_}", source.where)
         if shared:
             require_same(shared, shape, f"class {name} differs from the classes before it", source.where)
         shared |= shape
     shared |= walk.of_explore()
-    return dict(sorted(shared.items())), len(get)
+    return dict(sorted(shared.items())), walk.names(), len(get)
 
 
 def require_same(one: Facts, other: Facts, message: str, where: str, *, modules_differ: bool = False) -> None:
@@ -205,36 +231,73 @@ class _Walk:
 
     def __init__(self, source: Introspection) -> None:
         self._source = source
+        self._chosen = ("", "")
+        """What the user's names add to the names of the current types, and the placeholders for it."""
+        self._readings: dict[str, set[str]] = {}
 
-    def of_class(self, get: Json, aggregate: Json) -> Iterator[tuple[str, str]]:
+    def names(self) -> dict[str, str]:
+        """Return the names of the types by path.
+
+        A name is left out if it is not clear where the class is in it: "Get" is twice in GetObjectsGetSortInpObj.
+        """
+        names: dict[str, str] = {}
+        for path, readings in sorted(self._readings.items()):
+            likely = {reading for reading in readings if "{" in reading} or readings
+            if len(likely) == 1:
+                (names[path],) = likely
+        return names
+
+    def of_class(self, name: str, get: Json, aggregate: Json) -> Iterator[tuple[str, str]]:
         """Yield the facts about one class, from its fields in `Get` and `Aggregate`."""
+        self._chosen = (name, "{class}")
         for argument in sorted(get["args"], key=_name):
             yield from self._input(f"Get.{argument['name']}", argument["type"], {})
         for argument in sorted(aggregate["args"], key=_name):
             yield from self._input(f"Aggregate.{argument['name']}", argument["type"], {})
-        yield from self._additional(get)
+        yield from self._object(get)
         for field in self._fields(aggregate["type"]):
             if field["name"] in _OF_EVERY_CLASS:
                 yield from self._result(f"AggregateResult.{field['name']}", field)
             else:
-                yield from self._result(f"AggregateProperty.{self._kind(field)}", field)
+                yield from self._of_user(f"AggregateProperty.{self._kind(field)}", field)
 
     def of_explore(self) -> Iterator[tuple[str, str]]:
         """Yield the facts about `Explore`, if the server has it."""
         explore = self._source.root.get("Explore")
         if explore is None:
             return
+        self._chosen = ("", "")
         yield "Explore", _named(explore["type"])[0].replace("%", "{}")
         for argument in sorted(explore["args"], key=_name):
             yield from self._input(f"Explore.{argument['name']}", argument["type"], {})
         for field in self._fields(explore["type"]):
             yield from self._result(f"ExploreResult.{field['name']}", field)
 
-    def _additional(self, get: Json) -> Iterator[tuple[str, str]]:
+    def _object(self, get: Json) -> Iterator[tuple[str, str]]:
         for field in self._fields(get["type"]):
             if field["name"] == "_additional":
                 for entry in self._fields(field["type"]):
                     yield from self._result(f"_additional.{entry['name']}", entry)
+            for end, data_type in _OBJECT_DATA_TYPES.items():
+                if field["type"]["kind"] == "OBJECT" and field["type"]["name"].endswith(end):
+                    yield from self._of_user(f"Property.{data_type}", field)
+
+    def _of_user(self, path: str, field: Json) -> Iterator[tuple[str, str]]:
+        """Yield the facts about a property or a named vector. In names of types, its name follows that of the class."""
+        name, placeholder = self._chosen
+        kind = steps(path)[-1].replace(ANY_NAME, "vector")
+        self._chosen = (name + field["name"], f"{placeholder}{{{kind}}}")
+        yield from self._result(path, field)
+        self._chosen = (name, placeholder)
+
+    def _type(self, path: str, name: str) -> Json:
+        """Return a type, and note the readings of its name that fit all classes so far."""
+        if name not in _BUILT_IN:
+            chosen, placeholder = self._chosen
+            starts = [start for start in range(len(name)) if chosen and name.startswith(chosen, start)]
+            readings = {name, *(name[:start] + placeholder + name[start + len(chosen) :] for start in starts)}
+            self._readings[path] = self._readings.get(path, readings) & readings
+        return self._source.type(name)
 
     def _kind(self, field: Json) -> str:
         names = {entry["name"] for entry in self._fields(field["type"])}
@@ -254,7 +317,7 @@ class _Walk:
         if name in above:
             yield path, text.replace("%", f"^{above[name]}")
             return
-        type_ = self._source.type(name)
+        type_ = self._type(path, name)
         yield path, text.replace("%", self._leaf(type_) or "{}")
         for field in sorted(type_.get("inputFields") or (), key=_name):
             yield from self._input(f"{path}.{field['name']}", field["type"], {**above, name: path})
@@ -263,7 +326,7 @@ class _Walk:
         for argument in sorted(field["args"], key=_name):
             yield from self._input(f"{path}({argument['name']})", argument["type"], {})
         text, name = _named(field["type"])
-        type_ = self._source.type(name)
+        type_ = self._type(path, name)
         if type_["kind"] == "UNION":
             raise CodegenError(f"{path} is a union, which is only supported for properties", self._source.where)
         yield path, text.replace("%", self._leaf(type_) or "{}")
@@ -272,8 +335,10 @@ class _Walk:
             yield f"{path}.{ANY_NAME}", "property"
             fields = [entry for entry in fields if entry["name"] == "_additional"]
         for entry in fields:
-            of_user = path == "_additional.vectors"
-            yield from self._result(f"{path}.{ANY_NAME if of_user else entry['name']}", entry)
+            if path == "_additional.vectors":
+                yield from self._of_user(f"{path}.{ANY_NAME}", entry)
+            else:
+                yield from self._result(f"{path}.{entry['name']}", entry)
 
     def _leaf(self, type_: Json) -> str | None:
         if type_["kind"] == "ENUM":

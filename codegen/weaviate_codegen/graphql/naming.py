@@ -50,7 +50,7 @@ _SCALARS = {
 """The custom scalars by the fields that take them: a name, and the accepted types, which introspections lack."""
 
 _ROOTS = ("Get", "Aggregate", "Explore", "_additional")
-_NAMED = re.compile(r"\{\}|<.*>|scalar|\^[^\]!]*")
+NAMED_TYPE = re.compile(r"\{\}|<.*>|scalar|\^[^\]!]*")
 
 
 @dataclass(frozen=True)
@@ -91,7 +91,7 @@ class Naming:
 
     def reference(self, path: str, type_: str | None = None) -> str:
         """Return the type at `path`, or the given type of it, as GraphQL writes it, with the names given here."""
-        return _NAMED.sub(lambda found: self._named(path, found[0]), type_ or self._tree.facts[path].type)
+        return NAMED_TYPE.sub(lambda found: self._named(path, found[0]), type_ or self._tree.facts[path].type)
 
     def name(self, path: str) -> str | None:
         """Return the name of the object or enum at `path`, or None if no argument takes it."""
@@ -143,7 +143,7 @@ def _shape(tree: Tree, path: str, group: Mapping[str, int]) -> tuple[object, ...
         type_ = tree.facts[below].type
         repeated = re.search(r"\^([^\]!]*)", type_)
         of = group.get(repeated[1] if repeated else below)
-        found.append((field, _NAMED.sub("", type_), scalar_name(below) if "scalar" in type_ else of))
+        found.append((field, NAMED_TYPE.sub("", type_), scalar_name(below) if "scalar" in type_ else of))
     return tuple(found)
 
 

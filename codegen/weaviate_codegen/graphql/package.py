@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.graphql.document import Tree, merge, parent
-from weaviate_codegen.graphql.introspection import BY_PROPERTY, PROPERTY_KINDS, steps
+from weaviate_codegen.graphql.introspection import BY_PROPERTY, JSON, PROPERTY_KINDS, steps
 from weaviate_codegen.graphql.naming import Naming
 from weaviate_codegen.output import braces, constant, header, strings, table
 
@@ -279,7 +279,7 @@ _SCALARS = {
     "VectorPerTarget": "Mapping[str, Vector]",
     "Weights": "Mapping[str, float | Sequence[float]]",
 }
-_BUILT_IN = {"Boolean": "bool", "Float": "float", "ID": "str", "Int": "int", "String": "str"}
+_BUILT_IN = {"Boolean": "bool", "Float": "float", "ID": "str", "Int": "int", JSON: "Any", "String": "str"}
 
 
 _LINE = 90

@@ -5,6 +5,7 @@ import json
 import shutil
 
 import pytest
+from weaviate_codegen.output import read_tree
 
 import weaviate
 from tests.codegen.graphql.support import (
@@ -116,7 +117,6 @@ FAILURES = {
         lambda answer: {"__schema": {"types": [{"name": "Q", "fields": []}], "queryType": {"name": "Q"}}},
         "its query has no field Get",
     ),
-    "a single class": (lambda answer: introspection("1.39-minimal"), "one class is not enough"),
     "shapes that differ": (
         without_concept_of_sharing,
         "class Author differs from the classes before it: Get.group.force is Int",
@@ -188,12 +188,21 @@ def test_a_folder_whose_name_no_package_can_have_is_refused(tmp_path, capsys):
     assert "'my-queries' cannot be imported" in capsys.readouterr().err
 
 
-def test_the_same_file_twice_proves_nothing(tmp_path, capsys):
-    source = recorded(tmp_path, "1.39-minimal")
+def test_one_class_gives_the_same_package_as_several(tmp_path):
+    assert generate("--introspection", recorded(tmp_path, "1.39-minimal"), "--out", tmp_path / "one") == 0
+    assert generate("--introspection", recorded(tmp_path, "1.39-library"), "--out", tmp_path / "several") == 0
 
-    assert generate("--introspection", source, source, "--out", tmp_path / "queries") == 1
+    assert read_tree(tmp_path / "one") == read_tree(tmp_path / "several")
 
-    assert "one class is not enough" in capsys.readouterr().err
+
+def test_a_document_of_a_release_that_stored_no_names_is_up_to_date(tmp_path):
+    kept = tmp_path / "kept.json"
+    arguments = ("--introspection", recorded(tmp_path, "1.39-library"), "--document", kept)
+    generate(*arguments)
+    facts = {path: type_ for path, type_ in json.loads(kept.read_text())["facts"].items() if path[:9] != "Property."}
+    kept.write_text(json.dumps({"weaviate": "1.39", "classes": 4, "facts": facts}, indent=1) + "\n")
+
+    assert generate(*arguments, "--check") == 0
 
 
 def test_several_files_need_versions_in_their_names(tmp_path, capsys):

@@ -33,6 +33,7 @@ def test_the_kept_documents_hold_what_the_servers_said(tmp_path, server):
     kept = documents.read(SNAPSHOTS / f"graphql-{made.version}.json")
 
     assert made.facts.items() <= kept.facts.items()
+    assert made.names.items() <= kept.names.items()
 
 
 def test_a_kept_document_is_read_back_as_it_is():
@@ -243,8 +244,8 @@ def test_a_document_is_a_line_per_fact():
     made = document(introspection("1.39-minimal"))
 
     lines = made.to_bytes().decode().splitlines()
-    assert len(lines) == len(made.facts) + 6
-    assert json.loads(made.to_bytes()) == {"weaviate": "1.39", "classes": 1, "facts": made.facts}
+    assert len(lines) == len(made.facts) + len(made.names) + 8
+    assert json.loads(made.to_bytes()) == {"weaviate": "1.39", "classes": 1, "facts": made.facts, "names": made.names}
 
 
 def test_a_union_outside_of_properties_stops_the_run():
@@ -354,10 +355,18 @@ def test_servers_of_one_version_that_differ_otherwise_stop_the_run(one, other, p
     assert path in str(caught.value)
 
 
-def test_one_class_proves_nothing():
-    with pytest.raises(CodegenError, match="one class is not enough"):
-        merge([stored("1.24", {}), stored("1.39", {}, classes=1)])
+def test_names_of_types_have_placeholders_for_what_users_choose():
+    names = document(introspection("1.39-library")).names
+
+    assert names["Get.sort"] == "GetObjects{class}SortInpObj"
+    assert names["Get.hybrid.fusionType"] == "FusionEnum"
+    assert names["AggregateProperty.text.topOccurrences"] == "Aggregate{class}{text}TopOccurrencesObj"
+    assert names["Property.phoneNumber"] == "{class}{phoneNumber}PhoneNumberObj"
+    assert names["_additional.vectors.*"] == "{class}{vector}NearVectorVectorScalar"
 
 
-def test_two_servers_of_one_version_with_a_class_each_prove_it():
-    assert merge([stored("1.39", {"Get.a": "Int"}, classes=1), stored("1.39", {"Get.a": "Int"}, classes=1)])
+def test_a_name_is_left_out_if_the_class_could_be_in_two_places():
+    names = document(renamed(introspection("1.39-minimal"), {"Note": "Sort"})).names
+
+    assert "Get.sort" not in names
+    assert names["Get.group"] == "GetObjects{class}GroupInpObj"

@@ -110,17 +110,29 @@ def test_credentials_and_headers_are_sent(tmp_path, monkeypatch):
     assert all(headers["X-Team"] == "search" for _, _, headers, _ in requests)
 
 
+@pytest.mark.parametrize(
+    ("status", "refusal", "version", "note"),
+    [
+        (
+            422,
+            "no graphql provider present",
+            "1.32.4",
+            "no classes: using the installed description of Weaviate 1.32\n",
+        ),
+        (422, "graphql api is disabled", "1.33.0", "GraphQL is off on this server"),
+        (410, "graphql api is not available", "1.99.0", "For what 1.99 adds, give its message definitions"),
+    ],
+)
+def test_a_server_without_introspection_gets_the_types_of_its_version(tmp_path, capsys, status, refusal, version, note):
+    with serving((status, {"error": [{"message": refusal}]}), (200, {"version": version})) as (url, _):
+        assert generate("--url", url, "--out", tmp_path / "queries") == 0
+
+    assert note in capsys.readouterr().err
+    assert ("ContainsNone" in (tmp_path / "queries" / "tables.py").read_text()) is (version >= "1.33")
+
+
 GRAPHQL_FAILURES = {
-    "a server without classes": (
-        (422, {"error": [{"message": "no graphql provider present"}]}),
-        "the server has no GraphQL schema yet: create at least two classes",
-    ),
-    "a server without GraphQL": (
-        (422, {"error": [{"message": "graphql api is disabled"}]}),
-        "GraphQL is disabled on this server. The query types that are installed with weaviate-typed fit all servers up to"
-        " version 1.39",
-    ),
-    "a server with one class": ((200, introspection("1.39-minimal")), "create a second class"),
+    "another refusal": ((422, {"error": [{"message": "query cannot be empty"}]}), "query cannot be empty"),
     "an older implementation": (
         (200, {"data": None, "errors": [{"message": 'Cannot query field "x"'}]}),
         'refused the introspection: Cannot query field "x"',
@@ -251,8 +263,8 @@ def create(url, classes):
 def test_a_real_server_gives_the_kept_document_and_the_schema_that_is_built_for_it(server, tmp_path, capsys, version):
     library = json.loads((DATA / "library.schema.json").read_text())
     running = server(version, env={"CLUSTER_HOSTNAME": "without-classes"})  # no other test asks for this one
-    assert generate("--url", running.url, "--out", tmp_path / "nothing") == 1
-    assert "the server has no GraphQL schema yet" in capsys.readouterr().err
+    assert generate("--url", running.url, "--out", tmp_path / "first") == 0
+    assert "the server has no classes" in capsys.readouterr().err
 
     create(running.url, library["classes"])
 
@@ -265,6 +277,7 @@ def test_a_real_server_gives_the_kept_document_and_the_schema_that_is_built_for_
     assert (tmp_path / "one.json").read_bytes() == (tmp_path / "two.json").read_bytes()
     for path in (tmp_path / "one").iterdir():
         assert path.read_bytes() == (tmp_path / "two" / path.name).read_bytes()
+        assert path.read_bytes() == (tmp_path / "first" / path.name).read_bytes()
 
     create(running.url, ODD_SCHEMA)
     said = exchange(running.url, "/v1/graphql", {"query": get_introspection_query(descriptions=False)})
@@ -277,6 +290,6 @@ def test_a_real_server_gives_the_kept_document_and_the_schema_that_is_built_for_
 def test_a_server_without_graphql(server, tmp_path, capsys):
     running = server("1.39", env={"DISABLE_GRAPHQL": "true"})
 
-    assert generate("--url", running.url, "--out", tmp_path / "nothing") == 1
+    assert generate("--url", running.url, "--out", tmp_path / "first") == 0
 
-    assert "GraphQL is disabled on this server" in capsys.readouterr().err
+    assert "GraphQL is off on this server" in capsys.readouterr().err

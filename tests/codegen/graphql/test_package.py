@@ -239,7 +239,7 @@ def test_a_repository_without_documents_stops_the_run(tmp_path):
 def test_kept_documents_hold_facts_only():
     for path in SNAPSHOTS.glob("graphql-*.json"):
         assert read(path).to_bytes() == path.read_bytes()
-        assert path.stat().st_size < 50_000
+        assert path.stat().st_size < 80_000
 
 
 def test_types_for_which_no_name_is_left_stop_the_run():

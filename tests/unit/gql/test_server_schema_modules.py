@@ -104,6 +104,15 @@ def test_additional_fields_of_modules(selection):
     assert messages(f"{{ Get {{ Note {{ _additional {{ {selection} }} }} }} }}", schema) == []
 
 
+@pytest.mark.parametrize(("module", "provider"), [("generative-palm", "google"), ("generative-newer", "newer")])
+def test_providers_take_any_options(module, provider):
+    schema = build_server_schema({"classes": [{"class": "Note"}]}, ServerFeatures((1, 39), frozenset({module})))
+
+    query = "{ Get { Note { _additional { generate(singleResult: {P: {effort: low}}) { P { __typename } } } } } }"
+    assert messages(query.replace("P", provider), schema) == []
+    assert len(messages(query.replace("P", "openai"), schema)) == 2
+
+
 def test_a_provider_without_results():
     schema = build_server_schema(
         {"classes": [{"class": "Note"}]}, ServerFeatures((1, 39), frozenset({"generative-aws"}))

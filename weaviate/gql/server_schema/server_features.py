@@ -3,14 +3,10 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, cast
+from typing import Any
 
 from weaviate.arguments import parse_version_string
-
-if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-    Json = Mapping[str, Any]
+from weaviate.schema.definitions import has_tenants, replication_factor, vectorizers
 
 
 @dataclass(frozen=True, slots=True)
@@ -21,9 +17,9 @@ class ServerFeatures:
     modules: frozenset[str] = frozenset()
 
     @classmethod
-    def from_meta(cls, meta: Json) -> ServerFeatures:
+    def from_meta(cls, meta: dict[str, Any]) -> ServerFeatures:
         """Read the answer of `GET /v1/meta`."""
-        return cls(parse_version_string(str(meta.get("version"))), frozenset(section(meta, "modules")))
+        return cls(parse_version_string(str(meta.get("version"))), frozenset(meta.get("modules") or ()))
 
     def since(self, major: int, minor: int) -> bool:
         """Return True if the server has this version or a newer one."""
@@ -33,12 +29,22 @@ class ServerFeatures:
         """Return the modules of one kind: "generative" has "generative-openai"."""
         return sorted(name for name in self.modules if name.startswith(kind + "-"))
 
+    def traits(self, class_: dict[str, Any]) -> frozenset[str]:
+        """Return the modules and settings of a class that give it more arguments and fields."""
+        found = {*vectorizers(class_), *self.modules_of("generative"), *(self.modules & {"text-spellcheck"})}
+        # These modules serve the classes that configure them, or all classes if there is only one of their kind:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/modules.go#L335-L373
+        for enabled in map(self.modules_of, ("qna", "ner", "sum", "reranker")):
+            found.update(name for name in enabled if len(enabled) == 1 or name in (class_.get("moduleConfig") or ()))
+        settings = {"multi-tenancy": has_tenants(class_), "replication": replication_factor(class_) > 1}
+        return frozenset(found.union(name for name, is_on in settings.items() if is_on))
+
     @property
     def explore(self) -> bool:
         """True if `Explore` exists, which needs all vectors to come from one vectorizer.
 
         Servers remove it if a text module that supports several vectors is enabled, or two modules with the same
-        argument.
+        argument: https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/modules.go#L265-L280
         """
         texts = [name for name in self.modules if name.startswith(("text2", "multi2"))]
         images = [name for name in self.modules if name.startswith(("img2vec-", "multi2vec-"))]
@@ -53,32 +59,3 @@ _WITH_SEVERAL_VECTORS = frozenset(
         "morph", "nvidia", "octoai", "openai", "voyageai", "weaviate",
     )
 )  # fmt: skip
-
-
-def section(definition: Json, key: str) -> Json:
-    """Return the object at `key`, or an empty one if it is missing or null."""
-    value = definition.get(key)
-    return cast("Json", value) if isinstance(value, dict) else {}
-
-
-def properties(definition: Json, key: str = "properties") -> Sequence[Json]:
-    """Return the properties of a class, or the "nestedProperties" of an object property."""
-    return definition.get(key) or ()
-
-
-def is_replicated(class_: Json) -> bool:
-    """Return True if the class has more than one replica."""
-    factor = section(class_, "replicationConfig").get("factor")
-    return isinstance(factor, int) and factor > 1
-
-
-def is_multi_tenant(class_: Json) -> bool:
-    """Return True if the class has tenants."""
-    return section(class_, "multiTenancyConfig").get("enabled") is True
-
-
-def vectorizers(class_: Json) -> list[str]:
-    """Return the vectorizers of a class and of its named vectors."""
-    found = [name for config in section(class_, "vectorConfig").values() for name in section(config, "vectorizer")]
-    vectorizer = class_.get("vectorizer")
-    return [*found, vectorizer] if isinstance(vectorizer, str) else found
