@@ -48,6 +48,7 @@ LAYERS = (
         "classes",
         "search",
         "files",
+        "display",
     ),
     ("aio",),
     ("local", "embedded"),

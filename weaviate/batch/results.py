@@ -74,3 +74,8 @@ class ImportResult:
     def refused(self) -> list[FailedItem]:
         """The items of `failed` that were never sent, because they have a value that can't be sent, for example."""
         return [item for item in self.failed if item.attempts == 0]
+
+    def _repr_html_(self) -> str:
+        from weaviate.display.html_tables import import_html
+
+        return import_html(self)

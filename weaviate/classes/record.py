@@ -138,14 +138,13 @@ class Record(metaclass=RecordType):
     def __repr__(self) -> str:
         identity = additional_of(self).get("id")
         shown = [] if identity is None else [f"id={identity!r}"]
-        for name, raw in self._data.items():
-            if property_ := type(self)._properties.get(name):
-                try:
-                    value = self._resolve(property_)
-                except (LookupError, TypeError, ValueError):
-                    value = raw
-                shown.append(f"{property_.attribute}={_shown(value)}")
+        shown += [f"{name}={_shown(value)}" for name, value in _values(self).items()]
         return f"{type(self).__name__}({', '.join(shown)})"
+
+    def _repr_html_(self) -> str:
+        from weaviate.display.html_tables import record_html
+
+        return record_html(type(self).__name__, values_of(self))
 
 
 class Nested(Record):
@@ -218,6 +217,23 @@ def from_stored(model: type[A], stored: JsonObject) -> A:
 def additional_of(record: Record) -> JsonObject:
     """Return the `_additional` properties."""
     return record._data.get("_additional") or {}
+
+
+def values_of(record: Record) -> dict[str, Any]:
+    """Return all that is known of an object, to show it."""
+    return _values(record) | {"additional": additional_of(record)}
+
+
+def _values(record: Record) -> dict[str, Any]:
+    """Return the properties by attribute. One that can't be decoded is returned as JSON."""
+    values: dict[str, Any] = {}
+    for name, raw in record._data.items():
+        if property_ := type(record)._properties.get(name):
+            try:
+                values[property_.attribute] = record._resolve(property_)
+            except (LookupError, TypeError, ValueError):
+                values[property_.attribute] = raw
+    return values
 
 
 def uuid_of(model: Model) -> str:

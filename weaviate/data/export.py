@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from weaviate.data.arrow_columns import ArrowColumns, ArrowTable
     from weaviate.data.object_reader import ObjectReader, Page
     from weaviate.data.uuid_ranges import UuidRange
+    from weaviate.display.vector_map import Figure, Reducer
     from weaviate.types import ClassName, JsonObject
 
 T = TypeVar("T")
@@ -45,6 +46,11 @@ class ObjectBatch(Generic[T]):
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} of {count_text(len(self))}>"
+
+    def _repr_html_(self) -> str:
+        from weaviate.display.html_tables import MOST_ROWS, objects_html
+
+        return objects_html(unpacked(self._objects[:MOST_ROWS]), len(self))
 
     def to_dicts(self) -> list[JsonObject]:
         """Return the objects as `data_object.get` does: `{"id": ..., "class": ..., "properties": {...}, ...}`."""
@@ -177,6 +183,26 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
         """Return all objects as one dataframe of polars."""
         return _to_polars(self.to_arrow())
 
+    def plot(
+        self, color: str | None = None, *, vector: str | None = None, limit: int = 5000, reducer: Reducer | None = None
+    ) -> Figure:
+        """Draw the vectors as a map, and return a figure of plotly. It needs the extra "plot".
+
+        `color`: the property that colors the points.
+        `vector`: the name of the vector, if the class has several.
+        `limit`: the largest number of points. The rest of the class is not read.
+        `reducer`: places the points instead of PCA, such as `sklearn.manifold.TSNE()` or `umap.UMAP()`.
+        """
+        from weaviate.display.vector_map import VectorMap
+
+        points = VectorMap(self._reader, color, vector, limit, reducer)
+        with self:
+            for batch in self:
+                points.add(batch._objects, batch._columns)  # pyright: ignore[reportPrivateUsage]
+                if points.is_full:
+                    break
+        return points.figure()
+
     def close(self) -> None:
         """Stop reading. To continue later, pass `position` as `resume`."""
         self._stop()
@@ -226,6 +252,20 @@ class AsyncExport(BaseExport[T, "BackgroundTasks[UuidRange | None]"]):
     async def to_polars(self) -> pl.DataFrame:
         """Return all objects as one dataframe of polars."""
         return _to_polars(await self.to_arrow())
+
+    async def plot(
+        self, color: str | None = None, *, vector: str | None = None, limit: int = 5000, reducer: Reducer | None = None
+    ) -> Figure:
+        """Draw the vectors as a map. See `Export.plot`."""
+        from weaviate.display.vector_map import VectorMap
+
+        points = VectorMap(self._reader, color, vector, limit, reducer)
+        async with self:
+            async for batch in self:
+                points.add(batch._objects, batch._columns)  # pyright: ignore[reportPrivateUsage]
+                if points.is_full:
+                    break
+        return points.figure()
 
     async def close(self) -> None:
         """Stop reading. To continue later, pass `position` as `resume`."""

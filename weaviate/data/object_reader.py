@@ -74,6 +74,11 @@ class ObjectReader:
         self._tenant = tenant
         self._batch_size = min(batch_size, _MOST_OBJECTS)
 
+    def include_vectors(self) -> None:
+        """Read all vectors, unless some were chosen or reading has begun."""
+        if self.columns is None:
+            self._vectors = self._vectors or True
+
     def read(self, part: UuidRange) -> Flow[Page]:
         """Return the first objects of a range, ordered by uuid."""
         if self.columns is None:

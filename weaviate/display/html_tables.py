@@ -1,0 +1,88 @@
+"""Values as HTML. Every name and value passes through `value_html`, so stored texts never become markup."""
+
+from __future__ import annotations
+
+from html import escape
+from typing import TYPE_CHECKING, Any, cast
+
+from weaviate.arguments import count_text
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from weaviate.batch.results import ImportResult
+    from weaviate.types import JsonObject
+
+MOST_ROWS = 20
+_MOST_ITEMS = 5
+_LEFT = 'style="text-align:left"'
+
+
+def value_html(value: object, width: int = 200) -> str:
+    """Return a value as escaped text for the inside of an element. It is cut after `width` characters."""
+    text = _text(value)
+    return escape(text if len(text) <= width else f"{text[:width]}…", quote=False)
+
+
+def _text(value: object) -> str:
+    if isinstance(value, list):
+        items = cast("list[object]", value)
+        shown = [f"{item:.4g}" if isinstance(item, float) else _text(item) for item in items[:_MOST_ITEMS]]
+        rest = [f"… {len(items):,} in all"] if len(items) > _MOST_ITEMS else []
+        return f"[{', '.join(shown + rest)}]"
+    return "" if value is None else str(value)
+
+
+def rows_html(title: str, rows: Sequence[Mapping[str, Any]], total: int) -> str:
+    """Return a table of the first rows of `total`. Nested dicts give columns such as "details.price"."""
+    flat = [_flattened(row) for row in rows]
+    names = dict.fromkeys(name for row in flat for name in row)
+    head = "".join(_cell("th", name) for name in names)
+    body = "".join(f"<tr>{''.join(_cell('td', row.get(name)) for name in names)}</tr>" for row in flat)
+    rest = f"<p>… and {total - len(rows):,} more</p>" if total > len(rows) else ""
+    table = f"<table><thead><tr>{head}</tr></thead><tbody>{body}</tbody></table>" if rows else ""
+    return _titled(title, table + rest)
+
+
+def record_html(title: str, values: Mapping[str, Any]) -> str:
+    """Return a table with a line for each value."""
+    lines = "".join(f"<tr>{_cell('th', name)}{_cell('td', value)}</tr>" for name, value in _flattened(values).items())
+    return _titled(title, f"<table><tbody>{lines}</tbody></table>")
+
+
+def objects_html(objects: Sequence[JsonObject], total: int) -> str:
+    """Return a table of objects in the form of the REST API."""
+    return rows_html(count_text(total), [object_row(item) for item in objects], total)
+
+
+def object_row(item: JsonObject) -> JsonObject:
+    """Return the id, properties and vectors of an object of the REST API."""
+    properties: JsonObject = item.get("properties") or {}
+    vectors = {name: item[name] for name in ("vector", "vectors") if item.get(name) and name not in properties}
+    return {"id": item["id"], **properties, **vectors}
+
+
+def import_html(result: ImportResult) -> str:
+    """Return the counts of an import, and a table of what failed."""
+    title = f"Stored {result.stored:,} of {count_text(result.read)} in {result.seconds:.1f} s"
+    failed = [{"index": item.index, "uuid": item.uuid, "reason": item.reason} for item in result.failed[:MOST_ROWS]]
+    return rows_html(f"{title}, {len(result.failed):,} failed", failed, len(result.failed))
+
+
+def _flattened(row: Mapping[str, Any], prefix: str = "") -> dict[str, Any]:
+    flat: dict[str, Any] = {}
+    for name, value in row.items():
+        if isinstance(value, dict):
+            flat |= _flattened(cast("JsonObject", value), f"{prefix}{name}.")
+        else:
+            flat[f"{prefix}{name}"] = value
+    return flat
+
+
+def _cell(tag: str, value: object) -> str:
+    return f"<{tag} {_LEFT}>{value_html(value)}</{tag}>"
+
+
+def _titled(title: str, content: str) -> str:
+    # Without these classes, Jupyter shows the text between two dollar signs as a formula.
+    return f'<div class="tex2jax_ignore mathjax_ignore"><p><b>{value_html(title)}</b></p>{content}</div>'
