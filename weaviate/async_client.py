@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Any, Self, cast
 from weaviate.arguments import type_name
 from weaviate.client import LIVE, BaseClient
 from weaviate.connect import startup
-from weaviate.connect.connection import AsyncConnection, AsyncRestTransport
-from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.connection import AsyncConnection
+from weaviate.connect.operations import AsyncRestTransport, decode_object, expect
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import READY, ThreadTransport
 from weaviate.exceptions import WeaviateConnectionError
@@ -190,9 +190,9 @@ class AsyncClient(BaseClient[AsyncConnection, "AsyncioTransport", AsyncRestT_co]
 
         `AsyncClient(url, rest=my_rest.AsyncRestApi)` uses an API generated for another server version.
         """
-        from weaviate.connect.operations import default_async_facade
+        from weaviate.connect.operations import AsyncRestApi
 
-        facade = cast("Callable[[Any], AsyncRestT_co]", self._rest or default_async_facade())
+        facade = cast("Callable[[Any], AsyncRestT_co]", self._rest or AsyncRestApi)
         return facade(AsyncRestTransport(self._connection))
 
     async def is_ready(self) -> bool:

@@ -17,9 +17,9 @@ from weaviate.arguments import check_type, type_name
 from weaviate.config import Config
 from weaviate.connect import startup
 from weaviate.connect.authentication import ClientAuth
-from weaviate.connect.connection import Connection, RestTransport, check_startup_period
+from weaviate.connect.connection import Connection, check_startup_period
 from weaviate.connect.encoding import ServerUrl, check_headers
-from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.operations import RestTransport, decode_object, expect
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import READY, Request, Timeouts, Transport
 from weaviate.exceptions import WeaviateConnectionError
@@ -287,9 +287,9 @@ class Client(BaseClient[Connection, "BlockingTransport", RestT_co]):
         `Client(url, rest=my_rest.RestApi)` uses an API generated for another server version. The type of that client
         is `weaviate.Client[my_rest.RestApi]`.
         """
-        from weaviate.connect.operations import default_facade
+        from weaviate.connect.operations import RestApi
 
-        facade = cast("Callable[[Any], RestT_co]", self._rest or default_facade())
+        facade = cast("Callable[[Any], RestT_co]", self._rest or RestApi)
         return facade(RestTransport(self._connection))
 
     def is_ready(self) -> bool:

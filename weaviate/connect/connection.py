@@ -15,11 +15,10 @@ from weaviate.arguments import check_type, release_numbers
 from weaviate.connect.encoding import ServerUrl, check_call_path, check_headers, encode_json, encode_query, render_path
 from weaviate.connect.flow import Pause, Send, drive, drive_async, respond
 from weaviate.connect.message_api import ServerApis
-from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.operations import decode_object
 from weaviate.connect.transport import Request, Timeouts, connection_error
 from weaviate.exceptions import (
     QueryValueError,
-    ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
     WeaviateBaseError,
     WeaviateConnectionError,
@@ -427,39 +426,6 @@ class _NotConnected:
 
     async def close(self) -> None:
         pass
-
-
-class RestTransport:
-    """Sends the operations of `client.rest` over a connection."""
-
-    def __init__(self, connection: Connection) -> None:
-        self._connection = connection
-
-    def execute(self, operation: Operation[T]) -> T:
-        """Send an operation and return its typed result. Raises for every status other than its successes."""
-        return self._connection.run(typed_result(operation))
-
-
-class AsyncRestTransport:
-    """`RestTransport` for asyncio."""
-
-    def __init__(self, connection: AsyncConnection) -> None:
-        self._connection = connection
-
-    async def execute(self, operation: Operation[T]) -> T:
-        """Send an operation and return its typed result. Raises for every status other than its successes."""
-        return await self._connection.run(typed_result(operation))
-
-
-def typed_result(operation: Operation[T]) -> Flow[T]:
-    """Send an operation of the generated API, and parse its response."""
-    context = f"{operation.method} {operation.path}"
-    response = expect((yield operation), context, *operation.success)
-    try:
-        value = response.json() if response.content.strip() else None
-        return operation.parse(response.status_code, value)
-    except ValueError as error:
-        raise ResponseCannotBeDecodedException(context, response) from error
 
 
 def check_startup_period(period: Any) -> int | None:

@@ -1,4 +1,4 @@
-"""The operations of the generated REST API that resources use, and checks of their responses.
+"""The operations of the generated REST API, and checks of their responses.
 
 Other modules import generated operations from here.
 """
@@ -6,148 +6,68 @@ Other modules import generated operations from here.
 from __future__ import annotations
 
 from dataclasses import replace
+from importlib import import_module
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from weaviate.connect.encoding import encode_json
-from weaviate.exceptions import (
-    ResponseCannotBeDecodedException,
-    UnauthorizedException,
-    UnexpectedStatusCodeException,
-)
-from weaviate.types import is_object
+from weaviate.exceptions import ResponseCannotBeDecodedException, UnauthorizedException, UnexpectedStatusCodeException
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from weaviate_rest import AsyncRestApi
-    from weaviate_rest.api.backups import backups_create, backups_create_status, backups_restore, backups_restore_status
-    from weaviate_rest.api.batch import batch_objects_create, batch_objects_delete, batch_references_create
-    from weaviate_rest.api.classifications import classifications_get, classifications_post
-    from weaviate_rest.api.graphql import graphql_post
-    from weaviate_rest.api.meta import meta_get
-    from weaviate_rest.api.nodes import nodes_get, nodes_get_class
-    from weaviate_rest.api.objects import (
-        objects_class_delete,
-        objects_class_get,
-        objects_class_head,
-        objects_class_patch,
-        objects_class_put,
-        objects_class_references_create,
-        objects_class_references_delete,
-        objects_class_references_put,
-        objects_create,
-        objects_delete,
-        objects_get,
-        objects_head,
-        objects_list,
-        objects_patch,
-        objects_references_create,
-        objects_references_delete,
-        objects_references_update,
-        objects_update,
-        objects_validate,
-    )
-    from weaviate_rest.api.schema import (
-        schema_dump,
-        schema_objects_create,
-        schema_objects_delete,
-        schema_objects_get,
-        schema_objects_properties_add,
-        schema_objects_shards_get,
-        schema_objects_shards_update,
-        schema_objects_update,
-        tenants_create,
-        tenants_delete,
-        tenants_get,
-        tenants_update,
-    )
-    from weaviate_rest.operation import Operation, QueryValue
-    from weaviate_rest.rest_api import RestApi
+    from weaviate_rest import AsyncRestApi as AsyncRestApi  # noqa: PLC0414
+    from weaviate_rest import Operation as Operation  # noqa: PLC0414
+    from weaviate_rest import RestApi as RestApi  # noqa: PLC0414
+    from weaviate_rest.operation import QueryValue
+    from weaviate_rest.operations import *  # noqa: F403
 
+    from weaviate.connect.connection import AsyncConnection, Connection
+    from weaviate.connect.flow import Flow
     from weaviate.connect.transport import Response
+else:  # hidden from type checkers, which would accept every misspelled operation
+
+    def __getattr__(name: str) -> Any:
+        """Import an operation or a class at its first use, because a program needs only a few."""
+        if name.startswith("_"):  # every `from ... import` asks for `__path__`
+            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+        value = getattr(import_module("weaviate_rest.operations" if name.islower() else "weaviate_rest"), name)
+        globals()[name] = value
+        return value
+
 
 T = TypeVar("T")
 
-__all__ = [
-    "AsyncRestApi",
-    "Operation",
-    "RestApi",
-    "amended",
-    "backups_create",
-    "backups_create_status",
-    "backups_restore",
-    "backups_restore_status",
-    "batch_objects_create",
-    "batch_objects_delete",
-    "batch_references_create",
-    "classifications_get",
-    "classifications_post",
-    "default_async_facade",
-    "default_facade",
-    "encoded",
-    "graphql_post",
-    "meta_get",
-    "nodes_get",
-    "nodes_get_class",
-    "objects_class_delete",
-    "objects_class_get",
-    "objects_class_head",
-    "objects_class_patch",
-    "objects_class_put",
-    "objects_class_references_create",
-    "objects_class_references_delete",
-    "objects_class_references_put",
-    "objects_create",
-    "objects_delete",
-    "objects_get",
-    "objects_head",
-    "objects_list",
-    "objects_patch",
-    "objects_references_create",
-    "objects_references_delete",
-    "objects_references_update",
-    "objects_update",
-    "objects_validate",
-    "schema_dump",
-    "schema_objects_create",
-    "schema_objects_delete",
-    "schema_objects_get",
-    "schema_objects_properties_add",
-    "schema_objects_shards_get",
-    "schema_objects_shards_update",
-    "schema_objects_update",
-    "tenants_create",
-    "tenants_delete",
-    "tenants_get",
-    "tenants_update",
-]
+
+class RestTransport:
+    """Sends the operations of `client.rest` over a connection."""
+
+    def __init__(self, connection: Connection) -> None:
+        self._connection = connection
+
+    def execute(self, operation: Operation[T]) -> T:
+        """Send an operation and return its typed result. Raises for every status other than its successes."""
+        return self._connection.run(typed_result(operation))
 
 
-def default_facade() -> type[RestApi]:
-    """Return the class of `client.rest`."""
-    from weaviate_rest.rest_api import RestApi
+class AsyncRestTransport:
+    """`RestTransport` for asyncio."""
 
-    return RestApi
+    def __init__(self, connection: AsyncConnection) -> None:
+        self._connection = connection
 
-
-def default_async_facade() -> type[AsyncRestApi]:
-    """Return the class of `client.rest` of the asyncio client."""
-    from weaviate_rest.async_rest_api import AsyncRestApi
-
-    return AsyncRestApi
+    async def execute(self, operation: Operation[T]) -> T:
+        """Send an operation and return its typed result. Raises for every status other than its successes."""
+        return await self._connection.run(typed_result(operation))
 
 
-def __getattr__(name: str) -> Any:
-    """Import an operation at its first use, because a program needs only a few."""
-    if name not in __all__:
-        raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
-    from importlib import import_module
-
-    if name in {"AsyncRestApi", "Operation", "RestApi"}:
-        value = getattr(import_module("weaviate_rest"), name)
-    else:
-        tag = name.partition("_")[0]
-        value = import_module(f"weaviate_rest.api.{'schema' if tag == 'tenants' else tag}.{name}")
-    globals()[name] = value
-    return value
+def typed_result(operation: Operation[T]) -> Flow[T]:
+    """Send an operation of the generated API, and parse its response."""
+    context = f"{operation.method} {operation.path}"
+    response = expect((yield operation), context, *operation.success)
+    try:
+        value = response.json() if response.content.strip() else None
+        return operation.parse(response.status_code, value)
+    except ValueError as error:
+        raise ResponseCannotBeDecodedException(context, response) from error
 
 
 def encoded(body: bytes) -> Any:
@@ -238,8 +158,8 @@ def decode(response: Response, context: str) -> Any:
 def decode_object(response: Response, context: str) -> dict[str, Any]:
     """Return the JSON object of a successful response."""
     value = decode(response, context)
-    if isinstance(value, dict):
-        return value  # pyright: ignore[reportUnknownVariableType]
+    if is_object(value):
+        return value
     raise ResponseCannotBeDecodedException(context, response)
 
 
@@ -255,6 +175,6 @@ def object_or_none(response: Response) -> dict[str, Any] | None:
 def decode_list(response: Response, context: str) -> list[Any]:
     """Return the JSON list of a successful response."""
     value = decode(response, context)
-    if isinstance(value, list):
-        return value  # pyright: ignore[reportUnknownVariableType]
+    if is_list(value):
+        return value
     raise ResponseCannotBeDecodedException(context, response)

@@ -8,6 +8,7 @@ from __future__ import annotations
 import copy
 import io
 import tempfile
+from collections import Counter
 from contextlib import redirect_stdout
 from importlib import metadata
 from pathlib import Path
@@ -162,8 +163,11 @@ def _build(project: Project, views: Mapping[str, OperationView], version: str) -
 
 
 def _extra_modules(project: Project, views: list[OperationView]) -> None:
-    """Add the modules that openapi-python-client does not have: `operation`, and the facades for both clients."""
+    """Add the modules that openapi-python-client does not have: `operation`, `operations` and the facades."""
     _render(project, "operation.py", "operation.py")
+    uses = Counter(view.name.module for view in views)  # a name that two tags have is only found below its tag
+    names = sorted((view.name for view in views if uses[view.name.module] == 1), key=lambda name: name.module)
+    _render(project, "operations.py", "operations.py", names=names)
     for prefix in ("", "Async"):
         _facades(project, views, prefix)
 

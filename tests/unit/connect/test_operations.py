@@ -9,20 +9,18 @@ import httpx
 import pytest
 import weaviate_rest
 import weaviate_rest.api
+import weaviate_rest.operations
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from weaviate_rest.models import Meta, Object, Schema
 
 from tests.unit.support import UUID, ScriptedTransport, answer, client_of, connection_over
 from weaviate.connect import operations
-from weaviate.connect.connection import RestTransport
-from weaviate.connect.operations import decode, decode_list, decode_object, expect, expect_success
+from weaviate.connect.operations import RestTransport, decode, decode_list, decode_object, expect, expect_success
 from weaviate.exceptions import ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateConnectionError
 
-OTHERS = {"AsyncRestApi", "Operation", "RestApi", "amended", "default_async_facade", "default_facade", "encoded"}
 
-
-@pytest.mark.parametrize("name", sorted(set(operations.__all__) - OTHERS))
+@pytest.mark.parametrize("name", weaviate_rest.operations.__all__)
 def test_every_operation_is_there(name):
     operation = getattr(operations, name)
 
@@ -31,8 +29,8 @@ def test_every_operation_is_there(name):
 
 
 def test_the_facade_is_there():
-    assert operations.RestApi is operations.default_facade()
-    assert operations.AsyncRestApi is operations.default_async_facade()
+    assert operations.RestApi is weaviate_rest.RestApi
+    assert operations.AsyncRestApi is weaviate_rest.AsyncRestApi
 
 
 def test_other_names_are_not():
