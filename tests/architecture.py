@@ -50,9 +50,9 @@ LAYERS = (
         "files",
         "display",
     ),
-    ("aio",),
     ("local", "embedded"),
     ("client", "gateway", "ray"),
+    ("aio",),
     ("async_client",),
     ("__init__", "__main__", "cli", "compat", "pytest_plugin"),
 )

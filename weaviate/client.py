@@ -21,7 +21,7 @@ from weaviate.connect.connection import Connection, check_startup_period
 from weaviate.connect.encoding import ServerUrl, check_headers
 from weaviate.connect.operations import RestTransport, decode_object, expect
 from weaviate.connect.retry import RetryPolicy
-from weaviate.connect.transport import READY, Request, Timeouts, Transport
+from weaviate.connect.transport import Timeouts, Transport
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import resource
 from weaviate.version import BESIDE
@@ -66,7 +66,6 @@ TransportT = TypeVar("TransportT")
 HttpT = TypeVar("HttpT", bound="HttpTranslation")
 
 IN_MEMORY = ":memory:"
-LIVE = Request("GET", "/v1/.well-known/live", template="/.well-known/live")
 
 
 class BaseClient(ABC, Generic[ConnectionT, TransportT, RestT_co]):
@@ -200,15 +199,11 @@ class Client(BaseClient[Connection, "BlockingTransport", RestT_co]):
     """
 
     def _open(self, server: ServerArguments, auth: ClientAuth, timeouts: Timeouts, startup_period: int | None) -> None:
-        address = server.address()
+        transport, retry = server.open_transport(self._config), RetryPolicy(self._config.retry)
         self._connection = Connection(
-            server.open_transport(self._config),
-            url=str(address),
-            headers=auth.headers,
-            timeouts=timeouts,
-            retry=RetryPolicy(self._config.retry),
+            transport, url=server.address(), headers=auth.headers, timeouts=timeouts, retry=retry
         )
-        steps = startup.start(self._connection, address, auth, server.provider_transports, startup_period)
+        steps = startup.start(self._connection, auth, server.provider_transports, startup_period)
         try:
             if server.database is not None:
                 server.database.start()
@@ -275,7 +270,7 @@ class Client(BaseClient[Connection, "BlockingTransport", RestT_co]):
 
     @resource
     def graphql(self) -> GraphQLBridge:
-        """Run GraphQL documents with the package gql: `with client.graphql.session() as session: ...`."""
+        """Run GraphQL documents with the package gql, in a `client.graphql.session()`."""
         from weaviate.gql.bridge import GraphQLBridge
 
         return GraphQLBridge(self._connection, self._query_settings)
@@ -285,7 +280,7 @@ class Client(BaseClient[Connection, "BlockingTransport", RestT_co]):
         """Call any operation of the REST API, typed: `client.rest.schema.dump()`.
 
         `Client(url, rest=my_rest.RestApi)` uses an API generated for another server version. The type of that client
-        is `weaviate.Client[my_rest.RestApi]`.
+        is `weaviate.Client[my_rest.RestApi]`. `AsyncClient` takes `my_rest.AsyncRestApi`.
         """
         from weaviate.connect.operations import RestApi
 
@@ -295,13 +290,13 @@ class Client(BaseClient[Connection, "BlockingTransport", RestT_co]):
     def is_ready(self) -> bool:
         """Return True if the server is ready. Return False if it is not, or can't be reached."""
         try:
-            return self._connection.send(READY).status_code == 200
+            return self._connection.send(startup.READY).status_code == 200
         except WeaviateConnectionError:
             return False
 
     def is_live(self) -> bool:
         """Return True if the server is running. Raises `WeaviateConnectionError` if it can't be reached."""
-        return self._connection.send(LIVE).status_code == 200
+        return self._connection.send(startup.LIVE).status_code == 200
 
     def get_meta(self) -> JsonObject:
         """Return the server's version and modules."""

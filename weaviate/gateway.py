@@ -68,8 +68,10 @@ class Gateway:
     """Answers requests with the help of the server at `url`, which `transport` leads to."""
 
     def __init__(self, url: str, transport: Transport) -> None:
-        headers = cluster_headers(ServerUrl.parse(url))
-        self._connection = Connection(transport, url=url, headers=headers, timeouts=_TIMEOUTS, retry=RetryPolicy(None))
+        server = ServerUrl.parse(url)
+        self._connection = Connection(
+            transport, url=server, headers=cluster_headers(server), timeouts=_TIMEOUTS, retry=RetryPolicy(None)
+        )
         self._names = known_names()
         self._is_graphql_off = False
         self._cors_headers: Mapping[str, str] = {}

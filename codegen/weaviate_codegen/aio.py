@@ -1,4 +1,4 @@
-"""Generates `weaviate/aio`, the resources of `AsyncClient`, from the source code of the blocking ones.
+"""Generates `weaviate/aio`, the members and resources of `AsyncClient`, from the source code of the blocking ones.
 
 A method that runs a flow, or calls a method that does, becomes a coroutine. Everything else stays as it is written.
 Functions, constants and the base classes of query builders are imported from the blocking modules.
@@ -24,6 +24,7 @@ MODULES = {
     "batch": ["batch/crud_batch.py"],
     "builder": ["gql/builder.py"],
     "classification": ["classification/config_builder.py", "classification/classification.py"],
+    "client_members": ["client.py"],
     "cluster": ["cluster/cluster.py"],
     "contextionary": ["contextionary/crud_contextionary.py"],
     "data": ["data/references/crud_references.py", "data/crud_data.py"],
@@ -34,7 +35,7 @@ MODULES = {
 """The generated modules, and the modules of `weaviate` whose classes they have."""
 
 _WAITING = {
-    "self._connection.run",
+    *(f"self._connection.{name}" for name in ("close", "get_meta", "run", "send")),
     *(f"self._engine.{name}" for name in ("flush", "send_all", "stop", "wait_for_room")),
     "import_objects",
     "json_object",
@@ -44,8 +45,11 @@ _WAITING = {
 _NAMES = {
     "Connection": "AsyncConnection",
     "Export": "AsyncExport",
+    "GraphQLBridge": "AsyncGraphQLBridge",
     "Iterator": "AsyncIterator",
     "Objects": "AsyncObjects",
+    "RestApi": "AsyncRestApi",
+    "RestTransport": "AsyncRestTransport",
     "ThreadEngine": "TaskEngine",
     "import_objects": "import_objects_async",
     "json_object": "json_object_async",
@@ -56,6 +60,13 @@ _SETTINGS = {"configure"}
 _METHODS = {"__enter__": "__aenter__", "__exit__": "__aexit__"}
 _HOMES = {"ThreadEngine": "weaviate.batch.task_engine"}
 """The modules of replaced names, if they are others."""
+
+_CONNECTING = {"_open", "__enter__", "__exit__"}
+"""Methods of `Client` that `AsyncClient` has in its own way, because a constructor can't wait for the server."""
+
+_MEMBERS = b'''class ClientMembers(BaseClient[Connection, TransportT, RestT_co]):
+    """The resources and methods that `AsyncClient` has from `Client`."""
+'''
 
 _START = """# Made by `scripts/codegen`. Not to be edited: change the source and run it again.
 # Source: {sources}
@@ -82,6 +93,8 @@ class _Source:
         self.path = path
         self.name = f"weaviate.{path.removesuffix('.py').replace('/', '.')}"
         self.text = (weaviate / path).read_bytes()
+        if path == "client.py":
+            self.text = _client_members(self.text)
         self.tree = ast.parse(self.text)
         self.classes = {node.name: node for node in self.tree.body if isinstance(node, ast.ClassDef)}
         self._lines = [0, *accumulate(len(line) for line in self.text.splitlines(keepends=True))]
@@ -90,6 +103,18 @@ class _Source:
         """Return the positions of a node in `text`."""
         last, column = node.end_lineno or node.lineno, node.end_col_offset or 0
         return self._lines[node.lineno - 1] + node.col_offset, self._lines[last - 1] + column
+
+
+def _client_members(text: bytes) -> bytes:
+    """Return the module of `Client`, in which a base class for `AsyncClient` has taken its place."""
+    lines, module = text.splitlines(keepends=True), ast.parse(text)
+    client = next(node for node in module.body if isinstance(node, ast.ClassDef) and node.name == "Client")
+    for method in reversed(client.body):
+        if isinstance(method, ast.FunctionDef) and method.name in _CONNECTING:
+            del lines[method.lineno - 1 : method.end_lineno]
+    lines[client.lineno - 1 : client.body[0].end_lineno] = [_MEMBERS]
+    lines[: module.body[0].end_lineno] = [b'"""The base class of `AsyncClient`."""\n']
+    return b"".join(lines)
 
 
 class _Classes:
@@ -177,6 +202,7 @@ class _Writer:
             always |= {*self._own(source, source.tree.body)}
             for node in source.tree.body:
                 if isinstance(node, ast.If):
+                    always |= {*self._own(source, node.orelse)}
                     for_types |= {*self._own(source, node.body)}
                     for_types |= {line for item in node.body for line in self._imports(item)}
                 elif not isinstance(node, ast.ClassDef):

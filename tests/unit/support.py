@@ -11,6 +11,7 @@ import httpx
 import weaviate
 from weaviate.config import Retry
 from weaviate.connect import Connection, Response
+from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import Timeouts
 
@@ -85,7 +86,7 @@ def connection_over(
     clock = clock or Clock()
     return Connection(
         transport,
-        url=URL,
+        url=ServerUrl.parse(URL),
         headers=headers,
         timeouts=Timeouts.parse(timeout, total),
         retry=RetryPolicy(retry, now=clock, jitter=lambda: 0.0),

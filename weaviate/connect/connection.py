@@ -8,7 +8,7 @@ import sys
 import time
 from copy import copy
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Self, TypeVar, cast
+from typing import TYPE_CHECKING, Any, Self, TypeVar
 from urllib.parse import urljoin, urlsplit
 
 from weaviate.arguments import check_type, release_numbers
@@ -16,6 +16,7 @@ from weaviate.connect.encoding import ServerUrl, check_call_path, check_headers,
 from weaviate.connect.flow import Pause, Send, drive, drive_async, respond
 from weaviate.connect.message_api import ServerApis
 from weaviate.connect.operations import decode_object
+from weaviate.connect.startup import META, wait_until_ready
 from weaviate.connect.transport import Request, Timeouts, connection_error
 from weaviate.exceptions import (
     QueryValueError,
@@ -23,6 +24,7 @@ from weaviate.exceptions import (
     WeaviateBaseError,
     WeaviateConnectionError,
 )
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -68,13 +70,14 @@ class BaseConnection:
         self,
         transport: Transport | AsyncTransport,
         *,
-        url: str,
+        url: ServerUrl,
         headers: tuple[tuple[str, str], ...] = (),
         timeouts: Timeouts,
         retry: RetryPolicy,
         clock: Callable[[], float] = time.monotonic,
     ) -> None:
-        self.url = url
+        self.address = url
+        self.url = str(url)
         self.headers = headers
         if not any(name == "content-type" for name, _ in headers):
             self.headers = (("content-type", "application/json"), *headers)
@@ -260,7 +263,7 @@ class BaseConnection:
                 return outcome
             if outcome.status_code not in _REDIRECTS:
                 return _with_rest_status(request, outcome)
-            redirected = _redirect(request, outcome, self.url)
+            redirected = _redirect(request, outcome, self.address)
             if redirected is None:
                 return outcome
             request = redirected
@@ -285,7 +288,7 @@ class Connection(BaseConnection):
         self,
         transport: Transport,
         *,
-        url: str,
+        url: ServerUrl,
         headers: tuple[tuple[str, str], ...] = (),
         timeouts: Timeouts,
         retry: RetryPolicy,
@@ -307,10 +310,6 @@ class Connection(BaseConnection):
     def drive(self, steps: Steps[T]) -> T:
         """Run steps, and return their result."""
         return drive(steps, self._sleep)
-
-    def pause(self, seconds: float) -> None:
-        """Wait between two requests."""
-        self._sleep(seconds)
 
     def close(self) -> None:
         """Close the transport, unless another connection owns it."""
@@ -352,12 +351,10 @@ class Connection(BaseConnection):
 
     def get_meta(self) -> JsonObject:
         """Return the server's version and modules."""
-        return decode_object(self.get("/meta"), "Meta endpoint")
+        return decode_object(self.send(META), "Meta endpoint")
 
     def wait_for_weaviate(self, startup_period: int) -> None:
         """Wait until the server is ready. Raises `WeaviateStartUpError` after `startup_period` seconds."""
-        from weaviate.connect.startup import wait_until_ready
-
         drive(wait_until_ready(self, check_startup_period(startup_period) or 0), self._sleep)
 
     def get_current_bearer_token(self) -> str:
@@ -383,7 +380,7 @@ class AsyncConnection(BaseConnection):
     _transport: AsyncTransport
 
     def __init__(
-        self, *, url: str, headers: tuple[tuple[str, str], ...] = (), timeouts: Timeouts, retry: RetryPolicy
+        self, *, url: ServerUrl, headers: tuple[tuple[str, str], ...] = (), timeouts: Timeouts, retry: RetryPolicy
     ) -> None:
         super().__init__(_NotConnected(), url=url, headers=headers, timeouts=timeouts, retry=retry)
 
@@ -403,6 +400,10 @@ class AsyncConnection(BaseConnection):
     async def send(self, request: Request | Operation[Any]) -> Response:
         """Send a request, retry it if that is safe, and return the last response whatever its status."""
         return await self.run(respond(request))
+
+    async def get_meta(self) -> JsonObject:
+        """Return the server's version and modules."""
+        return decode_object(await self.send(META), "Meta endpoint")
 
     async def drive(self, steps: Steps[T]) -> T:
         """Run steps, and return their result."""
@@ -428,11 +429,12 @@ class _NotConnected:
         pass
 
 
-def check_startup_period(period: Any) -> int | None:
+def check_startup_period(period: int | None) -> int | None:
     """Check the argument `startup_period`: the seconds to wait for the server, or None."""
-    if check_type(period, int | None, "startup_period") is not None and period <= 0:
+    check_type(period, int | None, "startup_period")
+    if period is not None and period <= 0:
         raise ValueError(f"startup_period must be greater than 0 seconds, {period} was given")
-    return cast("int | None", period)
+    return period
 
 
 def is_repeatable(operation: Operation[Any]) -> bool:
@@ -445,7 +447,7 @@ def is_repeatable(operation: Operation[Any]) -> bool:
         return True
     body = operation.body
     if operation.method == "POST" and operation.path == "/objects":
-        return isinstance(body, dict) and bool(body.get("id"))  # pyright: ignore[reportUnknownMemberType, reportUnknownArgumentType]
+        return is_object(body) and bool(body.get("id"))
     if operation.method == "POST" and operation.path == "/batch/objects":
         return isinstance(body, bytes)
     return (operation.method, operation.path) in _REPEATABLE_WRITES
@@ -487,12 +489,12 @@ def _header_text(value: Any) -> str:
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-def _redirect(request: Request, response: Response, server: str) -> Request | None:
+def _redirect(request: Request, response: Response, base: ServerUrl) -> Request | None:
     """Return the redirected request, or None if the redirect leads to another server.
 
     Only 307 and 308 are followed. Other redirects turn a write into a read.
     """
-    base, location = ServerUrl.parse(server), response.headers.get("location")
+    location = response.headers.get("location")
     if not location:
         return None
     try:

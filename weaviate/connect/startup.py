@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from weaviate.arguments import is_at_least
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_object, expect, object_or_none
-from weaviate.connect.transport import READY, Request, Timeouts, connection_error
+from weaviate.connect.transport import Request, Timeouts, connection_error
 from weaviate.exceptions import (
     AuthenticationFailedException,
     WeaviateConnectionError,
@@ -24,25 +24,26 @@ if TYPE_CHECKING:
     from weaviate.auth import OidcAuth
     from weaviate.connect.authentication import ClientAuth
     from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.encoding import ServerUrl
     from weaviate.connect.flow import Steps
     from weaviate.connect.oidc import TransportFactory
     from weaviate.connect.retry import Outcome
 
-OPENID = Request(
-    "GET", "/v1/.well-known/openid-configuration", template="/.well-known/openid-configuration", repeatable=True
-)
-META = Request("GET", "/v1/meta", template="/meta", repeatable=True)
+
+def _get(path: str, *, repeatable: bool) -> Request:
+    return Request("GET", f"/v1{path}", template=path, repeatable=repeatable)
+
+
+# These are not generated operations, so that a client starts without importing any. Probes are not retried.
+LIVE = _get("/.well-known/live", repeatable=False)
+READY = _get("/.well-known/ready", repeatable=False)
+OPENID = _get("/.well-known/openid-configuration", repeatable=True)
+META = _get("/meta", repeatable=True)
 _POLL_TIMEOUTS = Timeouts(0.5, 0.5, 0.5)
 _POLL_INTERVAL = 1.0
 
 
 def start(
-    connection: BaseConnection,
-    url: ServerUrl,
-    auth: ClientAuth,
-    transports: Callable[[], TransportFactory],
-    period: int | None,
+    connection: BaseConnection, auth: ClientAuth, transports: Callable[[], TransportFactory], period: int | None
 ) -> Steps[None]:
     """Wait until the server is ready, log in if it has a login, and read its version.
 
@@ -52,7 +53,7 @@ def start(
         yield from wait_until_ready(connection, period)
     try:
         if auth.may_need_login:
-            yield from _log_in(connection, url, auth.login, transports)
+            yield from _log_in(connection, auth.login, transports)
         response = yield from connection.request(META)
     except WeaviateConnectionError as error:
         if problem := (yield from _lasting_problem(connection, error)):
@@ -113,10 +114,7 @@ def _lasting_problem(connection: BaseConnection, outcome: Outcome) -> Steps[str]
 
 
 def _log_in(
-    connection: BaseConnection,
-    url: ServerUrl,
-    credentials: OidcAuth | None,
-    transports: Callable[[], TransportFactory],
+    connection: BaseConnection, credentials: OidcAuth | None, transports: Callable[[], TransportFactory]
 ) -> Steps[None]:
     """Log in if the server has an OpenID Connect configuration. Every other answer means anonymous access, as in v3."""
     response = yield from connection.request(OPENID)
@@ -124,7 +122,7 @@ def _log_in(
         Warnings.auth_with_anon_weaviate()
     if response.status_code != 200:
         return
-    configuration = object_or_none(response)
+    url, configuration = connection.address, object_or_none(response)
     if configuration is None:
         Warnings.auth_cannot_parse_oidc_config(f"{url}{OPENID.target}")
     elif credentials is None:

@@ -40,10 +40,6 @@ class Request:
     repeatable: bool = False
 
 
-READY = Request("GET", "/v1/.well-known/ready", template="/.well-known/ready")
-"""Asks whether the server is ready. It is not retried."""
-
-
 @dataclass(frozen=True, slots=True)
 class Response:
     """An HTTP response with its whole body. The names of `headers` are lower-case.

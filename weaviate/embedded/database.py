@@ -18,8 +18,8 @@ from typing import TYPE_CHECKING
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.operations import object_or_none
-from weaviate.connect.startup import META
-from weaviate.connect.transport import READY, Deadline
+from weaviate.connect.startup import META, READY
+from weaviate.connect.transport import Deadline
 from weaviate.embedded import process
 from weaviate.embedded.data_folder import Writer
 from weaviate.embedded.download import find_binary

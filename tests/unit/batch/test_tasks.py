@@ -13,6 +13,7 @@ from tests.unit.support import URL
 from weaviate.aio.batch import AsyncBatch
 from weaviate.config import Retry
 from weaviate.connect.connection import AsyncConnection
+from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import Timeouts
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateBaseError
@@ -57,7 +58,7 @@ class Server:
 
 def batch_on(server, *, use_messages=False, **settings):
     retry = RetryPolicy(Retry(base=1e-9, cap=1e-9))
-    connection = AsyncConnection(url=URL, timeouts=Timeouts(2, 5), retry=retry)
+    connection = AsyncConnection(url=ServerUrl.parse(URL), timeouts=Timeouts(2, 5), retry=retry)
     connection.open(server)
     connection.server_version = "1.39.0"
     connection.apis.has_messages = use_messages

@@ -12,6 +12,7 @@ from tests.unit.connect.loopback import Loopback, respond
 from tests.unit.support import META, URL, UUID, Clock, ScriptedTransport, answer, client_of, connection_over
 from weaviate.config import Retry
 from weaviate.connect import Connection, Deadline, Request
+from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import Timeouts
 from weaviate.exceptions import (
@@ -304,7 +305,7 @@ def test_a_connection_shows_no_header():
 def test_a_copy_sends_the_same():
     connection = Connection(
         ScriptedTransport(),
-        url=URL,
+        url=ServerUrl.parse(URL),
         headers=(("authorization", "Bearer x"),),
         timeouts=Timeouts(1, 2),
         retry=RetryPolicy(Retry()),

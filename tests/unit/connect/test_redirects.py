@@ -7,6 +7,7 @@ import pytest
 
 import weaviate
 from tests.unit.support import ScriptedTransport, answer, connection_over
+from weaviate.connect.encoding import ServerUrl
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError
 
 
@@ -41,7 +42,7 @@ def redirected(url, status, location):
     """The target of the second request, None if there was only one."""
     transport = ScriptedTransport([answer(status, location=location), answer(200)])
     connection = connection_over(transport)
-    connection.url = url
+    connection.address = ServerUrl.parse(url)
 
     connection.post("/objects", {"class": "A"}, {"x": 1})
 

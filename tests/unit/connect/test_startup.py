@@ -12,7 +12,7 @@ from tests.unit.connect.loopback import Loopback
 from tests.unit.support import META, URL, Clock, ScriptedTransport, answer, connection_over
 from weaviate.connect import Deadline, startup
 from weaviate.connect.connection import check_startup_period
-from weaviate.connect.transport import READY
+from weaviate.connect.startup import READY
 from weaviate.exceptions import (
     AuthenticationFailedException,
     ResponseCannotBeDecodedException,
