@@ -10,39 +10,40 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 if TYPE_CHECKING:
     import asyncio
+    from collections.abc import Callable, Coroutine, Generator
     from typing import TypeAlias
 
-    from weaviate.connect.connection import AsyncConnection, Connection
-    from weaviate.connect.flow import Flow
 
 K = TypeVar("K")
 
 if TYPE_CHECKING:
+    Work: TypeAlias = Generator[Any, Any, Any]
+    """A flow, if `run` is that of a connection, or steps, if it is a driver."""
     Outcome: TypeAlias = tuple[K, Any, BaseException | None]
 
 
 class BackgroundThreads(Generic[K]):
     """Runs each flow in a daemon thread, so that the program can end while a server does not answer."""
 
-    def __init__(self, connection: Connection) -> None:
-        self._connection = connection
+    def __init__(self, run: Callable[[Work], object]) -> None:
+        self._run = run
         self._finished: SimpleQueue[Outcome[K]] = SimpleQueue()
         self._running: set[K] = set()
         self._process = os.getpid()
 
-    def start(self, key: K, flow: Flow[Any]) -> None:
+    def start(self, key: K, flow: Work) -> None:
         """Start a flow."""
-        connection, finished = self._connection, self._finished
+        drive, finished = self._run, self._finished
         self._running.add(key)
 
         def run() -> None:
             try:
-                finished.put((key, connection.run(flow), None))
+                finished.put((key, drive(flow), None))
             except BaseException as error:  # noqa: BLE001 - raised by the thread that waits
                 finished.put((key, None, error))
 
         try:
-            threading.Thread(target=copy_context().run, args=(run,), name="weaviate-export", daemon=True).start()
+            threading.Thread(target=copy_context().run, args=(run,), name="weaviate-read", daemon=True).start()
         except RuntimeError:  # the interpreter is shutting down and starts no threads
             run()
 
@@ -70,15 +71,15 @@ class BackgroundThreads(Generic[K]):
 class BackgroundTasks(Generic[K]):
     """Runs each flow in a task."""
 
-    def __init__(self, connection: AsyncConnection) -> None:
-        self._connection = connection
+    def __init__(self, run: Callable[[Work], Coroutine[Any, Any, object]]) -> None:
+        self._run = run
         self._tasks: dict[asyncio.Task[Any], K] = {}
 
-    def start(self, key: K, flow: Flow[Any]) -> None:
+    def start(self, key: K, flow: Work) -> None:
         """Start a flow."""
         import asyncio
 
-        task = asyncio.create_task(self._connection.run(flow))
+        task = asyncio.create_task(self._run(flow))
         task.add_done_callback(_retrieve)  # asyncio logs the errors of a task that nobody waits for
         self._tasks[task] = key
 

@@ -12,11 +12,12 @@ a thread, `drive_async` in an asyncio task, so that every rule exists once for b
 
 from __future__ import annotations
 
-import threading
 import time
-from collections import deque
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
+
+from weaviate.connect.background import BackgroundTasks, BackgroundThreads
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Generator, Sequence
@@ -49,6 +50,14 @@ class Together:
 
     steps: Sequence[Steps[Any]]
     limit: int
+
+    def schedule(self, start: Callable[[int, Steps[Any]], None]) -> Generator[None]:
+        """Start the steps with their numbers. Yields whenever the caller has to wait for one of them to finish."""
+        for number, steps in enumerate(self.steps):
+            if number >= self.limit:
+                yield
+            start(number, steps)
+        yield from [None] * min(self.limit, len(self.steps))
 
 
 Flow: TypeAlias = "Generator[Operation[Any] | Request | Pause, Response, T]"
@@ -111,49 +120,23 @@ async def drive_async(steps: Steps[T], sleep: Callable[[float], Awaitable[object
 
 
 def _drive_together(together: Together, sleep: Callable[[float], object]) -> list[Any]:
-    """Run steps in daemon threads, so that the program can end while a server does not answer."""
-    waiting = deque(enumerate(together.steps))
-    results: dict[int, Any] = {}
-    errors: list[BaseException] = []
-
-    def work() -> None:
-        while not errors:
-            try:
-                number, steps = waiting.popleft()
-            except IndexError:
-                return
-            try:
-                results[number] = drive(steps, sleep)
-            except BaseException as error:  # noqa: BLE001 - raised by the thread that waits
-                errors.append(error)
-
-    threads: list[threading.Thread] = []
-    try:
-        for _ in range(min(together.limit, len(waiting))):
-            thread = threading.Thread(target=work, daemon=True)
-            try:
-                thread.start()
-            except RuntimeError:  # the interpreter is shutting down and starts no threads
-                break
-            threads.append(thread)
-        if not threads:
-            work()
-        for thread in threads:
-            thread.join()
-    finally:
-        waiting.clear()  # after Ctrl-C
-    if errors:
-        raise errors[0]
-    return [results[number] for number in range(len(together.steps))]
+    threads, results = BackgroundThreads[int](partial(drive, sleep=sleep)), [None] * len(together.steps)
+    for _ in together.schedule(threads.start):
+        number, result, error = threads.wait()
+        if error is not None:
+            raise error
+        results[number] = result
+    return results
 
 
 async def _drive_together_async(together: Together, sleep: Callable[[float], Awaitable[object]]) -> list[Any]:
-    import asyncio
-
-    limit = asyncio.Semaphore(together.limit)
-
-    async def run(steps: Steps[Any]) -> Any:
-        async with limit:
-            return await drive_async(steps, sleep)
-
-    return await asyncio.gather(*map(run, together.steps))
+    tasks, results = BackgroundTasks[int](partial(drive_async, sleep=sleep)), [None] * len(together.steps)
+    try:
+        for _ in together.schedule(tasks.start):
+            number, result, error = await tasks.wait()
+            if error is not None:
+                raise error
+            results[number] = result
+    finally:
+        tasks.cancel()
+    return results

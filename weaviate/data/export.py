@@ -155,7 +155,7 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
     def __init__(
         self, connection: Connection, reader: ObjectReader, parallel: int, resume: str | None, progress: bool | None
     ) -> None:
-        super().__init__(BackgroundThreads(connection), reader, parallel, resume, progress)
+        super().__init__(BackgroundThreads(connection.run), reader, parallel, resume, progress)
 
     def __iter__(self) -> Self:
         return self
@@ -225,7 +225,7 @@ class AsyncExport(BaseExport[T, "BackgroundTasks[UuidRange | None]"]):
         resume: str | None,
         progress: bool | None,
     ) -> None:
-        super().__init__(BackgroundTasks(connection), reader, parallel, resume, progress)
+        super().__init__(BackgroundTasks(connection.run), reader, parallel, resume, progress)
 
     def __aiter__(self) -> Self:
         return self
