@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from weaviate.client import ServerArguments
     from weaviate.config import Config
     from weaviate.connect.authentication import ClientAuth
-    from weaviate.connect.oidc import TransportFactory
+    from weaviate.connect.identity_provider import TransportFactory
     from weaviate.connect.operations import AsyncRestApi
     from weaviate.connect.transport import AsyncTransport, Timeouts
     from weaviate.connect.user_transport import AsyncHttpxTransport

@@ -41,8 +41,8 @@ if TYPE_CHECKING:
     from weaviate.config import Retry
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.http import HttpTranslation
+    from weaviate.connect.identity_provider import TransportFactory
     from weaviate.connect.network import Certificate, Proxies, Verify
-    from weaviate.connect.oidc import TransportFactory
     from weaviate.connect.operations import RestApi
     from weaviate.connect.user_transport import HttpxTransport
     from weaviate.contextionary.crud_contextionary import Contextionary
@@ -439,8 +439,8 @@ class ServerArguments:
 
     def provider_http(self, transport: type[HttpT]) -> Callable[[ServerUrl], HttpT]:
         """Return what creates transports over HTTP to identity providers."""
+        from weaviate.connect.identity_provider import MAX_RESPONSE_BYTES
         from weaviate.connect.network import Network
-        from weaviate.connect.oidc import MAX_RESPONSE_BYTES
 
         network = Network(self.proxies, trust_env=self.trust_env, verify=self.verify)
         return partial(

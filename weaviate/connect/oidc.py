@@ -2,67 +2,43 @@
 
 from __future__ import annotations
 
-import base64
-import ipaddress
-import logging
 import math
 import os
 import time
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, Self, TypeAlias
-from urllib.parse import unquote_plus, urlencode, urlsplit
+from typing import TYPE_CHECKING, Any, Self
 
 from weaviate.arguments import check_type
 from weaviate.auth import AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.connect.authentication import bearer
-from weaviate.connect.encoding import ServerUrl
-from weaviate.connect.flow import Pause, Send
-from weaviate.connect.operations import object_or_none
+from weaviate.connect.flow import Pause
+from weaviate.connect.identity_provider import ClientRefusedError, Endpoint, GrantRefusedError, IdentityProvider
 from weaviate.connect.retry import backoff
-from weaviate.connect.transport import Deadline, Request
 from weaviate.exceptions import (
-    SNIPPET_LENGTH,
     AuthenticationFailedException,
     MissingScopeException,
-    ResponseCannotBeDecodedException,
     WeaviateConnectionError,
     WeaviateTimeoutError,
 )
-from weaviate.types import is_list, is_object
+from weaviate.types import is_list
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from weaviate.auth import OidcAuth
+    from weaviate.connect.encoding import ServerUrl
     from weaviate.connect.flow import Steps
-    from weaviate.connect.transport import AsyncTransport, Response, Transport
+    from weaviate.connect.identity_provider import Form, TransportFactory
+    from weaviate.connect.transport import Deadline
 
-    TransportFactory: TypeAlias = Callable[[ServerUrl], Transport | AsyncTransport]
 
-Form: TypeAlias = tuple[tuple[str, str], ...]
-
-MAX_RESPONSE_BYTES = 2**20
-_READ_TIMEOUT = 5.0
-_TOTAL_TIMEOUT = 10.0
 _REFRESH_MARGIN = 30.0
 _LONGEST_WAIT = 60.0
 _FREE_REFUSALS = 3
 """Tokens that the server may refuse before there are pauses between requests for new ones."""
 
 _AZURE = "login.microsoftonline.com"
-_ACCEPT = ("accept", "application/json")
-_FORM = ("content-type", "application/x-www-form-urlencoded")
-_PUBLIC_FIELDS = frozenset({"grant_type", "username", "scope", "client_id"})
-_LOG = logging.getLogger("weaviate")
-
-
-class GrantRefusedError(AuthenticationFailedException):
-    """The identity provider rejected the credentials or the refresh token."""
-
-
-class ClientRefusedError(GrantRefusedError):
-    """The identity provider rejected the client secret, or the way in which it was sent."""
 
 
 def log_in(
@@ -370,153 +346,3 @@ class TokenIssuer:
         now = self.provider.clock()
         answer = yield from self.provider.post(self.endpoint, form, deadline, basic=self.uses_basic)
         return Token.read(answer, refresh_token, now)
-
-
-@dataclass(frozen=True, slots=True)
-class Endpoint:
-    """The URL of an identity provider: the origin to connect to, and the path with its query."""
-
-    origin: ServerUrl
-    target: str
-
-    @classmethod
-    def parse(cls, url: Any, name: str, server: ServerUrl) -> Self:
-        """Check a URL that `server` or its provider names. Raises if a secret would not be safe there."""
-        try:
-            endpoint = cls._split(url, name)
-        except ValueError as error:
-            raise AuthenticationFailedException(f"invalid login of Weaviate at {server}: {error}") from None
-        if server.scheme == "https" and endpoint.origin.scheme != "https":
-            raise AuthenticationFailedException(
-                f"the {name} {endpoint} of Weaviate at {server} must use https: correct the OIDC issuer of the server"
-            )
-        if _is_local(endpoint.origin.host) and not _is_local(server.host):
-            raise AuthenticationFailedException(
-                f"the {name} {endpoint} of Weaviate at {server} is an address of this machine: correct the OIDC issuer "
-                "of the server"
-            )
-        return endpoint
-
-    @classmethod
-    def _split(cls, url: Any, name: str) -> Self:
-        if not isinstance(url, str):
-            raise ValueError(f"it has no {name}")  # noqa: TRY004 - not an argument
-        parts = urlsplit(url)
-        if "#" in url or "@" in parts.netloc or not all("!" <= char <= "~" for char in url):
-            raise ValueError(f"the URL of the {name} contains a user, a fragment or invalid characters")
-        origin = ServerUrl.parse(f"{parts.scheme}://{parts.netloc}", f"the {name}")
-        path = parts.path or "/"
-        return cls(origin, f"{path}?{parts.query}" if parts.query else path)
-
-    @property
-    def path(self) -> str:
-        """The path without its query."""
-        return self.target.partition("?")[0]
-
-    def __str__(self) -> str:
-        return f"{self.origin}{self.path}"
-
-
-def _is_local(host: str) -> bool:
-    """Return True for loopback, link-local and unspecified addresses, which mean another machine to everyone."""
-    name = host.rstrip(".").lower()
-    if name == "localhost" or name.endswith(".localhost"):
-        return True
-    try:
-        address = ipaddress.ip_address(name.partition("%")[0])
-    except ValueError:
-        return False
-    address = getattr(address, "ipv4_mapped", None) or address
-    return address.is_loopback or address.is_link_local or address.is_unspecified
-
-
-@dataclass(frozen=True, slots=True)
-class IdentityProvider:
-    """Sends requests to an identity provider, with none of the client's headers. Redirects are not followed."""
-
-    transports: TransportFactory
-    clock: Callable[[], float] = time.monotonic
-
-    def get(self, endpoint: Endpoint, deadline: Deadline | None = None) -> Steps[dict[str, Any]]:
-        """Return the JSON object at a URL."""
-        request = Request("GET", endpoint.target, (_ACCEPT,), template=endpoint.path)
-        return _document((yield from self._send(endpoint, request, deadline)), endpoint)
-
-    def post(
-        self, endpoint: Endpoint, form: Form, deadline: Deadline | None = None, *, basic: bool = False
-    ) -> Steps[dict[str, Any]]:
-        """Post a form and return the JSON object of the response. Raises `GrantRefusedError` if it is rejected.
-
-        `basic` moves the client's id and secret from the form to a header.
-        """
-        login: Form = ()
-        sent = form
-        if basic:
-            login = (("authorization", _basic_authorization(dict(form))),)
-            sent = tuple(item for item in form if item[0] not in {"client_id", "client_secret"})
-        request = Request("POST", endpoint.target, (_ACCEPT, _FORM, *login), _encode_form(sent), endpoint.path)
-        response = yield from self._send(endpoint, request, deadline)
-        if response.status_code in {400, 401, 403}:
-            reason = _reason(response, form)
-            kind = ClientRefusedError if _error_code(response) == "invalid_client" else GrantRefusedError
-            raise kind(f"login failed: {endpoint} responded with status {response.status_code}{reason}")
-        return _document(response, endpoint)
-
-    def _send(self, endpoint: Endpoint, request: Request, deadline: Deadline | None) -> Steps[Response]:
-        started = self.clock()
-        left = None if deadline is None else deadline.remaining()
-        end = started + (_TOTAL_TIMEOUT if left is None else min(left, _TOTAL_TIMEOUT))
-        limits = Deadline(_READ_TIMEOUT, _READ_TIMEOUT, end, self.clock)
-        response: Response | None
-        try:
-            response = yield Send(self.transports(endpoint.origin), request, limits)
-        except ResponseCannotBeDecodedException:
-            response = None
-        if response is None or len(response.content) > MAX_RESPONSE_BYTES:  # not shown, it may begin with a token
-            raise AuthenticationFailedException(f"the response of {endpoint} is larger than {MAX_RESPONSE_BYTES} bytes")
-        milliseconds = (self.clock() - started) * 1000
-        _LOG.debug("%s %s %s %.1f ms", request.method, endpoint, response.status_code, milliseconds)
-        return response
-
-
-def _encode_form(form: Form) -> bytes:
-    try:
-        return urlencode(form).encode()
-    except UnicodeEncodeError:
-        pass  # its message would show the secret
-    raise ValueError("user name, password or scope contain a lone surrogate, which can't be sent")
-
-
-def _basic_authorization(fields: Mapping[str, str]) -> str:
-    """Return the header for a client's id and secret, which are encoded as in a form (RFC 6749, 2.3.1)."""
-    login = b":".join(_encode_form((("", fields[name]),))[1:] for name in ("client_id", "client_secret"))
-    return f"Basic {base64.b64encode(login).decode()}"
-
-
-def _document(response: Response, endpoint: Endpoint) -> dict[str, Any]:
-    if response.status_code != 200:
-        hint = ", redirects are not followed" if 300 <= response.status_code < 400 else ""
-        raise AuthenticationFailedException(
-            f"login failed: {endpoint} responded with status {response.status_code}{hint}"
-        )
-    try:
-        value = response.json()
-    except ValueError:
-        value = None
-    if not is_object(value):
-        raise AuthenticationFailedException(f"login failed: the response of {endpoint} is not a JSON object")
-    return value
-
-
-def _error_code(response: Response) -> object:
-    return (object_or_none(response) or {}).get("error")
-
-
-def _reason(response: Response, form: Form) -> str:
-    """Return the provider's error text, unless it repeats a secret."""
-    fields = object_or_none(response) or {}
-    text = ": ".join(str(fields[name]) for name in ("error", "error_description") if name in fields)
-    secrets = [value for name, value in form if value and name not in _PUBLIC_FIELDS]
-    if not text or any(secret in shown for secret in secrets for shown in (text, unquote_plus(text))):
-        return ""
-    return f", {text[:SNIPPET_LENGTH]!r}"

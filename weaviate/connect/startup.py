@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from weaviate.connect.authentication import ClientAuth
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Steps
-    from weaviate.connect.oidc import TransportFactory
+    from weaviate.connect.identity_provider import TransportFactory
     from weaviate.connect.retry import Outcome
 
 

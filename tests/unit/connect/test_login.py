@@ -23,7 +23,7 @@ from tests.unit.support import Clock, ScriptedTransport, answer
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import drive
-from weaviate.connect.oidc import MAX_RESPONSE_BYTES, Endpoint, GrantRefusedError, IdentityProvider
+from weaviate.connect.identity_provider import MAX_RESPONSE_BYTES, Endpoint, GrantRefusedError, IdentityProvider
 from weaviate.connect.transport import Deadline
 from weaviate.exceptions import (
     AuthenticationFailedException,

@@ -15,7 +15,8 @@ from tests.unit.connect.login_world import TOKEN_ENDPOINT, WEAVIATE, Login, Worl
 from tests.unit.support import Clock, ScriptedTransport, answer, connection_over
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.config import Retry
-from weaviate.connect.oidc import IdentityProvider, Token
+from weaviate.connect.identity_provider import IdentityProvider
+from weaviate.connect.oidc import Token
 from weaviate.connect.transport import Deadline
 from weaviate.exceptions import (
     AuthenticationFailedException,
