@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from weaviate.aio.data import AsyncDataObject
     from weaviate.aio.query import AsyncGetBuilder
     from weaviate.batch.results import FailedItem, ImportResult
+    from weaviate.classes.queries import Aggregated
 
 
 async def a_connected_client() -> None:
@@ -64,4 +65,4 @@ async def queries(client: weaviate.AsyncClient) -> None:
     authors = client.query.get(Author, [Author.name])
     assert_type(await articles.do(), list[Article])
     assert_type(await client.query.multi_get((articles, authors)).do(), tuple[list[Article], list[Author]])
-    assert_type(await client.query.aggregate(Article).with_meta_count().do(), "list[Aggregated[Article]]")
+    assert_type(await client.query.aggregate(Article).with_meta_count().do(), list[Aggregated[Article]])

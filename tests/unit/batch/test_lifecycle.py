@@ -15,8 +15,9 @@ from tests.unit.connect.loopback import Loopback, respond, silence
 
 ROOT = Path(__file__).parents[3]
 START = """
-import os, sys, time
+import os, signal, sys, time
 import weaviate
+signal.signal(signal.SIGINT, signal.default_int_handler)  # shells let background jobs ignore it
 client = weaviate.Client(sys.argv[1], startup_period=None)
 def add(count):
     for number in range(count):
