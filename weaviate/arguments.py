@@ -81,6 +81,8 @@ def count_text(count: int, noun: str = "object") -> str:
 def class_name_of(value: object, argument: str = "class_name") -> str:
     """Return the name of a class, or of a typed class, with a capital first letter as the server stores it."""
     if not isinstance(value, str):
+        if value.__class__ is list and argument == "class_name":
+            raise TypeError("class_name must be str, list was given: check the order of the arguments")
         name: object = getattr(value, "__collection__", None) if isinstance(value, type) else None
         return name if isinstance(name, str) else check_type(value, str, argument)
     if not value:
@@ -106,7 +108,10 @@ def get_valid_uuid(uuid: UUID) -> str:
     try:
         return str(uuid_lib.UUID(_id_in(uuid)))
     except ValueError:
-        raise ValueError(f"{uuid!r} is not a uuid, a beacon or the URL of an object") from None
+        hint = "for a class, use class_name=; " if uuid.isidentifier() and uuid[0].isupper() else ""
+        raise ValueError(
+            f"{uuid!r} is not a uuid, a beacon or the URL of an object: {hint}generate_uuid5 makes one from a key"
+        ) from None
 
 
 def is_weaviate_object_url(url: object) -> bool:

@@ -379,6 +379,8 @@ class ServerArguments:
             return
         if not self.is_local:
             raise TypeError('vectorizer is only for local mode, Client(":memory:") or Client(path=...)')
+        if isinstance(self.vectorizer, type) and "__call__" in vars(self.vectorizer):
+            raise TypeError(f"vectorizer is a class: add parentheses, as in {self.vectorizer.__name__}()")
         if not callable(self.vectorizer):  # pyright: ignore[reportUnnecessaryComparison]
             raise TypeError(
                 f"vectorizer must be a function, {type_name(self.vectorizer)} was given: pass "

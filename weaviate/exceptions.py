@@ -29,6 +29,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Protocol
 
+from weaviate.advice import with_advice
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -143,7 +144,7 @@ class UnexpectedStatusCodeException(WeaviateBaseError):
         text = f"{message}! Unexpected status code: {response.status_code}, with response body: {shown}."
         if explanation := redirect_advice(response) or ERROR_CODE_EXPLANATION.get(response.status_code):
             text += f" {explanation}"
-        super().__init__(text)
+        super().__init__(with_advice(text))
 
     @property
     def status_code(self) -> int:
@@ -219,26 +220,13 @@ def item_error(result: dict[str, Any]) -> str | None:
     return "; ".join(map(message_of, listed)) or "FAILED without a reason"
 
 
-def _with_advice(message: str) -> str:
-    """Add what to do to messages of GraphQL that do not say it."""
-    match message.replace("'", '"').split('"')[:2]:
-        case ["Cannot query field ", "id" | "vector" | "distance" | "certainty" | "score" as name]:
-            return f"{message} Use with_additional({name!r})"
-        case ["Unknown argument ", "nearText"]:
-            return f"{message} Searches by text need a class with a vectorizer"
-        case [str() as text, *_] if "without vectorizer" in text:
-            return f"{message}. Classes without a vectorizer need the vector too: with_hybrid(query, vector=[...])"
-        case _:
-            return message
-
-
 class WeaviateGraphQLError(WeaviateBaseError):
     """The response to a query has errors. `data` is the rest of the response, or None."""
 
     def __init__(self, errors: Sequence[Mapping[str, Any]], data: Any = None) -> None:
         self.errors = errors
         self.data = data
-        super().__init__("; ".join(_with_advice(message_of(error)) for error in errors))
+        super().__init__("; ".join(with_advice(message_of(error)) for error in errors))
 
 
 class BatchError(WeaviateBaseError):

@@ -23,7 +23,7 @@ from weaviate.batch.settings import (
     WeaviateErrorRetryConf,
 )
 from weaviate.batch.task_engine import TaskEngine
-from weaviate.data.objects import class_and_properties, mark_stored, optional_class, uuid_and_class
+from weaviate.data.objects import class_and_properties, mark_stored, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.exceptions import BatchError
 from weaviate.util import check_batch_result
@@ -38,6 +38,7 @@ if TYPE_CHECKING:
     from weaviate.batch.settings import Callback
     from weaviate.classes.expressions import Condition
     from weaviate.classes.record import A, Model
+    from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import AsyncConnection
     from weaviate.files.records import FileOptions
     from weaviate.gql.argument_checker import Where
@@ -172,7 +173,7 @@ class AsyncBatch:
         self,
         from_object_uuid: UUID | Model,
         from_object_class_name: ClassName,
-        from_property_name: str,
+        from_property_name: str | ReferenceExpression[Any, Any],
         to_object_uuid: UUID | Model,
         to_object_class_name: ClassName | None = None,
         tenant: str | None = None,
@@ -188,7 +189,7 @@ class AsyncBatch:
         to_uuid, to_class = uuid_and_class(to_object_uuid, to_object_class_name, tenant)
         target = (optional_class(to_class, "to_object_class_name"), to_uuid)
         payload = encode_reference(
-            source, name, from_property_name, target, tenant, as_message=self._engine.uses_messages
+            source, name, reference_name(from_property_name), target, tenant, as_message=self._engine.uses_messages
         )
         if self._engine.errors:
             self._raise_instead_of_adding("reference", name, source, tenant, payload)

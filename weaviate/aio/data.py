@@ -23,6 +23,7 @@ if TYPE_CHECKING:
 
     from weaviate.classes.expressions import Condition
     from weaviate.classes.record import A, Model
+    from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import AsyncConnection
     from weaviate.data.export import AsyncExport
     from weaviate.gql.argument_checker import Where
@@ -41,7 +42,7 @@ class AsyncReference:
     async def add(
         self,
         from_uuid: UUID | Model,
-        from_property_name: str,
+        from_property_name: str | ReferenceExpression[Any, Any],
         to_uuid: UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_name: ClassName | None = None,
@@ -58,7 +59,7 @@ class AsyncReference:
     async def delete(
         self,
         from_uuid: UUID | Model,
-        from_property_name: str,
+        from_property_name: str | ReferenceExpression[Any, Any],
         to_uuid: UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_name: ClassName | None = None,
@@ -75,7 +76,7 @@ class AsyncReference:
     async def update(
         self,
         from_uuid: UUID | Model,
-        from_property_name: str,
+        from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None,

@@ -66,6 +66,12 @@ _ONLY_POLARS = re.compile("Object|Int128")
 
 def read_rows(objects: Any, class_name: str, uuid: Source, vector: VectorSource) -> Iterable[Any]:
     """Return the objects to import. Dataframes and tables become `TablePart`s."""
+    for name, source in dict[str, object](uuid=uuid, vector=vector).items():
+        if not (source is None or callable(source) or isinstance(source, (str, Mapping))):
+            raise TypeError(
+                f"{name} must be the name of a key or column, or a function that takes an object, "
+                f"{type(source).__name__} was given: put each {name} into its object"
+            )
     if isinstance(objects, ImportFile):
         return objects
     if hasattr(objects, "iter_rows") and not _fits_arrow(objects):

@@ -220,7 +220,7 @@ class TypedAggregateQuery(AggregateQuery["list[Aggregated[A]]"], Generic[A]):
     def with_fields(self, *metrics: Metric[A, Any] | Sequence[Metric[A, Any]]) -> Self:
         """Select metrics: `Article.word_count.agg.mean`, or a list of them. Another call adds to them."""
         for item in metrics:
-            self._fields.extend(metric.node() for metric in ([item] if isinstance(item, Metric) else item))
+            self._fields.extend(metric.node() for metric in _metrics(item))
         return self
 
     def with_where(self, content: Condition[A] | Where | AnyDict) -> Self:
@@ -265,6 +265,14 @@ class TypedAggregate(TypedAggregateQuery[A], GraphQL["list[Aggregated[A]]"]):
         """Run the query and return the metrics. `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return super().do()
+
+
+def _metrics(given: Any) -> list[Metric[Any, Any]]:
+    """Return a metric, or several, as a list."""
+    metrics: list[Any] = list(given) if hasattr(given, "__iter__") else [given]
+    if not all(isinstance(each, Metric) for each in metrics):
+        raise TypeError(f"with_fields takes metrics such as Article.word_count.agg.mean, {given!r} was given")
+    return metrics
 
 
 def _class_name(model: type[Model]) -> str:

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from weaviate.classes.record import Model
+    from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
     from weaviate.connect.transport import Response
@@ -56,9 +57,11 @@ def class_and_properties(
 
 
 def is_source(data_object: object, class_name: object) -> bool:
-    """Return True if the object is in a file or at a URL. Raises `TypeError` if the class was given first."""
+    """Return True if the object is in a file or at a URL. Raises `TypeError` for a list, or a class given first."""
     if isinstance(data_object, str):
         _class_after_object(class_name)
+    if isinstance(data_object, list):
+        raise TypeError("data_object must be a dict, list was given: for many objects, use batch.import_objects")
     return isinstance(data_object, str)
 
 
@@ -75,6 +78,12 @@ def _class_of(typed: Model, class_name: ClassName | None, tenant: str | None) ->
     if tenant is None and type(typed).__multi_tenant__:
         raise ValueError(f"{name} is multi-tenant: tenant is required")
     return name
+
+
+def reference_name(reference: str | ReferenceExpression[Any, Any]) -> str:
+    """Return the name of a cross-reference: "hasAuthors", also for `Article.has_authors`."""
+    name: object = getattr(reference, "name", None) if hasattr(reference, "targets") else reference
+    return check_type(name, str, "from_property_name")
 
 
 def uuid_and_class(
@@ -226,7 +235,9 @@ def create_object(body: JsonObject, consistency_level: str | None, data_object: 
     response = yield operations.objects_create.build(body=body, consistency_level=consistency_level)
     if response.status_code >= 400 and "id" in body and "already exists" in response.text:
         if response.attempts == 1 or not (yield from _is_stored(body, consistency_level)):
-            raise ObjectAlreadyExistsException(body["id"])
+            error = ObjectAlreadyExistsException(body["id"])  # its text is the uuid, as in v3
+            error.add_note("To change the object with this uuid, use data_object.update or data_object.replace.")
+            raise error
         uuid = body["id"]
     else:
         created = decode_object(expect(response, "Create object", 200), "Create object")

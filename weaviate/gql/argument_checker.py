@@ -119,7 +119,9 @@ def unknown_key(key: Any, path: str, known: Iterable[str]) -> WeaviateQueryError
     """Return the error for a key that an input object does not have."""
     if not isinstance(key, str):
         return QueryTypeError(f"the keys of {path} must be str, {type_name(key)} was given")
-    return QueryValueError(f"{path} has no key {key!r}{did_you_mean(key, known)}")
+    keys = sorted(known)
+    hint = did_you_mean(key, keys) or f": its keys are {', '.join(keys)}"
+    return QueryValueError(f"{path} has no key {key!r}{hint}")
 
 
 def did_you_mean(word: str, known: Iterable[str]) -> str:

@@ -64,6 +64,8 @@ def property_nodes(properties: Any) -> list[SelectionNode]:
         raise wrong_type(properties, "str, LinkTo or a list of them", "properties")
     for item in properties:
         if not isinstance(item, (str, LinkTo)):
+            if hasattr(item, "filter_key"):
+                raise QueryTypeError("a typed property needs the typed class: get(Article, ...), without quotes")
             raise wrong_type(item, "str or LinkTo", "a property")
     return parse_selections(properties)
 
@@ -89,6 +91,8 @@ def parse_selection(text: str) -> tuple[SelectionNode, ...]:
     stripped = text.strip()
     if not stripped:
         return ()
+    if stripped == "*":
+        raise QueryValueError("a query can't select '*': list the properties. data_object.iterate returns all of them")
     if stripped.isidentifier() and stripped.isascii():
         return (field_node(stripped),)
     try:

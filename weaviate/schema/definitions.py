@@ -13,6 +13,8 @@ from weaviate.types import is_list_or_tuple, is_mapping
 if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
+_PROPERTY = '{"name": "title", "dataType": ["text"]}'
+
 
 def checked_class(definition: Mapping[str, Any]) -> JsonObject:
     """Return a copy of a class definition with capitalized class names.
@@ -32,19 +34,26 @@ def checked_class(definition: Mapping[str, Any]) -> JsonObject:
     if properties is None:
         properties = []
     if not is_list_or_tuple(properties):
-        raise TypeError(f"properties of class {copy['class']} must be a list, {type(properties).__name__} was given")
+        raise TypeError(
+            f"properties of class {copy['class']} must be a list, {type(properties).__name__} was given: "
+            f"use [{_PROPERTY}]"
+        )
     copy["properties"] = [_checked_property(item, copy["class"]) for item in properties]
     return copy
 
 
 def _checked_property(definition: object, class_name: str) -> JsonObject:
     if not is_mapping(definition):
-        raise TypeError(f"a property of class {class_name} must be a dict, {type(definition).__name__} was given")
+        raise TypeError(
+            f"a property of class {class_name} must be a dict, {type(definition).__name__} was given: use {_PROPERTY}"
+        )
     copy = dict(definition)
     types: object = copy.get("dataType")
     if isinstance(types, str):
         types = [types]
     if is_list_or_tuple(types):
+        if any(name in (str, int, float, bool) for name in types):
+            raise TypeError(f'dataType is {types}: use the names "text", "int", "number" and "boolean"')
         copy["dataType"] = [name if name in PRIMITIVE_TYPES else class_name_of(name, "dataType") for name in types]
     return copy
 

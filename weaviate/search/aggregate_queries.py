@@ -47,6 +47,9 @@ class AggregateTranslation:
         self._message["objectsCount"] = any(item.name == "meta" for item in self._fields)
         properties: dict[str, list[Field]] = {}
         for item in self._fields:
+            if item.selection is None and item.name != "__typename":
+                example = "value" if item.name == "groupedBy" else "count"
+                raise QueryValueError(f'{item.name} needs a selection of subfields: "{item.name} {{ {example} }}"')
             if item.selection is not None and item.name not in {"groupedBy", "meta"}:
                 properties.setdefault(item.name, []).extend(_selected(item))
         self._message["aggregations"] = [_aggregation(name, figures) for name, figures in properties.items()]

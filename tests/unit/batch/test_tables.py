@@ -221,7 +221,7 @@ def test_a_bad_value_fails_only_its_row():
         result = batch_on(server).import_objects(table, "Article", uuid="key", vector="embedding")
 
     assert [(failed.uuid, failed.reason.partition(": ")[2]) for failed in result.failed] == [
-        ("", "ValueError: '7' is not a uuid, a beacon or the URL of an object"),
+        ("", "ValueError: '7' is not a uuid, a beacon or the URL of an object: generate_uuid5 makes one from a key"),
         (ID, "ValueError: properties.price: nan can't be encoded as JSON"),
         (ID, "TypeError: properties.made: date value out of range"),
         (ID, "ValueError: vector[0] is nan, a vector must hold finite numbers of 32 bits"),

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import beacon_of, check_type, class_name_of
+from weaviate.arguments import beacon_of, class_name_of
 from weaviate.connect import operations
-from weaviate.data.objects import ReferenceSource, change_references, optional_class, uuid_and_class
+from weaviate.data.objects import ReferenceSource, change_references, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.types import is_list_or_tuple
 from weaviate.warnings import Warnings
@@ -15,6 +15,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from weaviate.classes.record import Model
+    from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import Connection
     from weaviate.types import UUID, ClassName, JsonObject
 
@@ -31,7 +32,7 @@ class Reference:
     def add(
         self,
         from_uuid: UUID | Model,
-        from_property_name: str,
+        from_property_name: str | ReferenceExpression[Any, Any],
         to_uuid: UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_name: ClassName | None = None,
@@ -55,7 +56,7 @@ class Reference:
     def delete(
         self,
         from_uuid: UUID | Model,
-        from_property_name: str,
+        from_property_name: str | ReferenceExpression[Any, Any],
         to_uuid: UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_name: ClassName | None = None,
@@ -72,7 +73,7 @@ class Reference:
     def update(
         self,
         from_uuid: UUID | Model,
-        from_property_name: str,
+        from_property_name: str | ReferenceExpression[Any, Any],
         to_uuids: Sequence[UUID | Model] | UUID | Model,
         from_class_name: ClassName | None = None,
         to_class_names: Sequence[ClassName] | ClassName | None = None,
@@ -90,13 +91,13 @@ class Reference:
 
 def _source(
     uuid: UUID | Model,
-    property_name: str,
+    property_name: str | ReferenceExpression[Any, Any],
     class_name: ClassName | None,
     consistency_level: ConsistencyLevel | str | None,
     tenant: str | None,
 ) -> ReferenceSource:
     identity, owner = uuid_and_class(uuid, class_name, tenant)
-    name = check_type(property_name, str, "from_property_name")
+    name = reference_name(property_name)
     return ReferenceSource(
         optional_class(owner, "from_class_name"), identity, name, consistency_value(consistency_level), tenant
     )

@@ -1,0 +1,75 @@
+"""Mistakes that only the server finds are answered with their fix, whichever API and words the server uses."""
+
+import re
+
+import pytest
+
+import weaviate
+
+pytestmark = pytest.mark.since("1.39")
+
+UUID = "00000000-0000-0000-0000-000000000001"
+TITLE = {"name": "title", "dataType": ["text"]}
+NEAR = {"vector": [1, 2]}
+
+
+@pytest.fixture
+def client(connect):
+    return connect(additional_config=weaviate.Config(raise_graphql_errors=True))
+
+
+@pytest.fixture
+def query(client):
+    return client.query
+
+
+@pytest.fixture
+def article(client, make_class):
+    name = make_class(TITLE, {"name": "words", "dataType": ["int"]}, {"name": "at", "dataType": ["date"]})
+    client.data_object.create({"title": "Tides"}, name, UUID, [1, 2])
+    return name
+
+
+def advised(text):
+    return pytest.raises(weaviate.WeaviateBaseError, match=re.escape(text))
+
+
+def test_queries(query, article):
+    mistakes = {
+        "vector=[...]": query.get(article, "title").with_hybrid("sea"),
+        "with_additional('id')": query.get(article, "uuid"),
+        "with_additional('distance')": query.get(article, "distance"),
+        "the same model": query.get(article, "title").with_near_vector({"vector": [1, 2, 3]}),
+        "use with_hybrid": query.get(article, "title").with_bm25("sea").with_near_vector(NEAR),
+        "leave the tenant out": query.get(article, "title").with_tenant("anna"),
+        "generative module": query.get(article, "title").with_generate("About {title}"),
+        "mean, median": query.aggregate(article).with_fields("words { avg }"),
+        "selection": query.aggregate(article).with_fields("words"),
+    }
+
+    for advice, mistake in mistakes.items():
+        with advised(advice):
+            mistake.do()
+
+
+def test_objects_and_classes(client, article):
+    client.schema.property.create(article, {"name": "cites", "dataType": [article]})
+
+    for advice, properties in {"12:00:00Z": {"at": "2024-01-31"}, "reference.add": {"cites": [UUID]}}.items():
+        with advised(advice):
+            client.data_object.create(properties, article)
+    with advised("data_object.update"):
+        client.data_object.create({}, article, UUID)
+    with advised("letters, digits and _"):
+        client.schema.create_class({"class": "my-articles"})
+    with advised("a data type such as text"):
+        client.schema.property.create(article, {"name": "body", "dataType": ["Txt"]})
+
+
+def test_tenants(client, query, make_class):
+    note = make_class(TITLE, multiTenancyConfig={"enabled": True})
+
+    with advised("with_tenant("):
+        query.get(note, "title").do()
+    with advised("add_class_tenants"):
+        client.data_object.create({}, note, tenant="anna")

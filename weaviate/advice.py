@@ -1,0 +1,62 @@
+"""What to do about errors whose message from the server does not say it.
+
+The advice is in the texts of exceptions and in the log. Answers and response bodies keep the server's words.
+"""
+
+from __future__ import annotations
+
+import re
+
+_ADVICE = (
+    (r"Cannot query field .(id|vector|distance|certainty|score)\b", r"Use with_additional('\1')"),
+    (r"Cannot query field .uuid\b", "Use with_additional('id')"),
+    (
+        r"Cannot query field .generate. on type .\w+Additional",
+        "with_generate needs a server with a generative module, and that module in the moduleConfig of the class",
+    ),
+    (
+        r"Cannot query field .(avg|average|min|max). on type .Aggregate",
+        "The metrics of numbers are count, sum, mean, median, mode, minimum and maximum",
+    ),
+    (
+        r"Unknown argument .nearText\b",
+        (
+            "Searches by text need a class with a vectorizer. In local mode, create the class with a client that has "
+            "vectorizer=weaviate.local.ModelVectorizer(). With vectors of your own, use with_near_vector"
+        ),
+    ),
+    (r"without vectorizer", "Classes without a vectorizer need the vector too: with_hybrid(query, vector=[...])"),
+    (r"Unknown argument .tenant\b|but request was with tenant", "The class has no tenants: leave the tenant out"),
+    (
+        r"request was without tenant|the request needs a tenant",
+        'Name the tenant: with_tenant("name") in a query, tenant="name" in other calls',
+    ),
+    (r"tenant not found|has no tenant\b", "Check its name, or create it with schema.add_class_tenants"),
+    (r"vector lengths don.t match|dimensions, the class has", "Use the same model for objects and queries"),
+    (r"both near<Media> and keyword|either bm25 or near", "To search by keywords and by vector, use with_hybrid"),
+    (r"Searching by property .(\w+). requires inverted index", r"Also check that the class has a property '\1'"),
+    (r"RFC3339", "A date needs a time and a time zone: 2024-01-31T12:00:00Z"),
+    (r"'id' is (a reserved|not a valid) property name", "Give the id as the object's uuid, or rename the property"),
+    (
+        r"reference property is not a map|a reference must be an object",
+        'References look like [{"beacon": "weaviate://localhost/CLASS/UUID"}]. data_object.reference.add takes uuids',
+    ),
+    (
+        r"reference property to nonexistent class|refers to class \S+ which does not exist",
+        "Create that class first, or use a data type such as text, int, number, boolean, date or text[]",
+    ),
+    (r"is not a valid class name(?!:)", "Use letters, digits and _, and begin with a letter"),
+    (
+        r"no module with name \W+([\w-]+)",
+        r"Add \1 to the server's ENABLE_MODULES, or leave it out of the class",
+    ),
+)
+"""Patterns of messages, in the words of real servers and of local mode, and their advice. The first match counts."""
+
+
+def with_advice(message: str) -> str:
+    """Return a message, followed by what to do if that is known."""
+    for pattern, advice in _ADVICE:
+        if found := re.search(pattern, message):
+            return f"{message}{'' if message.endswith(('.', '?')) else '.'} {found.expand(advice)}"
+    return message
