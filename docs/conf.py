@@ -19,6 +19,7 @@ from sphinx.pycode import ModuleAnalyzer
 from sphinx.util.docutils import SphinxDirective
 
 import weaviate
+from weaviate import version as distribution
 
 if TYPE_CHECKING:
     from sphinx.application import Sphinx
@@ -77,6 +78,20 @@ def add_mermaid(app: Sphinx, _page: str, _template: str, _context: Any, doctree:
         app.add_js_file("mermaid.js")
 
 
+def add_addresses(_app: Sphinx, page: str, source: list[str]) -> None:
+    """Say how to install without a clone, and link to the repository, as far as `weaviate/version.py` knows how."""
+    if distribution.REPOSITORY or distribution.ON_INDEX:
+        text = (
+            f"Without a clone, run `{distribution.install_command()}`. "
+            f"The line for `requirements.txt` is `{distribution.requirement()}`."
+        )
+        source[0] = source[0].replace("<!-- without a clone -->", text)
+    if distribution.REPOSITORY:
+        source[0] = source[0].replace("In a clone of this repository", f"In a clone of <{distribution.REPOSITORY}>")
+        if page == "index":
+            source[0] = source[0].replace("reference/index\n", f"reference/index\nSource <{distribution.REPOSITORY}>\n")
+
+
 def link_root_pages(_app: Sphinx, doctree: nodes.document) -> None:
     """Lead links to files at the root of the repository to their pages."""
     for link in doctree.findall(pending_xref):
@@ -133,6 +148,8 @@ def setup(app: Sphinx) -> None:
     """Register the functions above."""
     app.add_directive("mermaid", Mermaid)
     app.connect("html-page-context", add_mermaid)
+    app.connect("source-read", add_addresses)
+    app.connect("include-read", lambda app, _path, page, source: add_addresses(app, page, source))
     app.connect("doctree-read", link_root_pages)
     app.connect("autodoc-process-docstring", format_docstring)
     app.connect("autodoc-process-signature", format_signature)

@@ -29,6 +29,11 @@ MAX_REASON = 300
 
 _HEADER = re.compile(r"([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*([^\r\n\0]*)", re.ASCII)
 
+_FILE_HINT = (
+    ". For a file of local mode, run `weaviate schema show --url FILE --json > schema.json`, "
+    "then `weaviate-codegen classes --schema schema.json`"
+)
+
 
 @dataclass(frozen=True, slots=True)
 class Access:
@@ -79,7 +84,8 @@ def endpoint(url: str, path: str) -> str:
     except ValueError:
         valid = False
     if not valid:
-        raise CodegenError("expected a URL such as http://localhost:8080", url)
+        hint = _FILE_HINT if url.endswith((".db", ".sqlite", ".sqlite3")) else ""
+        raise CodegenError(f"expected a URL such as http://localhost:8080{hint}", url)
     if "?" in url or "#" in url:
         raise CodegenError("expected a URL without a query", url)
     return url if url.endswith(".json") else url.rstrip("/").removesuffix("/v1") + path

@@ -94,6 +94,7 @@ class VectorMap:
                 mode="markers",
                 marker={"size": 9 if len(objects) <= 300 else 5, "opacity": 0.8, **group["marker"]},
                 showlegend=bool(group["name"]),
+                legendrank=2 if group["marker"].get("color") == _GRAY else 1,
                 hovertext=[_hover_text(objects[row]) for row in group["rows"]],
                 hoverinfo="text",
             )
@@ -176,14 +177,15 @@ def _groups(objects: Sequence[JsonObject], color: str | None) -> list[_ColorGrou
     if all(isinstance(value, (int, float)) for value in known.values()) and len(set(known.values())) > _COLORS:
         bar = {"title": {"text": value_html(color)}, "len": 0.8, "y": 0, "yanchor": "bottom"}
         scale = {"color": list(known.values()), "colorscale": "Viridis", "colorbar": bar}
-        return [_ColorGroup(name="", rows=list(known), marker=scale), missing]
+        return [missing, _ColorGroup(name="", rows=list(known), marker=scale)]
     by_value: dict[str, list[int]] = {}
     for row, value in known.items():
         by_value.setdefault(str(value), []).append(row)
     ranked = [by_value[key] for key in sorted(by_value, key=lambda key: (-len(by_value[key]), key))]
     frequent = [_ColorGroup(name=value_html(values[rows[0]], 30), rows=rows, marker={}) for rows in ranked[:_COLORS]]
     rare = [row for rows in ranked[_COLORS:] for row in rows]
-    return [*frequent, _ColorGroup(name="(other)", rows=rare, marker={"color": _GRAY}), missing]
+    # Gray points are drawn first, so that they cover no others.
+    return [_ColorGroup(name="(other)", rows=rare, marker={"color": _GRAY}), missing, *frequent]
 
 
 def _properties(item: JsonObject) -> JsonObject:

@@ -1,0 +1,93 @@
+"""The way of a new user: installation, a search by meaning, and typed classes for a file."""
+
+import re
+import runpy
+import tomllib
+from pathlib import Path
+
+import pytest
+from weaviate_codegen.cli import main as codegen
+
+import weaviate
+from tests.docs.test_examples import ROOT, blocks, shown_output
+from weaviate import version
+from weaviate.cli.command_line import main as command
+from weaviate.local import ModelVectorizer
+
+ADDRESS = "https://example.com/weaviate-typed"
+
+
+def test_the_page_on_installation_lists_every_extra():
+    extras = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["optional-dependencies"]
+    listed = re.findall(r"^\| `(\w+)` \|", (ROOT / "docs" / "installation.md").read_text(), re.MULTILINE)
+
+    assert extras.keys() - set(listed) == {"dev"}
+
+
+@pytest.mark.parametrize(
+    ("repository", "on_index", "main", "beside"),
+    [
+        ("", False, '".[ray]" in a clone of weaviate-typed', '"./beside" in a clone of weaviate-typed'),
+        (
+            ADDRESS,
+            False,
+            f'"weaviate-typed[ray] @ git+{ADDRESS}"',
+            f'"weaviate-typed-beside @ git+{ADDRESS}#subdirectory=beside"',
+        ),
+        (ADDRESS, True, '"weaviate-typed[ray]"', '"weaviate-typed-beside"'),
+    ],
+)
+def test_hints_name_the_easiest_source_that_exists(monkeypatch, repository, on_index, main, beside):
+    monkeypatch.setattr(version, "REPOSITORY", repository)
+    monkeypatch.setattr(version, "ON_INDEX", on_index)
+
+    assert version.install_command("ray") == f"pip install {main}"
+    assert version.install_command(beside=True) == f"pip install {beside}"
+
+
+@pytest.mark.parametrize("repository", ["", ADDRESS])
+def test_the_site_names_the_repository_once_it_has_an_address(monkeypatch, repository):
+    monkeypatch.setattr(version, "REPOSITORY", repository)
+    monkeypatch.setattr(version, "ON_INDEX", False)
+    for name in ("XDG_CACHE_HOME", "XDG_DATA_HOME"):  # conf.py sets them
+        monkeypatch.setenv(name, "")
+    source = [(ROOT / "README.md").read_text() + (ROOT / "docs" / "index.md").read_text()]
+
+    runpy.run_path(str(ROOT / "docs" / "conf.py"))["add_addresses"](None, "index", source)
+
+    for text in (f"git+{repository}", "requirements.txt", f"Source <{repository}"):
+        assert (text in source[0]) == bool(repository)
+
+
+@pytest.fixture(scope="module")
+def downloaded_model():
+    try:
+        ModelVectorizer()
+    except OSError as error:
+        pytest.skip(str(error))
+
+
+@pytest.mark.usefixtures("downloaded_model")
+@pytest.mark.parametrize("page", ["semantic-search.md", "notebooks.md"])
+def test_the_examples_with_a_model_print_what_they_show(page, tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    namespace = {}
+
+    for _, code in blocks(ROOT / "docs" / "guides" / page, ("python no-run",)):
+        exec("\n".join(code).replace("http://localhost:8080", ":memory:"), namespace)
+        namespace["client"].close()
+        assert capsys.readouterr().out.splitlines() == list(shown_output(code))
+
+
+def test_the_advice_for_a_file_leads_to_typed_classes(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    with weaviate.Client(path="library.db") as client:
+        client.data_object.create({"title": "Tides"}, "Article")
+
+    codegen(["classes", "--url", "library.db", "--out", "library.py"])
+    assert "weaviate schema show --url FILE --json" in capsys.readouterr().err
+    command(["schema", "show", "--url", "library.db", "--json"])
+    Path("schema.json").write_text(capsys.readouterr().out)
+    codegen(["classes", "--schema", "schema.json", "--out", "library.py"])
+
+    assert "class Article(" in Path("library.py").read_text()
