@@ -29,6 +29,8 @@ SEAMS = frozenset(
         "weaviate/connect/protobuf.py",
         "weaviate/gql/argument_checker.py",
         "weaviate/gql/server_schema/server_types.py",
+        "weaviate/local/bodies.py",
+        "weaviate/schema/types.py",
     }
 )
 

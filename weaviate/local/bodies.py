@@ -1,15 +1,16 @@
 """Decode request bodies and check the JSON types in them.
 
-A shape is the name of a JSON type, a list with the shape of its items, or a dict with the shapes of its members. The
-member `*` stands for all names. Null fits every shape, and members without a shape are not checked, as on the server.
+Their shapes are generated from the OpenAPI document. Null fits every shape, and members without a shape are not
+checked, as on the server.
 """
 
 from __future__ import annotations
 
 from math import hypot
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any
 
 import orjson
+from weaviate_rest.shapes import BODIES, SCHEMAS, Shape
 
 from weaviate.local.errors import router
 from weaviate.local.jsonvalues import excerpt
@@ -19,8 +20,12 @@ from weaviate.types import is_list, is_object
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
-Shape: TypeAlias = "str | list[Shape] | dict[str, Shape]"
 NUMBERS = frozenset({int, float})
+
+
+def body_shape(method: str, template: str) -> Shape | None:
+    """Return the shape of an operation's request body, or None if it has none."""
+    return BODIES.get(f"{method} {template}")
 
 
 def decode(content: bytes, shape: Shape) -> Any:
@@ -53,9 +58,12 @@ def _check(value: Any, shape: Shape) -> None:
     """Raise `WrongType` for the first value that does not fit."""
     if value is None:
         return
+    while isinstance(shape, str) and shape not in _TYPES:
+        shape = SCHEMAS[shape]
     if isinstance(shape, str):
-        if not TYPES[shape](value):
-            raise WrongType(shape, value)
+        wanted, fits = _TYPES[shape]
+        if not fits(value):
+            raise WrongType(wanted, value)
     elif isinstance(shape, list):
         if not is_list(value):
             raise WrongType("a list", value)
@@ -64,9 +72,8 @@ def _check(value: Any, shape: Shape) -> None:
     else:
         if not is_object(value):
             raise WrongType("an object", value)
-        every = shape.get("*")
-        for name, inner in shape.items() if every is None else dict.fromkeys(value, every).items():
-            _check_member(value.get(name), inner, name)
+        for name, member in value.items():
+            _check_member(member, shape.get(name) or shape.get("*", "any"), name)
 
 
 def _check_member(value: Any, shape: Shape, name: object) -> None:
@@ -87,80 +94,17 @@ def _is_vector(value: Any) -> bool:
     )
 
 
-STRING, BOOLEAN, INTEGER, NUMBER = "a string", "a boolean", "an integer", "a number"
-VECTOR, VECTORS = "a list of float32 numbers", "a list of float32 numbers, or a list of such lists"
-TYPES: Mapping[str, Callable[[Any], bool]] = {
-    STRING: lambda value: isinstance(value, str),
-    BOOLEAN: lambda value: isinstance(value, bool),
-    INTEGER: lambda value: type(value) is int,
-    NUMBER: lambda value: type(value) in NUMBERS,
-    VECTOR: _is_vector,
-    VECTORS: lambda value: _is_vector(value) or (is_list(value) and all(map(_is_vector, value))),
-}
+def _is_any_vector(value: Any) -> bool:
+    return _is_vector(value) or (is_list(value) and all(map(_is_vector, value)))
 
-NESTED_PROPERTY: dict[str, Shape] = {
-    **dict.fromkeys(("name", "description", "tokenization"), STRING),
-    **dict.fromkeys(("indexFilterable", "indexSearchable", "indexRangeFilters"), BOOLEAN),
-    "dataType": [STRING],
-}
-NESTED_PROPERTY["nestedProperties"] = [NESTED_PROPERTY]
-PROPERTY: Shape = {**NESTED_PROPERTY, "indexInverted": BOOLEAN}
-CLASS: Shape = {
-    **dict.fromkeys(("class", "description", "vectorizer", "vectorIndexType"), STRING),
-    "properties": [PROPERTY],
-    "vectorConfig": {"*": {"vectorIndexType": STRING}},
-    "multiTenancyConfig": dict.fromkeys(("enabled", "autoTenantCreation", "autoTenantActivation"), BOOLEAN),
-    "replicationConfig": {"factor": INTEGER, "asyncEnabled": BOOLEAN, "deletionStrategy": STRING},
-    "invertedIndexConfig": {
-        **dict.fromkeys(("indexNullState", "indexPropertyLength", "indexTimestamps"), BOOLEAN),
-        "bm25": {"b": NUMBER, "k1": NUMBER},
-        "cleanupIntervalSeconds": INTEGER,
-        "stopwords": {"preset": STRING, "additions": [STRING], "removals": [STRING]},
-    },
-}
-TENANTS: Shape = [{"name": STRING, "activityStatus": STRING}]
-TENANT_NAMES: Shape = [STRING]
-SHARD_STATUS: Shape = {"status": STRING}
-ALIAS: Shape = {"alias": STRING, "class": STRING}
 
-OBJECT: Shape = {
-    **dict.fromkeys(("class", "id", "tenant"), STRING),
-    **dict.fromkeys(("creationTimeUnix", "lastUpdateTimeUnix"), INTEGER),
-    "vector": VECTOR,
-    "vectors": {"*": VECTORS},
+_TYPES: Mapping[str, tuple[str, Callable[[Any], bool]]] = {
+    "any": ("a value", lambda _value: True),
+    "boolean": ("a boolean", lambda value: isinstance(value, bool)),
+    "integer": ("an integer", lambda value: type(value) is int),
+    "number": ("a number", lambda value: type(value) in NUMBERS),
+    "string": ("a string", lambda value: isinstance(value, str)),
+    # In place of two generated shapes: the first would be checked number by number, and the second allows any value.
+    "C11yVector": ("a list of float32 numbers", _is_vector),
+    "Vector": ("a list of float32 numbers, or a list of such lists", _is_any_vector),
 }
-REFERENCE: Shape = {"beacon": STRING, "class": STRING}
-REFERENCES: Shape = [REFERENCE]
-
-WHERE: dict[str, Shape] = {
-    "operator": STRING,
-    "path": [STRING],
-    "valueGeoRange": {"geoCoordinates": {"latitude": NUMBER, "longitude": NUMBER}, "distance": {"max": NUMBER}},
-}
-for _name, _type in {
-    **dict.fromkeys(("valueText", "valueString", "valueDate"), STRING),
-    "valueInt": INTEGER,
-    "valueNumber": NUMBER,
-    "valueBoolean": BOOLEAN,
-}.items():
-    WHERE.update({_name: _type, f"{_name}Array": [_type]})
-WHERE["operands"] = [WHERE]
-
-BATCH_OBJECTS: Shape = {"objects": [OBJECT], "fields": [STRING]}
-BATCH_REFERENCES: Shape = [{"from": STRING, "to": STRING, "tenant": STRING}]
-BATCH_DELETE: Shape = {
-    "match": {"class": STRING, "where": WHERE},
-    "dryRun": BOOLEAN,
-    "output": STRING,
-    "deletionTimeUnixMilli": INTEGER,
-}
-BACKUP: Shape = {"id": STRING, "include": [STRING], "exclude": [STRING]}
-CLASSIFICATION: Shape = {
-    "class": STRING,
-    "type": STRING,
-    "basedOnProperties": [STRING],
-    "classifyProperties": [STRING],
-    "filters": dict.fromkeys(("sourceWhere", "targetWhere", "trainingSetWhere"), WHERE),
-}
-GRAPHQL: Shape = {"query": STRING, "operationName": STRING}
-GRAPHQL_BATCH: Shape = [GRAPHQL]

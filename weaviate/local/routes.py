@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 from urllib.parse import unquote
 
-from weaviate.local import backups, batch, bodies, knn, meta
+from weaviate.local import backups, batch, knn, meta
 from weaviate.local.errors import Refusal, empty, lacking, router
 from weaviate.local.graphql import query_handlers
 from weaviate.local.objects import object_handlers
@@ -16,19 +16,17 @@ from weaviate.local.schema import schema_handlers
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
-    from weaviate.local.bodies import Shape
     from weaviate.local.exchange import LocalRequest, LocalResponse
     from weaviate.local.server import Server
 
 
 @dataclass(frozen=True, slots=True)
 class Route:
-    """An operation of the REST API. `body` is the shape of the request body, None for operations without one."""
+    """An operation of the REST API. `required` is False if its description lets a request omit the body."""
 
     method: str
     template: str
     handler: Callable[[Server, LocalRequest], LocalResponse]
-    body: Shape | None = None
     required: bool = True
 
 
@@ -43,27 +41,27 @@ ROUTES = (
     Route("GET", "/nodes", meta.nodes),
     Route("GET", "/nodes/{className}", meta.nodes),
     Route("GET", "/schema", schema_handlers.list_classes),
-    Route("POST", "/schema", schema_handlers.create_class, bodies.CLASS),
+    Route("POST", "/schema", schema_handlers.create_class),
     Route("GET", "/schema/{className}", schema_handlers.get_class),
     Route("DELETE", "/schema/{className}", schema_handlers.delete_class),
-    Route("PUT", "/schema/{className}", schema_handlers.update_class, bodies.CLASS),
-    Route("POST", "/schema/{className}/properties", schema_handlers.add_property, bodies.PROPERTY),
+    Route("PUT", "/schema/{className}", schema_handlers.update_class),
+    Route("POST", "/schema/{className}/properties", schema_handlers.add_property),
     Route("GET", "/schema/{className}/shards", schema_handlers.list_shards),
-    Route("PUT", "/schema/{className}/shards/{shardName}", schema_handlers.update_shard, bodies.SHARD_STATUS),
-    Route("POST", "/schema/{className}/tenants", schema_handlers.create_tenants, bodies.TENANTS),
-    Route("PUT", "/schema/{className}/tenants", schema_handlers.update_tenants, bodies.TENANTS),
-    Route("DELETE", "/schema/{className}/tenants", schema_handlers.delete_tenants, bodies.TENANT_NAMES),
+    Route("PUT", "/schema/{className}/shards/{shardName}", schema_handlers.update_shard),
+    Route("POST", "/schema/{className}/tenants", schema_handlers.create_tenants),
+    Route("PUT", "/schema/{className}/tenants", schema_handlers.update_tenants),
+    Route("DELETE", "/schema/{className}/tenants", schema_handlers.delete_tenants),
     Route("GET", "/schema/{className}/tenants", schema_handlers.list_tenants),
     Route("HEAD", "/schema/{className}/tenants/{tenantName}", schema_handlers.get_tenant),
     Route("GET", "/schema/{className}/tenants/{tenantName}", schema_handlers.get_tenant),
     Route("GET", "/aliases", schema_handlers.list_aliases),
-    Route("POST", "/aliases", schema_handlers.create_alias, bodies.ALIAS),
+    Route("POST", "/aliases", schema_handlers.create_alias),
     Route("GET", "/aliases/{aliasName}", schema_handlers.get_alias),
-    Route("PUT", "/aliases/{aliasName}", schema_handlers.update_alias, bodies.ALIAS),
+    Route("PUT", "/aliases/{aliasName}", schema_handlers.update_alias),
     Route("DELETE", "/aliases/{aliasName}", schema_handlers.delete_alias),
-    Route("POST", "/objects", object_handlers.create, bodies.OBJECT),
+    Route("POST", "/objects", object_handlers.create),
     Route("GET", "/objects", object_handlers.list_objects),
-    Route("POST", "/objects/validate", object_handlers.validate, bodies.OBJECT),
+    Route("POST", "/objects/validate", object_handlers.validate),
     *(
         route
         for template in ("/objects/{id}", "/objects/{className}/{id}")
@@ -71,27 +69,27 @@ ROUTES = (
             Route("GET", template, object_handlers.get),
             Route("HEAD", template, object_handlers.head),
             Route("DELETE", template, object_handlers.delete),
-            Route("PUT", template, object_handlers.replace, bodies.OBJECT),
-            Route("PATCH", template, object_handlers.update, bodies.OBJECT, required=False),
-            Route("POST", template + _REFERENCES, object_handlers.add_reference, bodies.REFERENCE),
-            Route("PUT", template + _REFERENCES, object_handlers.replace_references, bodies.REFERENCES),
-            Route("DELETE", template + _REFERENCES, object_handlers.delete_reference, bodies.REFERENCE),
+            Route("PUT", template, object_handlers.replace),
+            Route("PATCH", template, object_handlers.update, required=False),
+            Route("POST", template + _REFERENCES, object_handlers.add_reference),
+            Route("PUT", template + _REFERENCES, object_handlers.replace_references),
+            Route("DELETE", template + _REFERENCES, object_handlers.delete_reference),
         )
     ),
-    Route("POST", "/batch/objects", batch.add_objects, bodies.BATCH_OBJECTS),
-    Route("DELETE", "/batch/objects", batch.delete_objects, bodies.BATCH_DELETE),
-    Route("POST", "/batch/references", batch.add_references, bodies.BATCH_REFERENCES),
-    Route("POST", "/backups/{backend}", backups.create, bodies.BACKUP),
+    Route("POST", "/batch/objects", batch.add_objects),
+    Route("DELETE", "/batch/objects", batch.delete_objects),
+    Route("POST", "/batch/references", batch.add_references),
+    Route("POST", "/backups/{backend}", backups.create),
     Route("GET", "/backups/{backend}", backups.list_all),
     Route("GET", "/backups/{backend}/{id}", backups.status),
     Route("DELETE", "/backups/{backend}/{id}", backups.cancel),
-    Route("POST", "/backups/{backend}/{id}/restore", backups.restore, bodies.BACKUP),
+    Route("POST", "/backups/{backend}/{id}/restore", backups.restore),
     Route("GET", "/backups/{backend}/{id}/restore", backups.restore_status),
     Route("DELETE", "/backups/{backend}/{id}/restore", backups.cancel_restore),
-    Route("POST", "/classifications", knn.create, bodies.CLASSIFICATION),
+    Route("POST", "/classifications", knn.create),
     Route("GET", "/classifications/{id}", knn.get),
-    Route("POST", "/graphql", query_handlers.query, bodies.GRAPHQL),
-    Route("POST", "/graphql/batch", query_handlers.query_batch, bodies.GRAPHQL_BATCH),
+    Route("POST", "/graphql", query_handlers.query),
+    Route("POST", "/graphql/batch", query_handlers.query_batch),
 )
 
 UNSUPPORTED = {

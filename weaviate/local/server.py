@@ -15,6 +15,7 @@ import orjson
 
 from weaviate.connect.transport import Response
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.local.bodies import body_shape, decode
 from weaviate.local.errors import Refusal, ServerError, depth_refused, empty, invalid, router
 from weaviate.local.exchange import LocalRequest, LocalResponse
 from weaviate.local.server_settings import Settings
@@ -202,13 +203,11 @@ def _check_key(authorization: str, settings: Settings, route: Route) -> None:
 
 def _decode_body(route: Route, content: bytes, content_type: str) -> Any:
     """Decode the body of a request; None if the operation has no body."""
-    if route.body is None:
+    if (shape := body_shape(route.method, route.template)) is None:
         return None
-    from weaviate.local.bodies import decode
-
     kind = content_type.partition(";")[0].strip().lower()
     if content and kind not in ("", "application/json", "application/yaml"):
         raise router(415, f"unsupported media type {kind!r}: send application/json")
     if content.strip():
-        return decode(content, route.body)
+        return decode(content, shape)
     raise invalid(602, "the request needs a JSON body") if route.required else empty(400)

@@ -4,8 +4,8 @@ import json
 from pathlib import Path
 
 import pytest
+from weaviate_rest import definitions
 
-from weaviate.schema import types
 from weaviate.schema.definitions import checked_class, is_reference, references_of, without_references
 
 
@@ -77,13 +77,13 @@ NEWEST = sorted((Path(__file__).parents[3] / "codegen" / "snapshots").glob("open
 @pytest.mark.parametrize(
     ("ours", "theirs"),
     [
-        (types.ClassDefinition, "Class"),
-        (types.PropertyDefinition, "Property"),
-        (types.NestedPropertyDefinition, "NestedProperty"),
-        (types.InvertedIndexConfig, "InvertedIndexConfig"),
-        (types.MultiTenancyConfig, "MultiTenancyConfig"),
-        (types.ReplicationConfig, "ReplicationConfig"),
-        (types.VectorConfig, "VectorConfig"),
+        (definitions.ClassDefinition, "Class"),
+        (definitions.PropertyDefinition, "Property"),
+        (definitions.NestedPropertyDefinition, "NestedProperty"),
+        (definitions.InvertedIndexConfig, "InvertedIndexConfig"),
+        (definitions.MultiTenancyConfig, "MultiTenancyConfig"),
+        (definitions.ReplicationConfig, "ReplicationConfig"),
+        (definitions.VectorConfig, "VectorConfig"),
     ],
 )
 def test_keys(ours, theirs):
