@@ -2,19 +2,19 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import cache
-from typing import TYPE_CHECKING, Any, Literal, Required, TypeAlias, TypedDict
+from types import SimpleNamespace
+from typing import TYPE_CHECKING, Any, Literal, Required, TypeAlias, TypedDict, get_args, get_origin, get_type_hints
 
 from weaviate.gql.argument_checker import ArgumentChecker, default_checker
 from weaviate.gql.where import where_node
+from weaviate.types import AnyDict
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
     from graphql.language import ValueNode
 
-    from weaviate.gql.argument_checker import ResultField, Where
-    from weaviate.types import AnyDict
+    from weaviate.gql.argument_checker import Check, Where
 
 Curve: TypeAlias = Literal["exp", "gauss", "linear"]
 
@@ -66,57 +66,40 @@ class Boost(TypedDict, total=False):
     depth: int
 
 
-class _Tables:
-    """The types of the arguments, like the generated tables."""
+class Mmr(TypedDict):
+    """Chooses `limit` objects that differ. `balance` is the weight of the similarity to the search."""
 
-    GET_ARGUMENTS: Mapping[str, str] = {"boost": "Boost", "mmr": "Mmr"}
-    INPUTS: Mapping[str, Mapping[str, str]] = {
-        "Boost": {"conditions": "[BoostCondition]!", "weight": "Float", "depth": "Int"},
-        "BoostCondition": {
-            "filter": "Where",
-            "timeDecay": "TimeDecay",
-            "numericDecay": "NumericDecay",
-            "propertyValue": "PropertyValue",
-            "weight": "Float",
-        },
-        "TimeDecay": {
-            "property": "String!",
-            "scale": "String!",
-            "origin": "String",
-            "offset": "String",
-            "curve": "Curve",
-            "decay": "Float",
-        },
-        "NumericDecay": {
-            "property": "String!",
-            "origin": "Float!",
-            "scale": "Float!",
-            "offset": "Float",
-            "curve": "Curve",
-            "decay": "Float",
-        },
-        "PropertyValue": {"property": "String!", "modifier": "Modifier"},
-        "Mmr": {"limit": "Int!", "balance": "Float!"},
-    }
-    ENUMS: Mapping[str, tuple[str, ...]] = {"Curve": ("exp", "gauss", "linear"), "Modifier": ("log1p", "sqrt")}
-    SCALARS: Mapping[str, str] = {}
-    AGGREGATE_ARGUMENTS: Mapping[str, str] = {}
-    ADDITIONAL: Mapping[str, ResultField] = {}
+    limit: Required[int]
+    balance: Required[float]
 
 
-MESSAGE_ARGUMENTS = frozenset(_Tables.GET_ARGUMENTS)
+_ARGUMENTS = {"boost": Boost, "mmr": Mmr}
+_TYPE_NAMES: dict[Any, str] = {str: "String", int: "Int", float: "Float", AnyDict: "Where"}
+
+MESSAGE_ARGUMENTS = frozenset(_ARGUMENTS)
 """The names of the arguments."""
 
 
 def ranking_node(name: str, content: Any) -> ValueNode:
     """Check the content of one of `MESSAGE_ARGUMENTS` and return its node."""
-    return _checker().argument(_Tables.GET_ARGUMENTS, name, content)
+    return _check(name)(content, name)
 
 
 @cache
-def _checker() -> ArgumentChecker:
-    return ArgumentChecker(
-        _Tables(),
-        validation="schema",
-        checks={"Where": lambda value, path: where_node(value, default_checker(), path)},
-    )
+def _check(name: str) -> Check:
+    tables: Any = SimpleNamespace(INPUTS={}, ENUMS={}, SCALARS={})
+    checks: dict[str, Check] = {"Where": lambda value, path: where_node(value, default_checker(), path)}
+    return ArgumentChecker(tables, validation="schema", checks=checks).check(_add_type(_ARGUMENTS[name], tables))
+
+
+def _add_type(annotation: Any, tables: Any) -> str:
+    """Add an annotation of this module to tables like the generated ones, and return how they write it."""
+    origin, arguments = get_origin(annotation), get_args(annotation)
+    if origin in {Required, Sequence}:
+        return ("{}!" if origin is Required else "[{}]").format(_add_type(arguments[0], tables))
+    if origin is Literal:
+        tables.ENUMS[str(annotation)] = arguments
+    elif annotation not in _TYPE_NAMES:
+        keys = get_type_hints(annotation, localns={"Where": AnyDict}, include_extras=True)
+        tables.INPUTS[str(annotation)] = {key: _add_type(inner, tables) for key, inner in keys.items()}
+    return _TYPE_NAMES.get(annotation, str(annotation))
