@@ -176,7 +176,10 @@ class ClassQuery(QueryBuilder[Answer]):
         given = self._arguments
         if len(given) < 2:
             return [argument_node(name, value) for name, value in given.items()]
-        return [argument_node(name, given[name]) for name in self._argument_order if name in given]
+        names = [name for name in self._argument_order if name in given]
+        if len(names) < len(given):  # the order is v3's, and newer arguments follow
+            names += sorted(given.keys() - names)
+        return [argument_node(name, given[name]) for name in names]
 
     def _set(self, name: str, value: Any) -> Self:
         self._arguments[name] = self._settings.checker.argument(self._argument_types(), name, value)

@@ -10,7 +10,7 @@ from weaviate.exceptions import QueryAttributeError
 from weaviate.gql import searches
 from weaviate.gql.builder import Answer, ClassQuery, GraphQL
 from weaviate.gql.document import checked_name, enum_node, field_node, print_node, query_document
-from weaviate.gql.ranking import MESSAGE_ARGUMENTS, ranking_node
+from weaviate.gql.ranking import ranking_node
 from weaviate.gql.searches import BM25, GroupBy, Hybrid, HybridFusion
 from weaviate.gql.selection import AdditionalProperties, AdditionalSelection, LinkTo, Properties, merge, property_nodes
 from weaviate.types import JsonObject
@@ -51,7 +51,6 @@ class GetQuery(ClassQuery[Answer]):
         "consistencyLevel",
         "tenant",
         "autocut",
-        *sorted(MESSAGE_ARGUMENTS),
     )
 
     def __init__(
