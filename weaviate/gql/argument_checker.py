@@ -35,6 +35,7 @@ from weaviate.gql.document import (
     object_node,
     string_node,
 )
+from weaviate.types import is_list_or_tuple, is_mapping
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -208,13 +209,11 @@ def json_value(value: Any, path: str) -> ValueNode:
         return int_value(value, path)
     if isinstance(value, float):
         return float_value(value, path)
-    if isinstance(value, (list, tuple)):
-        items = cast("list[Any]", value)
-        return list_node(json_value(item, f"{path}[{index}]") for index, item in enumerate(items))
-    if isinstance(value, Mapping):
-        entries = cast("Mapping[Any, Any]", value)
+    if is_list_or_tuple(value):
+        return list_node(json_value(item, f"{path}[{index}]") for index, item in enumerate(value))
+    if is_mapping(value):
         return object_node(
-            (checked_name(key, f"a key of {path}"), json_value(item, f"{path}.{key}")) for key, item in entries.items()
+            (checked_name(key, f"a key of {path}"), json_value(item, f"{path}.{key}")) for key, item in value.items()
         )
     return string_value(value, path)
 
@@ -317,12 +316,11 @@ class ArgumentChecker:
     def _list(self, type_: str) -> Check:
         def check(value: Any, path: str) -> ValueNode:
             item = self.check(type_)
-            if not isinstance(value, (list, tuple)):
+            if not is_list_or_tuple(value):
                 if isinstance(value, str) or not hasattr(value, "tolist"):
                     return list_node([item(value, path)])
                 value = value.tolist()
-            values = cast("list[Any]", value)
-            return list_node([item(element, f"{path}[{index}]") for index, element in enumerate(values)])
+            return list_node([item(element, f"{path}[{index}]") for index, element in enumerate(value)])
 
         return check
 

@@ -121,7 +121,7 @@ def _async_transport(connection: AsyncConnection, settings: QuerySettings) -> As
 def _execute(request: GraphQLRequest, settings: QuerySettings) -> Flow[ExecutionResult]:
     query = QueryDocument(inline_variables(request.document, request.variable_values or {}))
     answer = yield from send_query(query, settings, request.operation_name)
-    errors = cast("list[dict[str, Any]]", answer.get("errors") or [])
+    errors: list[dict[str, Any]] = answer.get("errors") or []
     return ExecutionResult(
         data=answer.get("data"),
         errors=[GraphQLError(str(error.get("message")), path=error.get("path")) for error in errors] or None,

@@ -250,7 +250,7 @@ def _field_with_arguments(pair: tuple[Any, ...], checker: ArgumentChecker) -> Fi
         raise QueryTypeError(
             "additional properties as a tuple must be ({name: fields}, {argument: value}) with one name"
         )
-    selected, arguments = cast("tuple[Mapping[str, Any], Mapping[str, Any]]", pair)
+    selected, arguments = pair
     ((name, inner),) = selected.items()
     known = checker.tables.ADDITIONAL.get(name)
     types: Mapping[str, str] = {} if known is None else known.arguments
@@ -274,9 +274,9 @@ def _argument(key: str, value: Any, name: str, types: Mapping[str, str], checker
 
 def _field_with_fields(name: Any, selected: Any, arguments: Sequence[ArgumentNode] = ()) -> FieldNode:
     checked_name(name, "an additional property")
-    if not isinstance(selected, (str, list, tuple)):
+    texts = [selected] if isinstance(selected, str) else selected
+    if not is_list_or_tuple(texts):
         raise wrong_type(selected, "a name or a list of names", f"_additional.{name}")
-    texts = [selected] if isinstance(selected, str) else cast("list[Any]", selected)
     for item in texts:
         if not isinstance(item, str):
             raise wrong_type(item, "str", f"a field of _additional.{name}")
