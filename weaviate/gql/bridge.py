@@ -137,6 +137,8 @@ def inline_variables(document: DocumentNode, values: Mapping[str, Any]) -> Docum
     Variables of enum types stay: write their values into the document. Raises `QueryValueError` or `QueryTypeError` for
     values that GraphQL cannot express.
     """
+    # For example, `valueInt` reads a list only as a literal, not from a variable:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/common_filters/filters_types.go#L64-L82
     nodes: dict[str, ValueNode] = {}
     for definition in document.definitions:
         if isinstance(definition, OperationDefinitionNode):

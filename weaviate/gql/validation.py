@@ -157,6 +157,8 @@ _VALUES = frozenset({"string_value", "int_value", "float_value", "boolean_value"
 _VALUE_KEYS = {
     "text": ("valueText", "valueString"),
     "string": ("valueText", "valueString"),
+    # Filters take a uuid as text:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/filters/filters_validator.go#L233-L240
     "uuid": ("valueText", "valueString"),
     "int": ("valueInt",),
     "number": ("valueNumber",),
@@ -203,6 +205,8 @@ def _where_errors(node: ValueNode, class_name: str, classes: Mapping[str, Any], 
             yield from _where_errors(operand, class_name, classes, f"{place}.operands[{index}]")
     operator = fields.get("operator")
     steps = _steps(fields.get("path"))
+    # IsNull takes a boolean, whatever the type of the property is:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/filters/filters_validator.go#L119-L125
     if not steps or (isinstance(operator, EnumValueNode) and operator.value == "IsNull"):
         return
     data_type = _data_type_at(steps, class_name, classes)
@@ -231,6 +235,8 @@ def _data_type_at(steps: list[str], class_name: str, classes: Mapping[str, Any])
             return None
         class_name = target
     name = steps[0]
+    # Every class has these, and "id" is the old name of "_id":
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/filters/filters_validator.go#L197-L207
     if name in {"id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"} or name.startswith("len("):
         return ""
     return _data_type(name, class_name, classes)

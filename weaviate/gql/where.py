@@ -64,6 +64,8 @@ def _entries(given: Mapping[Any, Any], checker: ArgumentChecker, path: str) -> l
     operator = cast("EnumValueNode", checker.check("WhereOperator")(given["operator"], f"{path}.operator"))
     if not given.get("path"):
         return [("operator", operator), ("operands", _operands(given.get("operands"), operator, checker, path))]
+    # Servers refuse a path here, and an empty list of operands:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/filterext/parse.go#L80-L99
     if operator.value in COMBINING_OPERATORS:
         raise QueryValueError(f"{path}.operator is {operator.value}: give operands instead of path")
     steps = checker.check("[String]")(given["path"], f"{path}.path")

@@ -31,6 +31,8 @@ _DATA_TYPES: dict[str, tuple[graphql.GraphQLScalarType, str | None]] = {
     "date": (graphql.GraphQLString, "date"),
     "int": (graphql.GraphQLInt, "number"),
     "number": (graphql.GraphQLFloat, "number"),
+    # Servers don't aggregate uuids:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/aggregate/aggregate.go#L250
     "uuid": (graphql.GraphQLString, None),
 }
 """The type of a property in `Get`, and its kind in `Aggregate`. Introspection does not show data types."""
@@ -145,6 +147,8 @@ class SchemaBuilder:
         return GraphQLField(GraphQLList(type_) if data_type == "object[]" else type_)
 
     def _reference(self, class_name: str, name: str, targets: Sequence[str], user: str) -> GraphQLField:
+        # Go's title case changes the first letter, also after "_" or a digit. Every union has `Beacon` too:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/get/class_builder_references.go#L29-L54
         name = f"{class_name}{re.sub('[A-Za-z]', lambda first: first[0].upper(), name, count=1)}Obj"
         self._claim(name, user)
         self._claim(self._beacon.name, _SERVER)

@@ -59,7 +59,10 @@ def custom_scalar(name: str, kind: str) -> GraphQLScalarType:
             raise GraphQLError(f"expected {expected}" + (f", found {_excerpt(node)}" if node else ""), node)
         return value
 
-    return GraphQLScalarType(name, parse_value=checked, parse_literal=lambda node, _=None: checked(_read(node), node))
+    def parse_literal(node: ValueNode, _variables: object = None) -> Any:
+        return checked(_read(node), node)
+
+    return GraphQLScalarType(name, parse_value=checked, parse_literal=parse_literal)
 
 
 def _excerpt(node: ValueNode) -> str:
