@@ -215,3 +215,19 @@ def test_named_vectors_can_be_added_to_a_class(client, make_class):
     for near in ({"vector": [1, 2]}, {"vector": [3, 4, 5], "targetVectors": ["two"]}):
         answer = client.query.get(name).with_additional("id").with_near_vector(near).do()
         assert len(answer["data"]["Get"][name]) == 2
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.parametrize(
+    "settings",
+    [
+        {"objectTtlConfig": {"defaultTtl": "a day"}},
+        {"invertedIndexConfig": {"stopwordPresets": {"mine": "the"}}},
+        {"properties": [{"name": "title", "dataType": ["text"], "textAnalyzer": {"asciiFold": "yes"}}]},
+    ],
+)
+def test_a_setting_of_the_wrong_type_is_refused(client, settings):
+    with pytest.raises(UnexpectedStatusCodeException) as caught:
+        client.schema.create_class({"class": "WrongSetting", **settings})
+
+    assert caught.value.status_code == 400

@@ -11,6 +11,7 @@ from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.storage.partition import tokens_of
+from weaviate.schema.definitions import has_tenants
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -112,13 +113,12 @@ class Collection:
     @property
     def multi_tenancy(self) -> Mapping[str, Any]:
         """The settings of multi-tenancy, empty for a class without it."""
-        settings = mapping(self.document.get("multiTenancyConfig"))
-        return settings if settings.get("enabled") else {}
+        return mapping(self.document["multiTenancyConfig"]) if self.multi_tenant else {}
 
     @property
     def multi_tenant(self) -> bool:
         """True if each tenant has its own objects."""
-        return bool(self.multi_tenancy)
+        return has_tenants(self.document)
 
     @property
     def makes_tenants(self) -> bool:
