@@ -81,7 +81,7 @@ def fetch(url: str, access: Access) -> Document:
         if error.message.startswith(("the server answered 410", "the server answered 422")):
             if "graphql api is " in error.message:
                 raise NoIntrospectionError("GraphQL is off on this server", address, version) from error
-            if "no graphql provider" in error.message:
+            if "no graphql provider" in error.message or "without classes" in error.message:  # the second: local mode
                 raise NoIntrospectionError("the server has no classes", address, version) from error
         raise
     return from_introspection(parse(answer, address, version))
