@@ -11,11 +11,11 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.arguments import target_of
-from weaviate.batch.item_encoding import batch_request
-from weaviate.batch.messages import is_from_message_api, is_message, may_have_stored, needs_rest, reply_errors
+from weaviate.batch.item_encoding import batch_request, is_message
 from weaviate.batch.queue import State
 from weaviate.batch.settings import WeaviateErrorRetryConf
 from weaviate.connect.flow import Pause, Together, respond
+from weaviate.connect.message_api import batch_errors, is_from_message_api, may_have_stored, needs_rest
 from weaviate.connect.operations import unexpected_status
 from weaviate.connect.retry import TRANSIENT_STATUSES, RetryPolicy, will_pass
 from weaviate.connect.transport import Timeouts
@@ -150,7 +150,7 @@ class Delivery:
 
     def _send(self, chunk: Chunk, *, as_message: bool = True) -> Steps[list[Chunk]]:
         """Send a chunk once. Returns the chunks to send next, in reverse order."""
-        as_message = as_message and self._connection.takes_messages and not self._read_all
+        as_message = as_message and self._connection.apis.has_messages and not self._read_all
         as_message = as_message and all(is_message(item.payload) for item in chunk.items)
         connection = self._limited_connection(self._until)
         started = connection.clock()
@@ -420,7 +420,7 @@ def _all_stored(items: Sequence[Item], response: Response) -> bool:
 
     The REST API repeats the objects, so their results are counted without parsing. The message API lists only errors.
     """
-    errors = reply_errors(response)
+    errors = batch_errors(response)
     if errors is not None:
         return not errors
     return response.content.count(_STORED) == len(items) and all(item.plain for item in items)
@@ -431,7 +431,7 @@ def _results(response: Response, items: Sequence[Item]) -> list[JsonObject | Non
 
     An empty list reports no errors, so every item was stored.
     """
-    errors = reply_errors(response)
+    errors = batch_errors(response)
     if errors is not None:
         return _message_results(errors, items)
     try:

@@ -88,7 +88,7 @@ class Engine:
     def uses_messages(self) -> bool:
         """True if items are encoded as messages. Their replies lack what callbacks and `create_objects` return."""
         is_quiet = not self.settings.has_own_callback and self.settings.batch_size is not None
-        return is_quiet and self.connection.takes_messages
+        return is_quiet and self.connection.apis.has_messages
 
     def forget_finished(self) -> None:
         """Start to count and print failures anew."""

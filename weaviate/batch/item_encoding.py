@@ -14,12 +14,11 @@ from typing import TYPE_CHECKING, Any, cast
 import orjson
 
 from weaviate.arguments import beacon_of, get_vector, reference_source, type_name
-from weaviate.batch.messages import is_message
 from weaviate.batch.vector_column import ColumnVector
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties
-from weaviate.connect.floats import is_finite, pack_floats
-from weaviate.connect.protobuf import encode, encode_field, encode_struct, encoded_key, varint
+from weaviate.connect.floats import is_finite, pack_floats, read_floats
+from weaviate.connect.protobuf import decode, encode, encode_field, encode_struct, encoded_key, varint
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -27,8 +26,9 @@ if TYPE_CHECKING:
     from typing_extensions import TypeIs
 
     from weaviate.batch.queue import Item
+    from weaviate.batch.results import Kind
     from weaviate.connect.operations import Operation
-    from weaviate.types import Vector, VectorInput
+    from weaviate.types import JsonObject, Vector, VectorInput
 
 _VARIANTS = dict(zip("0123456789abcdef", "89ab" * 4, strict=True))
 _RESULT_KEY = b'"result"'
@@ -99,6 +99,30 @@ def encode_reference(
         parts += (b',"tenant":', encode_json(tenant, "tenant"))
     parts.append(b"}")
     return b"".join(parts)
+
+
+def is_message(payload: bytes) -> bool:
+    """Return True if an item is encoded for the message API, and False if it is for the REST API, which takes JSON."""
+    return not payload.startswith(b"{")
+
+
+def item_of(payload: bytes, kind: Kind) -> JsonObject:
+    """Return an encoded item in the form of the REST API. Vectors of messages have the precision of 32-bit floats."""
+    if not is_message(payload):
+        json: JsonObject = orjson.loads(payload)
+        return json
+    item = decode("BatchObject" if kind == "object" else "BatchReference", payload)
+    rest: JsonObject
+    if kind == "reference":
+        source = reference_source(item["fromUuid"], item["fromCollection"], item["name"])
+        rest = {"from": source, "to": beacon_of(item["toUuid"], item["toCollection"])}
+    else:
+        rest = {"class": item["collection"], "properties": item["properties"]["nonRefProperties"], "id": item["uuid"]}
+        if item["vectors"]:
+            rest["vectors"] = {vector["name"]: read_floats(vector["vectorBytes"]) for vector in item["vectors"]}
+        elif item["vectorBytes"]:
+            rest["vector"] = read_floats(item["vectorBytes"])
+    return rest | {"tenant": item["tenant"]} if item["tenant"] else rest
 
 
 def batch_request(items: Sequence[Item], consistency_level: str | None, *, as_message: bool = False) -> Operation[Any]:

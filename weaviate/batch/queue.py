@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from enum import Enum
 from typing import TYPE_CHECKING
 
-from weaviate.batch.messages import item_of
+from weaviate.batch.item_encoding import item_of
 from weaviate.batch.results import BatchSnapshot, FailedItem
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
-from weaviate.batch.messages import item_of
+from weaviate.batch.item_encoding import item_of
 
 if TYPE_CHECKING:
     from weaviate.types import JsonObject

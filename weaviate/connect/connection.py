@@ -42,7 +42,6 @@ T = TypeVar("T")
 
 _LOG = logging.getLogger("weaviate")
 _MAX_REDIRECTS = 5
-_FIRST_WITH_MESSAGES = (1, 38, 3)
 _REDIRECTS = frozenset({307, 308})
 _UNKNOWN_ENDPOINT = re.compile(r'"message": ?"(path /v1/\S+ was not found|method [A-Z]+ is not allowed)')
 _REST_STATUSES = {
@@ -109,16 +108,7 @@ class BaseConnection:
     @server_version.setter
     def server_version(self, value: str) -> None:
         self._server_version = value
-
-    @property
-    def has_message_api(self) -> bool:
-        """True if servers of this version accept messages. An operator may have turned that off."""
-        return release_numbers(self._server_version) >= _FIRST_WITH_MESSAGES
-
-    @property
-    def takes_messages(self) -> bool:
-        """True if the server has messages, and the client is to use them."""
-        return self.apis.has_messages and self.apis.choice != "graphql" and self.has_message_api
+        self.apis.release = release_numbers(value)
 
     def use_login(self, login: Login) -> None:
         """Send the tokens of a login instead of a fixed authorization header."""

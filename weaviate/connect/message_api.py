@@ -4,28 +4,45 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Any, Literal
 
 from weaviate.connect.operations import message_call, object_or_none, unexpected_status
 from weaviate.connect.protobuf import decode
 from weaviate.connect.retry import TRANSIENT_STATUSES
+from weaviate.exceptions import ResponseCannotBeDecodedException
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from weaviate.connect.flow import Flow
+    from weaviate.connect.protobuf import Shortcuts
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
+
+FIRST_WITH_MESSAGES = (1, 38, 3)
+_PASSING = TRANSIENT_STATUSES | {413}
 
 
 @dataclass
 class ServerApis:
     """The APIs of a server that a client uses. All its connections, queries, batches and exports share what one learns.
 
-    `choice` is `Config.query_api`. `has_messages` is only looked at if the server's version may have them.
+    `choice` is `Config.query_api`, `release` the numbers of the server's version.
     """
 
     choice: Literal["auto", "graphql", "search"] = "auto"
     has_graphql: bool = True
-    has_messages: bool = True
+    release: tuple[int, ...] = ()
+    _has_messages: bool = True
+
+    @property
+    def has_messages(self) -> bool:
+        """True if the server takes messages and the client is to use them. Set it to what a response showed."""
+        return self._has_messages and self.choice != "graphql" and self.release >= FIRST_WITH_MESSAGES
+
+    @has_messages.setter
+    def has_messages(self, value: bool) -> None:
+        self._has_messages = value
 
 
 class RefusedCall(Exception):
@@ -45,23 +62,22 @@ class ReplyTooLargeError(MessagesUnavailableError):
     """The reply to a call is larger than the server's setting GRPC_MAX_MESSAGE_SIZE."""
 
 
-_PASSING = TRANSIENT_STATUSES | {413}
-
-
-def call(method: str, message: JsonObject) -> Flow[JsonObject]:
+def call(method: str, message: Mapping[str, Any], shortcuts: Shortcuts = ()) -> Flow[JsonObject]:
     """Send a message to a method such as `Search`, and return the reply. `weaviate.connect.protobuf` has their form.
 
-    Raises `RefusedCall`, `ReplyTooLargeError` or `MessagesUnavailableError`.
+    Raises `RefusedCall`, `ReplyTooLargeError`, `MessagesUnavailableError` or `ResponseCannotBeDecodedException`.
     """
-    return decode(f"{method}Reply", (yield from call_binary(method, message)))
-
-
-def call_binary(method: str, message: JsonObject) -> Flow[bytes]:
-    """Send a message to a method, and return the reply without decoding it."""
     response = yield message_call(method, message)
-    if response.status_code == 200 and response.headers.get("content-type", "").startswith("application/proto"):
-        return response.content
-    raise error_of(response)
+    if not _is_reply(response):
+        raise error_of(response)
+    try:
+        return decode(f"{method}Reply", response.content, shortcuts)
+    except ValueError as error:
+        raise ResponseCannotBeDecodedException(f"{method} ({error})", response) from error
+
+
+def _is_reply(response: Response) -> bool:
+    return response.status_code == 200 and response.headers.get("content-type", "").startswith("application/proto")
 
 
 def error_of(response: Response) -> Exception:
@@ -72,6 +88,43 @@ def error_of(response: Response) -> Exception:
     if response.status_code in {401, 403} and isinstance(content.get("code"), str):
         return unexpected_status(response, "Query")
     return (ReplyTooLargeError if response.status_code == 413 else MessagesUnavailableError)(response)
+
+
+def batch_errors(response: Response) -> list[JsonObject] | None:
+    """Return the errors in a reply to objects or references, None if the response is no reply."""
+    if not _is_reply(response):
+        return None
+    try:
+        errors: list[JsonObject] = decode("BatchObjectsReply", response.content)["errors"]
+    except ValueError:
+        return None
+    return errors
+
+
+def needs_rest(response: Response, count: int) -> bool:
+    """Return True if the REST API has to answer a batch of `count` items, because the message API did not.
+
+    REST has a result for each item where messages are refused as a whole, and a status for missing permissions.
+    """
+    if response.status_code != 200:
+        return response.status_code not in _PASSING
+    errors = batch_errors(response)
+    return errors is None or (len(errors) == count and all("forbidden action" in item["error"] for item in errors))
+
+
+def is_from_message_api(response: Response) -> bool:
+    """Return False if something else answered, because the message API is off or behind a proxy."""
+    return batch_errors(response) is not None or isinstance((object_or_none(response) or {}).get("code"), str)
+
+
+def may_have_stored(response: Response) -> bool:
+    """Return True if items may be stored although the message API did not say so. It checks requests as a whole before.
+
+    The exceptions are a panic, a reply that can't be read, and errors of something between client and server.
+    """
+    if is_from_message_api(response):
+        return b"panic" in response.content
+    return response.status_code == 200 or response.status_code >= 500
 
 
 TOO_MANY_RESULTS = "query maximum results exceeded"

@@ -14,6 +14,8 @@ from weaviate.exceptions import ResponseCannotBeDecodedException, UnauthorizedEx
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
+    from collections.abc import Mapping
+
     from weaviate_rest import AsyncRestApi as AsyncRestApi  # noqa: PLC0414
     from weaviate_rest import Operation as Operation  # noqa: PLC0414
     from weaviate_rest import RestApi as RestApi  # noqa: PLC0414
@@ -75,7 +77,7 @@ def encoded(body: bytes) -> Any:
     return body
 
 
-def message_call(method: str, message: dict[str, Any] | bytes) -> Operation[Any]:
+def message_call(method: str, message: Mapping[str, Any] | bytes) -> Operation[Any]:
     """Return a call of the server's message API: a message of its gRPC API, sent over HTTP.
 
     Messages and replies are binary. `message` may be encoded already.

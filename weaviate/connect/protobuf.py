@@ -17,10 +17,19 @@ from weaviate.connect.floats import json_number, shortest_float
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
+    from weaviate_messages import types
+
     from weaviate.types import JsonObject
+
+    messages = types
+    """A `TypedDict` for each message."""
 
     Write: TypeAlias = Callable[[Any], bytes]
     Read: TypeAlias = Callable[[bytes, int], tuple[Any, int]]
+    Add: TypeAlias = Callable[[Any, Any], None] | None
+    ReadMessage: TypeAlias = Callable[[bytes, int, int], Any]
+    Shortcuts: TypeAlias = tuple[tuple[str, ReadMessage], ...]
+    """Types of messages, each with a function that reads one between two positions in place of the general way."""
 
 _SMALL = [bytes([number]) for number in range(128)]
 _DOUBLE, _FLOAT = struct.Struct("<d"), struct.Struct("<f")
@@ -56,11 +65,11 @@ def encode(name: str, message: Mapping[str, Any], version: str = "") -> bytes:
         raise ValueError(f"{name} can't have these values: {error}") from error
 
 
-def decode(name: str, data: bytes) -> JsonObject:
+def decode(name: str, data: bytes, shortcuts: Shortcuts = ()) -> JsonObject:
     """Decode a message of this type. Unknown fields are left out. Raises `ValueError` if the data are damaged."""
     try:
-        return _reader(name)(data, 0, len(data))
-    except (IndexError, UnicodeDecodeError, struct.error) as error:
+        return message_reader(name, shortcuts)(data, 0, len(data))
+    except (IndexError, RecursionError, UnicodeDecodeError, struct.error) as error:
         raise ValueError(f"the data are no {name}, or were cut off: {error}") from error
 
 
@@ -83,15 +92,12 @@ def encoded_key(name: str, field: str) -> bytes:
     return varint(field_key(name, field))
 
 
-def read_message(name: str, data: bytes, position: int, end: int) -> JsonObject:
-    """Decode a message between two positions. It has only the fields that were sent."""
-    return _reader(name, sparse=True)(data, position, end)
-
-
 def varint(number: int) -> bytes:
     """Encode a number with 7 bits in each byte."""
     if 0 <= number < 128:
         return _SMALL[number]
+    if 0 <= number < 16384:
+        return (number >> 7 << 8 | number & 127 | 128).to_bytes(2, "little")
     if number < 0:
         number += 1 << 64
     encoded = bytearray()
@@ -117,6 +123,8 @@ def read_varint(data: bytes, position: int) -> tuple[int, int]:
         if byte < 128:
             return value, position
         shift += 7
+        if shift > 63:
+            raise IndexError("a number has more than 64 bits")
 
 
 def skip(key: int, data: bytes, position: int) -> int:
@@ -288,7 +296,9 @@ _REPEATED = {("MetadataResult", "vector")}
 
 
 @cache
-def _reader(name: str, *, sparse: bool = False) -> Callable[[bytes, int, int], JsonObject]:
+def message_reader(
+    name: str, shortcuts: Shortcuts = (), *, sparse: bool = False
+) -> Callable[[bytes, int, int], JsonObject]:
     """Return the function that decodes a message of this type between two positions.
 
     `sparse` leaves out fields that were not sent, except lists and dicts.
@@ -301,9 +311,9 @@ def _reader(name: str, *, sparse: bool = False) -> Callable[[bytes, int, int], J
     empty = [field for field, kind in kinds.items() if kind[0] in "[{"]
     shown = empty if sparse else kinds.keys() - groups.keys()
     defaults = {field: _default(kind) for field, kind in kinds.items() if field in shown}
-    fields: dict[int, tuple[str, str | None, Read]] = {}
+    fields: dict[int, tuple[str, Add, Read]] = {}
     for field, kind in kinds.items():
-        for key, how, read_field in _field_readers(NUMBERS[name][field], kind.removesuffix("?")):
+        for key, how, read_field in _field_readers(NUMBERS[name][field], kind.removesuffix("?"), shortcuts):
             fields[key] = (field, how, read_field)
 
     def read(data: bytes, position: int, end: int) -> JsonObject:
@@ -311,7 +321,10 @@ def _reader(name: str, *, sparse: bool = False) -> Callable[[bytes, int, int], J
         for field in empty:
             found[field] = defaults[field].copy()
         while position < end:
-            key, position = read_varint(data, position)
+            key = data[position]
+            position += 1
+            if key > 127:
+                key, position = read_varint(data, position - 1)
             known = fields.get(key)
             if known is None:
                 position = skip(key, data, position)
@@ -321,7 +334,7 @@ def _reader(name: str, *, sparse: bool = False) -> Callable[[bytes, int, int], J
             if how is None:
                 found[field] = value
             else:
-                getattr(found[field], how)(value)
+                how(found[field], value)
         if position > end:
             raise IndexError(f"{name} ends inside a field")
         return found
@@ -341,23 +354,16 @@ def _default(kind: str) -> Any:
     return _DEFAULTS.get(kind)
 
 
-def _field_readers(number: int, kind: str) -> list[tuple[int, str | None, Read]]:
+def _field_readers(number: int, kind: str, shortcuts: Shortcuts) -> list[tuple[int, Add, Read]]:
     """Return the keys that a field may have, the method that adds to its list or dict, and how it is read."""
+    inner = kind.strip("[]{}")
+    read, wire_type = _value_reader(inner, shortcuts), _wire_type(inner)
     if kind.startswith("{"):
-        return [
-            (
-                number << 3 | _SIZED,
-                "update",
-                _sized_reader(
-                    _entry_reader(_value_reader(kind[1:-1]), 2 << 3 | _wire_type(kind[1:-1]), _default(kind[1:-1]))
-                ),
-            )
-        ]
+        read_entry = _sized_reader(_entry_reader(read, 2 << 3 | wire_type, _default(inner)))
+        return [(number << 3 | _SIZED, dict[str, Any].update, read_entry)]
     if not kind.startswith("["):
-        return [(number << 3 | _wire_type(kind), None, _value_reader(kind))]
-    kind = kind[1:-1]
-    read, wire_type = _value_reader(kind), _wire_type(kind)
-    readers: list[tuple[int, str | None, Read]] = [(number << 3 | wire_type, "append", read)]
+        return [(number << 3 | wire_type, None, read)]
+    readers: list[tuple[int, Add, Read]] = [(number << 3 | wire_type, list[Any].append, read)]
     if wire_type != _SIZED:
 
         def read_packed(data: bytes, position: int, end: int) -> list[Any]:
@@ -367,7 +373,7 @@ def _field_readers(number: int, kind: str) -> list[tuple[int, str | None, Read]]
                 values.append(value)
             return values
 
-        readers.append((number << 3 | _SIZED, "extend", _sized_reader(read_packed)))
+        readers.append((number << 3 | _SIZED, list[Any].extend, _sized_reader(read_packed)))
     return readers
 
 
@@ -387,9 +393,12 @@ def _entry_reader(read: Read, key_of_value: int, default: Any = None) -> Callabl
     return read_entry
 
 
-def _sized_reader(read: Callable[[bytes, int, int], Any]) -> Read:
+def _sized_reader(read: ReadMessage) -> Read:
     def read_sized(data: bytes, position: int) -> tuple[Any, int]:
-        size, position = read_varint(data, position)
+        size = data[position]
+        position += 1
+        if size > 127:
+            size, position = read_varint(data, position - 1)
         end = position + size
         if end > len(data):
             raise IndexError("a field is longer than the message")
@@ -401,12 +410,16 @@ def _sized_reader(read: Callable[[bytes, int, int], Any]) -> Read:
 _read_text: Read = _sized_reader(lambda data, start, end: data[start:end].decode())
 
 
-def _value_reader(kind: str) -> Read:
+def _value_reader(kind: str, shortcuts: Shortcuts) -> Read:
     if kind in _READERS:
         return _READERS[kind]
     if _is_enum(kind):
         return _enum_reader(kind)
-    return _sized_reader(lambda data, start, end: _reader(kind)(data, start, end))  # noqa: PLW0108 - it may contain itself
+
+    def read(data: bytes, start: int, end: int) -> JsonObject:
+        return message_reader(kind, shortcuts)(data, start, end)  # looked up late: a message may contain itself
+
+    return _sized_reader(dict(shortcuts).get(kind, read))
 
 
 def _read_signed(data: bytes, position: int) -> tuple[int, int]:

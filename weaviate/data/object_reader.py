@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from bisect import bisect_right
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
+from typing import TYPE_CHECKING, Any, NamedTuple, Unpack, cast
 
 from weaviate.arguments import PRIMITIVE_TYPES, check_type, class_name_of
 from weaviate.connect import operations
@@ -13,7 +13,8 @@ from weaviate.data.arrow_columns import UNNAMED, ArrowColumns
 from weaviate.data.objects import check_count, next_objects, reading_context
 from weaviate.data.uuid_ranges import END, boundary, prefixes, rounded, uuid_number, uuid_text
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
-from weaviate.search.stored_objects import read_vectors, search_objects
+from weaviate.search.filters import filter_message, uuid_filter
+from weaviate.search.replies import packed_vector, search
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
@@ -21,10 +22,12 @@ if TYPE_CHECKING:
     from weaviate.classes.expressions import Condition
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.connect.protobuf import messages
     from weaviate.data.uuid_ranges import UuidRange
     from weaviate.gql.aggregate import AggregateQuery
     from weaviate.gql.argument_checker import Where
     from weaviate.gql.get import GetQuery
+    from weaviate.search.replies import FoundObject
     from weaviate.types import AnyDict, ClassName, JsonObject
 
 _MOST_OBJECTS = 9_999
@@ -49,7 +52,8 @@ class ObjectReader:
     """Reads objects in pages of at most `batch_size`. `columns` is None until the first page was read.
 
     The list of a class can start behind any uuid, but takes no filter. A filter can be combined with a range of uuids.
-    Where the server has messages, they find the objects of a filter, and have the vectors as bytes.
+    Where the server has messages, one reply has the properties and the vectors as bytes. Messages lack the beacons of
+    references, so that the REST API lists the objects of classes with references, and a message adds their vectors.
     """
 
     def __init__(
@@ -139,15 +143,19 @@ class ObjectReader:
                 raise ValueError(f"{self.name} has no {kind} {name!r}, it has {', '.join(known) or 'none'}")
 
     def _read_all(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page]:
-        # JSON has properties at a third of the CPU time of a message.
+        # Without vectors, JSON takes less CPU time. A message can't begin with the first uuid of all.
+        whole = None
+        if columns.vectors and part.start:
+            whole = yield from self._search(columns, limit=self._batch_size, after=uuid_text(part.start - 1))
         include = self._include(columns)
-        objects = yield from self._list(part.start, self._batch_size, include)
+        objects = (yield from self._list(part.start, self._batch_size, include)) if whole is None else whole
         is_last = len(objects) < self._batch_size
         end = part.end if is_last else min(part.end, uuid_number(objects[-1]["id"]) + 1)
         if end == part.end < END:
             limit = uuid_text(end)
             objects = [item for item in objects if item["id"] < limit]
-        objects = yield from self._complete(objects, columns, include)
+        if whole is None:
+            objects = yield from self._complete(objects, columns, include)
         return Page(objects, end, end - part.start)
 
     def _read_matches(self, part: UuidRange, where: JsonObject, columns: ArrowColumns) -> Flow[Page]:
@@ -177,57 +185,61 @@ class ObjectReader:
 
         Objects are None if they have to be read one by one: GraphQL lacks large numbers, messages lack references.
         """
-        objects = yield from self._search(columns, limit, where)
+        from weaviate.gql.get import GetQuery
+        from weaviate.search.fields import translated
+
+        objects = None
+        if self._connection.apis.has_messages:
+            objects = yield from self._search(columns, limit=limit, filters=translated("where", where, filter_message))
         if objects is not None:
             return {item["id"]: item for item in objects}
-        from weaviate.gql.get import GetQuery
-
         query = GetQuery[Any](self.name, None, None).with_additional("id").with_where(where).with_limit(limit)
         answer = yield from self._answer(query)
         if answer.get("errors"):
             raise WeaviateGraphQLError(cast("list[dict[str, Any]]", answer["errors"]), answer.get("data"))
         return {item["_additional"]["id"]: None for item in answer["data"]["Get"][self.name]}
 
-    def _search(self, columns: ArrowColumns, limit: int, where: JsonObject) -> Flow[list[JsonObject] | None]:
-        """Return the matches of a filter by a message. None if the class has references, or if messages are off."""
-        if not self._connection.takes_messages or not all(
-            item["dataType"][0] in PRIMITIVE_TYPES for item in columns.properties
-        ):
+    def _search(self, columns: ArrowColumns, **which: Unpack[messages.SearchRequest]) -> Flow[list[JsonObject] | None]:
+        """Return objects by a message. None if messages are off, or if they lack some values of the class."""
+        if not self._connection.apis.has_messages or not all(map(_is_whole_in_messages, columns.properties)):
             return None
-        names = [item["name"] for item in columns.properties]
+        message: messages.SearchRequest = {
+            "collection": self.name,
+            "tenant": self._tenant or "",
+            "uses127Api": True,
+            "properties": {"nonRefProperties": [item["name"] for item in columns.properties]},
+            "metadata": {
+                "uuid": True,
+                "creationTimeUnix": True,
+                "lastUpdateTimeUnix": True,
+                "vector": UNNAMED in columns.vectors,
+                "vectors": [name for name in columns.vectors if name != UNNAMED],
+            },
+        }
         try:
-            return (
-                yield from search_objects(self.name, names, columns.vectors, where, tenant=self._tenant, limit=limit)
-            )
+            return [_rest_object(self.name, found) for found in (yield from search(message | which))["results"]]
         except MessagesUnavailableError as error:
             self._connection.apis.has_messages = not error.is_lasting
             return None
 
     def _include(self, columns: ArrowColumns) -> str | None:
         """Return what the REST API has to include. Messages have vectors in less time."""
-        return "vector" if columns.vectors and not self._connection.takes_messages else None
+        return "vector" if columns.vectors and not self._connection.apis.has_messages else None
 
     def _complete(
         self, objects: list[JsonObject], columns: ArrowColumns, include: str | None
     ) -> Flow[list[JsonObject]]:
-        """Return the objects with their vectors, also if the REST API did not include them."""
+        """Add the vectors that the REST API did not include. Objects that changed in the meantime are read again."""
         if include or not objects or not columns.vectors:
             return objects
-        return (yield from self._add_vectors(objects, columns.vectors))
-
-    def _add_vectors(self, objects: list[JsonObject], names: Sequence[str]) -> Flow[list[JsonObject]]:
-        """Add the vectors. Objects that were changed or deleted in the meantime are read again."""
-        found = {}
-        try:
-            found = yield from read_vectors(self.name, [item["id"] for item in objects], names, tenant=self._tenant)
-        except MessagesUnavailableError as error:
-            self._connection.apis.has_messages = not error.is_lasting
+        listed = uuid_filter([item["id"] for item in objects])
+        vectors = yield from self._search(ArrowColumns([], columns.vectors), limit=len(objects), filters=listed)
+        found = {(item["id"], item["lastUpdateTimeUnix"]): item for item in vectors or ()}
         complete: list[JsonObject] = []
         changed: list[str] = []
         for item in objects:
-            last_update, vectors = found.get(item["id"], (0, {}))
-            if last_update == item["lastUpdateTimeUnix"]:
-                complete.append(item | vectors)
+            if same := found.get((item["id"], item["lastUpdateTimeUnix"])):
+                complete.append(item | {key: same[key] for key in ("vector", "vectors") if key in same})
             else:
                 changed.append(item["id"])
         return complete + (yield from self._read_listed(changed, "vector"))
@@ -260,6 +272,36 @@ class ObjectReader:
         if not isinstance(self._vectors, bool) and "vectors" in item:
             item["vectors"] = {name: vector for name, vector in item["vectors"].items() if name in self._vectors}
         return item
+
+
+def _is_whole_in_messages(definition: JsonObject) -> bool:
+    """Return True if replies have a property as it is stored. They leave out the blobs in nested objects."""
+    nested: list[JsonObject] = definition.get("nestedProperties") or []
+    return definition["dataType"][0] in PRIMITIVE_TYPES and all(
+        item["dataType"] != ["blob"] and _is_whole_in_messages(item) for item in nested
+    )
+
+
+def _rest_object(class_name: str, found: FoundObject) -> JsonObject:
+    """Return an object as the REST API does, which leaves out what has no value. Vectors stay 32-bit floats."""
+    metadata = found.metadata
+    properties = {name: value for name, value in sorted(found.values.items()) if value is not None}
+    for name, kind in found.kinds.items():
+        if kind == "phoneValue":
+            properties[name] = {key: value for key, value in properties[name].items() if value}
+    item: JsonObject = {
+        "class": class_name,
+        "creationTimeUnix": metadata.get("creationTimeUnix", 0),
+        "id": metadata["id"],
+        "lastUpdateTimeUnix": metadata.get("lastUpdateTimeUnix", 0),
+        "properties": properties,
+        "vectorWeights": None,
+    }
+    if "vectorBytes" in metadata:
+        item["vector"] = metadata["vectorBytes"]
+    if metadata["vectors"]:
+        item["vectors"] = {vector["name"]: packed_vector(vector) for vector in metadata["vectors"]}
+    return item
 
 
 def _checked(where: Any) -> JsonObject:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from math import isfinite
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 import orjson
 
@@ -11,13 +11,14 @@ from weaviate.connect.floats import read_floats
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError
 from weaviate.search.fields import select, select_from
 from weaviate.search.generative import generate_reader
-from weaviate.search.reply_values import certainty_of, inner_list, number_text, vector_value
+from weaviate.search.replies import certainty_of, inner_list, number_text, vector_value
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
+    from weaviate.connect.protobuf import messages
     from weaviate.search.fields import Field, Selection
-    from weaviate.types import JsonObject
+    from weaviate.types import AnyDict, JsonObject
 
 _STORED = frozenset({"creationTimeUnix", "id", "lastUpdateTimeUnix", "vector", "vectors"})
 _FOUND = frozenset({"distance", "explainScore", "isConsistent", "queryProfile", "score"})
@@ -42,7 +43,7 @@ class AdditionalFields:
         """Return the first field of that name."""
         return next((field for field in self._fields if field.name == name), None)
 
-    def request(self) -> JsonObject:
+    def request(self) -> messages.MetadataRequest:
         """Return the metadata to request."""
         request: JsonObject = {}
         for field in self._fields:
@@ -54,9 +55,9 @@ class AdditionalFields:
                 request |= {"certainty": True, "distance": True}
             elif name in _STORED or name in _FOUND:
                 request["uuid" if name == "id" else name] = True
-        return request
+        return cast("messages.MetadataRequest", request)
 
-    def read(self, metadata: JsonObject) -> JsonObject | None:
+    def read(self, metadata: AnyDict) -> JsonObject | None:
         """Return the value of `_additional`, which is null if the server has no value for any field."""
         values = {key: read(metadata) for key, read in self._readers.items()}
         if not self.is_never_null and all(value is None for value in values.values()):
@@ -66,7 +67,7 @@ class AdditionalFields:
         return select(self._fields, self._type, lambda field: values[field.key])
 
 
-def _reader(field: Field, type_name: str) -> Callable[[JsonObject], Any]:
+def _reader(field: Field, type_name: str) -> Callable[[AnyDict], Any]:
     fields = () if field.selection is None else field.selection.of_any().fields
     match field.name:
         case "vectors":
@@ -83,26 +84,26 @@ def _reader(field: Field, type_name: str) -> Callable[[JsonObject], Any]:
             raise QueryTypeError(f"_additional has no field {name!r}")
 
 
-def _vectors_reader(fields: Sequence[Field], type_name: str) -> Callable[[JsonObject], Any]:
-    def read(metadata: JsonObject) -> JsonObject:
-        vectors = {vector["name"]: vector for vector in inner_list(metadata, "vectors")}
-        return select(fields, type_name, lambda field: vector_value(vectors.get(field.name)))
+def _vectors_reader(fields: Sequence[Field], type_name: str) -> Callable[[AnyDict], Any]:
+    def read(metadata: AnyDict) -> JsonObject:
+        vectors = {vector["name"]: vector_value(vector) for vector in inner_list(metadata, "vectors")}
+        return select_from(vectors, fields, type_name)
 
     return read
 
 
-def _rerank_reader(fields: Sequence[Field], type_name: str) -> Callable[[JsonObject], Any]:
-    def read(metadata: JsonObject) -> list[JsonObject] | None:
+def _rerank_reader(fields: Sequence[Field], type_name: str) -> Callable[[AnyDict], Any]:
+    def read(metadata: AnyDict) -> list[JsonObject] | None:
         if not metadata.get("rerankScorePresent"):
             return None
-        return [select_from({"score": metadata["rerankScore"]}, fields, type_name)]
+        return [select_from({"score": metadata.get("rerankScore", 0)}, fields, type_name)]
 
     return read
 
 
 def _when_present(
     name: str, convert: Callable[[Any], Any] = lambda value: value, zero: Any = 0
-) -> Callable[[JsonObject], Any]:
+) -> Callable[[AnyDict], Any]:
     """Return a reader for a value with a flag. Messages leave out the value `zero`."""
     flag = f"{name}Present"
     return lambda metadata: convert(metadata.get(name, zero)) if metadata.get(flag) else None
@@ -116,17 +117,17 @@ def _finite(number: float) -> float | None:
 _distance = _when_present("distance", _finite)
 
 
-def _certainty(metadata: JsonObject) -> float | None:
+def _certainty(metadata: AnyDict) -> float | None:
     distance = _distance(metadata) if metadata.get("certaintyPresent") else None
     return None if distance is None else certainty_of(distance)
 
 
-def _query_profile(metadata: JsonObject) -> str | None:
+def _query_profile(metadata: AnyDict) -> str | None:
     profile = metadata.get("queryProfile")
     return None if profile is None else orjson.dumps(profile["shards"], option=orjson.OPT_SORT_KEYS).decode()
 
 
-_READERS: dict[str, Callable[[JsonObject], Any]] = {
+_READERS: dict[str, Callable[[AnyDict], Any]] = {
     "certainty": _certainty,
     "creationTimeUnix": _when_present("creationTimeUnix", str),
     "distance": _distance,

@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
+import json
 from math import isnan
 from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.message_api import call
-from weaviate.exceptions import GraphQLRequiredError, QueryValueError
+from weaviate.exceptions import GraphQLRequiredError, QueryTypeError, QueryValueError
 from weaviate.search.fields import Content, select, select_from
 from weaviate.search.filters import filter_message
-from weaviate.search.reply_values import inner, inner_list, number_text
-from weaviate.search.search_messages import SEARCHES, search_message
+from weaviate.search.replies import inner, inner_list, number_text
+from weaviate.search.search_messages import take_searches
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from weaviate.connect.flow import Flow
+    from weaviate.connect.protobuf import messages
     from weaviate.search.fields import Field
     from weaviate.types import JsonObject
 
@@ -32,16 +36,14 @@ _DEFAULT_OCCURRENCES = 5
 class AggregateTranslation:
     """A query for metrics of one class. The constructor translates it, `answer()` sends it."""
 
-    takes_one_message = True
-
     def __init__(self, field: Field) -> None:
         if field.selection is None:
             raise QueryValueError(f"{field.name} needs the figures to select")
         self._class_name = field.name
         self._type = f"Aggregate{field.name}"
         self._fields = field.selection.of_any().fields
-        self._message: JsonObject = {"collection": field.name}
-        with Content(field.name, field.arguments) as arguments:
+        self._message: messages.AggregateRequest = {"collection": field.name}
+        with Content(field.name, field.arguments, is_class=True) as arguments:
             self._translate_search(arguments)
             self._translate_options(arguments)
         self._message["objectsCount"] = any(item.name == "meta" for item in self._fields)
@@ -56,15 +58,16 @@ class AggregateTranslation:
 
     def _translate_search(self, arguments: Content) -> None:
         arguments.refuse("ask")
-        searches = [name for name in sorted(SEARCHES - {"bm25"}) if name in arguments]
+        if "bm25" in arguments:
+            raise QueryTypeError(f"{self._class_name} has no key 'bm25'")
+        searches: Any = {name.removesuffix("Search"): search for name, search in take_searches(arguments).items()}
         if len(searches) > 1:
             raise QueryValueError(f"{self._class_name} has the searches {', '.join(searches)}: give one of them")
-        for name in searches:
-            ((key, search),) = search_message(name, arguments.take(name)).items()
+        for search in searches.values():
             for part in (search, inner(search, "nearVector"), inner(search, "nearText")):
                 if len(inner_list(inner(part, "targets"), "targetVectors")) > 1:
                     raise GraphQLRequiredError("Aggregate with several target vectors")
-            self._message["hybrid" if name == "hybrid" else key] = search
+        self._message.update(searches)
         if (limit := arguments.take_int("objectLimit")) is not None:
             if limit < 1 or not searches:
                 raise QueryValueError(f"objectLimit is {limit}: it must be at least 1, and needs a search")
@@ -72,14 +75,12 @@ class AggregateTranslation:
 
     def _translate_options(self, arguments: Content) -> None:
         message = self._message
-        if (where := arguments.take("where")) is not None:
-            message["filters"] = filter_message(where)
-        if (tenant := arguments.take("tenant")) is not None:
-            message["tenant"] = tenant
+        message["filters"] = arguments.translate("where", filter_message)
+        message["tenant"] = arguments.take("tenant")
         if (limit := arguments.take_int("limit")) is not None and limit >= 0:
             message["limit"] = limit
-        if (path := arguments.take_list("groupBy")) is not None:
-            if len(path) != 1:
+        if "groupBy" in arguments:
+            if len(path := arguments.take_list("groupBy")) != 1:
                 raise QueryValueError(f"groupBy is {path}: it must be the name of one property")
             message["groupBy"] = {"collection": self._class_name, "property": path[0]}
 
@@ -116,7 +117,7 @@ def _selected(field: Field) -> tuple[Field, ...]:
     return () if field.selection is None else field.selection.of_any().fields
 
 
-def _aggregation(name: str, figures: list[Field]) -> JsonObject:
+def _aggregation(name: str, figures: list[Field]) -> Any:
     """Return the request for the metrics of one property."""
     names = {figure.name for figure in figures}
     kind = next((kind for kind, known in _KINDS.items() if names <= known), None)
@@ -150,14 +151,5 @@ def _occurrences(field: Field) -> int:
 
 def _group_text(grouped_by: JsonObject) -> str | None:
     """Return the common value of a group as text."""
-    for kind, value in grouped_by.items():
-        match kind:
-            case "text" | "int":
-                return str(value)
-            case "boolean":
-                return str(value).lower()
-            case "number":
-                return number_text(value)
-            case _:
-                continue
-    return None
+    formats: dict[str, Callable[[Any], str]] = {"text": str, "int": str, "boolean": json.dumps, "number": number_text}
+    return next((formats[kind](value) for kind, value in grouped_by.items() if kind in formats), None)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any, Self, cast
+from typing import TYPE_CHECKING, Any, Self, TypeVar, cast
 
 from graphql.language import (
     BooleanValueNode,
@@ -25,14 +25,16 @@ from graphql.language import (
 
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError, QueryValueError
 from weaviate.gql.document import VectorValueNode
-from weaviate.types import is_list, is_mapping
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
+    from collections.abc import Callable, Container, Iterable
 
     from graphql.language import DirectiveNode, NamedTypeNode, SelectionSetNode, ValueNode
 
     from weaviate.types import JsonObject
+
+T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -200,14 +202,19 @@ class Content:
     Servers ignore the fields of a message that they don't know, so a forgotten key would give a wrong result.
     """
 
-    def __init__(self, name: str, content: Any) -> None:
-        if not is_mapping(content):
+    def __init__(self, name: str, content: Any, *, is_class: bool = False) -> None:
+        if not isinstance(content, Mapping):
             raise QueryTypeError(f"{name} must be an object, {type(content).__name__} was given")
         self.name = name
-        self._rest = {key: value for key, value in content.items() if value is not None}
+        self._prefix = "" if is_class else f"{name}."
+        self._rest = {key: value for key, value in cast("Mapping[str, Any]", content).items() if value is not None}
 
     def __contains__(self, key: object) -> bool:
         return key in self._rest
+
+    def among(self, keys: Container[str]) -> list[str]:
+        """Return those of the keys that are given and not yet taken."""
+        return [key for key in self._rest if key in keys]
 
     def take(self, key: str) -> Any:
         """Return the value of a key, None if it is missing."""
@@ -220,10 +227,27 @@ class Content:
             raise QueryTypeError(f"{self.name}.{key} must be a whole number, {value!r} was given")
         return value
 
-    def take_list(self, key: str) -> list[Any] | None:
+    def take_list(self, key: str) -> list[Any]:
         """Return the value of a key as a list. A single value becomes a list, as in GraphQL."""
         value = self.take(key)
-        return None if value is None else value if is_list(value) else [value]
+        return [] if value is None else value if is_list(value) else [value]
+
+    def take_choice(self, key: str, choices: Mapping[str, str], *, required: bool = False) -> Any:
+        """Return what `choices` has for the value of a key, None if it is missing."""
+        value = self.take(key)
+        if (required or value is not None) and str(value) not in choices:
+            raise QueryValueError(f"{self.name}.{key} is {value!r}: it must be one of {', '.join(choices)}")
+        return choices.get(value)
+
+    def translate(self, key: str, message_of: Callable[[Content], object]) -> Any:
+        """Return the message for the object that a key has, None if it is missing. Messages leave out None."""
+        value = self.take(key)
+        return None if value is None else translated(f"{self._prefix}{key}", value, message_of)
+
+    def translate_each(self, key: str, message_of: Callable[[Content], T]) -> list[T]:
+        """Return a message for each object in the list that a key has."""
+        items = enumerate(self.take_list(key))
+        return [translated(f"{self._prefix}{key}[{index}]", item, message_of) for index, item in items]
 
     def refuse(self, key: str) -> None:
         """Raise `GraphQLRequiredError` if this key is given, because search messages don't support it."""
@@ -236,3 +260,9 @@ class Content:
     def __exit__(self, kind: object, *_: object) -> None:
         if kind is None and self._rest:
             raise QueryTypeError(f"{self.name} has no key {next(iter(self._rest))!r}")
+
+
+def translated(name: str, value: Any, message_of: Callable[[Content], T]) -> T:
+    """Return the message for an argument. Raises `QueryTypeError` for keys that `message_of` does not take."""
+    with Content(name, value) as content:
+        return message_of(content)

@@ -5,29 +5,31 @@ from __future__ import annotations
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
-from weaviate.exceptions import QueryValueError
-from weaviate.search.fields import Content
+from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
-    from weaviate.types import JsonObject
+    from collections.abc import Sequence
 
-_OPERATORS = {
-    "And": "AND",
-    "ContainsAll": "CONTAINS_ALL",
-    "ContainsAny": "CONTAINS_ANY",
-    "ContainsNone": "CONTAINS_NONE",
-    "Equal": "EQUAL",
-    "GreaterThan": "GREATER_THAN",
-    "GreaterThanEqual": "GREATER_THAN_EQUAL",
-    "IsNull": "IS_NULL",
-    "LessThan": "LESS_THAN",
-    "LessThanEqual": "LESS_THAN_EQUAL",
-    "Like": "LIKE",
-    "Not": "NOT",
-    "NotEqual": "NOT_EQUAL",
-    "Or": "OR",
-    "WithinGeoRange": "WITHIN_GEO_RANGE",
+    from weaviate.connect.protobuf import messages
+    from weaviate.search.fields import Content
+
+_OPERATORS: dict[str, messages.FiltersOperator] = {
+    "And": "OPERATOR_AND",
+    "ContainsAll": "OPERATOR_CONTAINS_ALL",
+    "ContainsAny": "OPERATOR_CONTAINS_ANY",
+    "ContainsNone": "OPERATOR_CONTAINS_NONE",
+    "Equal": "OPERATOR_EQUAL",
+    "GreaterThan": "OPERATOR_GREATER_THAN",
+    "GreaterThanEqual": "OPERATOR_GREATER_THAN_EQUAL",
+    "IsNull": "OPERATOR_IS_NULL",
+    "LessThan": "OPERATOR_LESS_THAN",
+    "LessThanEqual": "OPERATOR_LESS_THAN_EQUAL",
+    "Like": "OPERATOR_LIKE",
+    "Not": "OPERATOR_NOT",
+    "NotEqual": "OPERATOR_NOT_EQUAL",
+    "Or": "OPERATOR_OR",
+    "WithinGeoRange": "OPERATOR_WITHIN_GEO_RANGE",
 }
 _VALUES = {
     "valueBoolean": "valueBoolean",
@@ -43,46 +45,37 @@ _FIRST, _LAST = -62_135_596_800_000, 253_402_300_799_999
 """The milliseconds of the years 1 to 9999, which dates can have."""
 
 
-def filter_message(where: Any, name: str = "where") -> JsonObject:
+def filter_message(where: Content) -> messages.Filters:
     """Return the message for a filter, with its operands."""
-    with Content(name, where) as content:
-        operator = content.take("operator")
-        if operator not in _OPERATORS:
-            raise QueryValueError(f"{name}.operator is {operator!r}: it must be one of {', '.join(_OPERATORS)}")
-        message: JsonObject = {"operator": f"OPERATOR_{_OPERATORS[operator]}"}
-        operands = content.take_list("operands")
-        if operands is not None:
-            message["filters"] = [
-                filter_message(item, f"{name}.operands[{index}]") for index, item in enumerate(operands)
-            ]
-            return message
-        path = content.take_list("path")
-        if not path:
-            raise QueryValueError(f"{name} has neither a path nor operands")
-        message["target"] = _target(path)
-        for key, field in _VALUES.items():
-            value = content.take(key)
-            if value is not None:
-                message.update(_value(field, value, is_time=path[-1] in _TIMES))
-        geo_range = content.take("valueGeoRange")
-        if geo_range is not None:
-            message["valueGeo"] = _geo_range(geo_range, f"{name}.valueGeoRange")
+    operator = where.take_choice("operator", _OPERATORS, required=True)
+    if "operands" in where:
+        return {"operator": operator, "filters": where.translate_each("operands", filter_message)}
+    path = where.take_list("path")
+    if not path:
+        raise QueryValueError(f"{where.name} has neither a path nor operands")
+    message: messages.Filters = {"operator": operator, "target": _target(path)}
+    for key, field in _VALUES.items():
+        if key in where:
+            message.update(_value(field, where.take(key), is_time=path[-1] in _TIMES))
+    message["valueGeo"] = where.translate("valueGeoRange", _geo_range)
     return message
 
 
-def both_filters(first: JsonObject | None, second: JsonObject) -> JsonObject:
-    """Combine two filters with And."""
-    return second if first is None else {"operator": "OPERATOR_AND", "filters": [first, second]}
+def uuid_filter(uuids: Sequence[str], also: messages.Filters | None = None) -> messages.Filters:
+    """Return a filter for these objects, or for those of them that `also` matches."""
+    if also is not None:
+        return {"operator": "OPERATOR_AND", "filters": [also, uuid_filter(uuids)]}
+    return {"operator": "OPERATOR_CONTAINS_ANY", "target": {"property": "_id"}, "valueTextArray": {"values": uuids}}
 
 
-def _target(path: list[Any]) -> JsonObject:
+def _target(path: list[Any]) -> messages.FilterTarget:
     """Return the target of a path: a property, or `["writtenBy", "Author", "name"]` through references."""
     if len(path) < 3:
         return {"property": "_id" if path[0] == "id" else path[0]}
     return {"multiTarget": {"on": path[0], "targetCollection": path[1], "target": _target(path[2:])}}
 
 
-def _value(field: str, value: Any, *, is_time: bool) -> JsonObject:
+def _value(field: str, value: Any, *, is_time: bool) -> Any:
     values = value if is_list(value) else [value]
     if field == "valueInt":
         values = [_whole_number(item) for item in values]
@@ -107,13 +100,9 @@ def _date(value: Any) -> Any:
     return moment.isoformat(timespec="milliseconds").replace("+00:00", "Z")
 
 
-def _geo_range(content: Any, name: str) -> JsonObject:
-    with Content(name, content) as geo_range:
-        coordinates = Content(f"{name}.geoCoordinates", geo_range.take("geoCoordinates"))
-        distance = Content(f"{name}.distance", geo_range.take("distance"))
-        with coordinates, distance:
-            return {
-                "latitude": coordinates.take("latitude"),
-                "longitude": coordinates.take("longitude"),
-                "distance": distance.take("max"),
-            }
+def _geo_range(geo_range: Content) -> messages.GeoCoordinatesFilter:
+    if "geoCoordinates" not in geo_range or "distance" not in geo_range:
+        raise QueryTypeError(f"{geo_range.name} needs the keys geoCoordinates and distance")
+    latitude, longitude = geo_range.translate("geoCoordinates", lambda at: (at.take("latitude"), at.take("longitude")))
+    distance = geo_range.translate("distance", lambda distance: distance.take("max"))
+    return {"latitude": latitude, "longitude": longitude, "distance": distance}

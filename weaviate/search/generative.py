@@ -7,14 +7,15 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.exceptions import GraphQLRequiredError
 from weaviate.search.fields import Content, select
-from weaviate.search.reply_values import inner, inner_list
+from weaviate.search.replies import inner, inner_list
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
+    from weaviate.connect.protobuf import messages
     from weaviate.search.fields import Field
-    from weaviate.types import JsonObject
+    from weaviate.types import AnyDict, JsonObject
 
 _RESULTS = frozenset({"__typename", "debug", "error", "groupedResult", "singleResult"})
 _METADATA: dict[str, frozenset[str]] = {
@@ -35,53 +36,42 @@ _SPELLINGS = {"baseURL": "baseUrl", "logprobs": "logProbs", "topLogprobs": "topL
 _ENUMS = {"reasoningEffort": "REASONING_EFFORT_", "verbosity": "VERBOSITY_"}
 
 
-def rerank_message(field: Field) -> JsonObject:
+def rerank_message(field: Field) -> messages.Rerank:
     """Return the message for `rerank(property: ..., query: ...)`."""
     with Content("rerank", field.arguments) as rerank:
-        message = {"property": rerank.take("property"), "query": rerank.take("query")}
-    return {key: value for key, value in message.items() if value is not None}
+        return {"property": rerank.take("property"), "query": rerank.take("query")}
 
 
-def generate_message(field: Field) -> JsonObject:
+def generate_message(field: Field) -> messages.GenerativeSearch:
     """Return the message for `generate(singleResult: {...}, groupedResult: {...})`."""
     selected = [] if field.selection is None else [item.name for item in field.selection.of_any().fields]
     metadata = [name for name in selected if name not in _RESULTS]
     for name in metadata:
         if name not in _METADATA:
             raise GraphQLRequiredError(f"_additional.generate.{name}")
-    message: JsonObject = {}
-    with Content("generate", field.arguments) as generate:
-        single, grouped = generate.take("singleResult"), generate.take("groupedResult")
-    if single is not None:
-        with Content("generate.singleResult", single) as content:
-            message["single"] = {"prompt": content.take("prompt") or "", **_call(content, metadata)}
-    if grouped is not None:
-        with Content("generate.groupedResult", grouped) as content:
-            message["grouped"] = {"task": content.take("task") or "", **_call(content, metadata)}
-            properties = content.take_list("properties")
-            if properties:
-                message["grouped"]["properties"] = {"values": properties}
-    return message
+
+    def single(content: Content) -> JsonObject:
+        return {"prompt": content.take("prompt"), **_call(content, metadata)}
+
+    def grouped(content: Content) -> JsonObject:
+        properties = _option("properties", content.take_list("properties") or None)
+        return {"task": content.take("task"), "properties": properties, **_call(content, metadata)}
+
+    with Content("generate", field.arguments) as given:
+        return {"single": given.translate("singleResult", single), "grouped": given.translate("groupedResult", grouped)}
 
 
 def _call(content: Content, metadata: list[str]) -> JsonObject:
     """Return the settings of a call: at most one provider with its options."""
-    message: JsonObject = {}
-    if content.take("debug"):
-        message["debug"] = True
+    message: JsonObject = {"debug": bool(content.take("debug"))}
     content.refuse("octoai")
-    for name in sorted(_PROVIDERS):
-        options = content.take(name)
-        if options is not None:
-            message["queries"] = [{name: _options(options)}]
+    for name in sorted(content.among(_PROVIDERS)):
+        options = {_SPELLINGS.get(key, key): _option(key, value) for key, value in content.take(name).items()}
+        message["queries"] = [{name: options}]
     if metadata:
         queries = message.setdefault("queries", [{metadata[0]: {}}])
         queries[0]["returnMetadata"] = True
     return message
-
-
-def _options(options: JsonObject) -> JsonObject:
-    return {_SPELLINGS.get(key, key): _option(key, value) for key, value in options.items()}
 
 
 def _option(key: str, value: Any) -> Any:
@@ -92,10 +82,10 @@ def _option(key: str, value: Any) -> Any:
     return value
 
 
-def generate_reader(fields: Sequence[Field], class_name: str) -> Callable[[JsonObject], JsonObject | None]:
+def generate_reader(fields: Sequence[Field], class_name: str) -> Callable[[AnyDict], JsonObject | None]:
     """Return a function that reads the selected fields of `generate` from the metadata of a row."""
 
-    def read(metadata: JsonObject) -> JsonObject | None:
+    def read(metadata: AnyDict) -> JsonObject | None:
         generated = metadata.get("generated")
         if generated is None:
             return None

@@ -1,20 +1,25 @@
-"""Turn the errors of rejected calls into GraphQL errors, with message, path and location."""
+"""The errors that GraphQL has for rejected calls, and for unknown names, which messages may leave without a value."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+import re
+from typing import TYPE_CHECKING, Any, cast
 
-from graphql import get_location, parse
+from graphql import GraphQLError, get_location, get_named_type, is_object_type, is_union_type, validate
 from graphql.language import FieldNode, OperationDefinitionNode
+from graphql.validation import FieldsOnCorrectTypeRule, KnownTypeNamesRule, PossibleFragmentSpreadsRule, ScalarLeafsRule
 
 from weaviate.gql.document import print_node
+from weaviate.gql.parsing import parse_document
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Sequence
 
+    from graphql import GraphQLSchema, GraphQLUnionType
     from graphql.language import DocumentNode, Node
 
-    from weaviate.search.fields import Field
+    from weaviate.search.fields import Field, Selection
     from weaviate.types import JsonObject
 
 _PREFIXES = ("aggregate: ", "parse params: ", "extract filters: ")
@@ -33,7 +38,7 @@ def error_of(reason: str, document: DocumentNode, root: Field, query: Field) -> 
 def _locations(document: DocumentNode, key: str) -> list[JsonObject]:
     """Return the location of the first field with this alias or name."""
     if document.definitions[0].loc is None:
-        document = parse(print_node(document))
+        document = parse_document(print_node(document))
     for definition in document.definitions:
         if isinstance(definition, OperationDefinitionNode):
             for field in _fields(definition):
@@ -49,3 +54,71 @@ def _fields(node: Node) -> Iterator[FieldNode]:
         if isinstance(item, FieldNode):
             yield item
         yield from _fields(item)
+
+
+def has_all_values(selection: Selection, objects: Sequence[JsonObject]) -> bool:
+    """Return True if each selected field has a value in at least one of the objects, and so exists."""
+    if len(selection.by_class) > 1:
+        return False  # the objects don't tell their classes
+    for field in selection.of_any().fields:
+        if field.selection is None:
+            if field.name != "__typename" and all(item[field.key] is None for item in objects):
+                return False
+            continue
+        inner: list[JsonObject] = []
+        for item in objects:
+            value = item[field.key]
+            if is_list(value):
+                inner += value
+            elif value is not None:
+                inner.append(value)
+        if not has_all_values(field.selection, inner):
+            return False
+    return True
+
+
+def name_errors(document: DocumentNode, _definitions: Any, schema: GraphQLSchema | None) -> list[JsonObject]:
+    """Return the errors that GraphQL has for unknown properties and other fields.
+
+    Classes that the schema lacks are left out: it has only those that the user may read.
+    """
+    errors = [] if schema is None else all_name_errors(document, schema)
+    return [error for error in errors if not _UNKNOWN_CLASS.match(error["message"])]
+
+
+def all_name_errors(document: DocumentNode, schema: GraphQLSchema | None) -> list[JsonObject]:
+    """Return the errors that GraphQL has for unknown names, also of classes."""
+    if schema is None:
+        return [{"locations": [], "message": "the server has no classes: create a class first", "path": None}]
+    errors = validate(schema, document, _RULES)
+    if errors and document.definitions[0].loc is None:
+        errors = validate(schema, parse_document(print_node(document)), _RULES)
+    return [{"path": None, **error.formatted} for error in errors]
+
+
+_UNKNOWN_CLASS = re.compile(
+    "Unknown type .[A-Z]|Cannot query field .[A-Z][0-9A-Za-z_]*. on type .(Get|Aggregate)ObjectsObj"
+)
+
+
+class _SelectionsRule(ScalarLeafsRule):
+    """References need selected fields. Messages return nested objects, places and phone numbers as a whole too."""
+
+    def enter_field(self, node: FieldNode, *args: Any) -> None:
+        type_ = cast("Any", self.context).get_type()
+        named: Any = None if type_ is None else cast("Any", get_named_type(type_))
+        if node.selection_set is None and is_union_type(named):
+            name, example = node.name.value, _example(named)
+            reason = f'Field "{name}" is a cross-reference: select fields of its class, as in "{name} {{ {example} }}".'
+            self.report_error(GraphQLError(reason, node))
+        elif node.selection_set is not None or not is_object_type(named):
+            super().enter_field(node, *args)
+
+
+def _example(reference: GraphQLUnionType) -> str:
+    target = reference.types[0]
+    field = next((name for name in target.fields if name != "_additional"), "_additional { id }")
+    return f"... on {target.name} {{ {field} }}"
+
+
+_RULES = (FieldsOnCorrectTypeRule, KnownTypeNamesRule, PossibleFragmentSpreadsRule, _SelectionsRule)

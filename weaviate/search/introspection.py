@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from graphql import execute_sync, validate  # pyright: ignore[reportUnknownVariableType]
 from graphql.language import REMOVE, FieldNode, FragmentDefinitionNode, OperationDefinitionNode, Visitor, visit
 
-from weaviate.search.names import all_name_errors
+from weaviate.search.graphql_errors import all_name_errors
 from weaviate.search.translation import answer_document
 
 if TYPE_CHECKING:

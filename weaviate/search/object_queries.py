@@ -2,26 +2,19 @@
 
 from __future__ import annotations
 
+from copy import copy
 from itertools import groupby
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Unpack, cast
 
-from weaviate.connect.message_api import (
-    TOO_MANY_RESULTS,
-    RefusedCall,
-    ReplyTooLargeError,
-    call,
-    call_binary,
-    maximum_results,
-)
+from weaviate.connect.message_api import TOO_MANY_RESULTS, RefusedCall, ReplyTooLargeError, maximum_results
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.ranking import MESSAGE_ARGUMENTS
 from weaviate.search.fields import Content
-from weaviate.search.filters import both_filters, filter_message
+from weaviate.search.filters import filter_message, uuid_filter
 from weaviate.search.generative import generate_message, rerank_message
-from weaviate.search.reply_values import inner_list
+from weaviate.search.replies import FoundObject, search
 from weaviate.search.rows import ClassSelection, GroupSelection
-from weaviate.search.search_messages import SEARCHES, boost_message, is_multi, mmr_message, search_message
-from weaviate.search.stored_objects import uuid_filter
+from weaviate.search.search_messages import boost_message, has_multi_vector, mmr_message, take_searches
 from weaviate.search.thresholds import FIRST_STEP, MOST_RESULTS, asks_for_all
 from weaviate.types import is_list, is_object
 from weaviate.warnings import Warnings
@@ -30,9 +23,10 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
     from weaviate.connect.flow import Flow
+    from weaviate.connect.protobuf import messages
     from weaviate.search.fields import Field
     from weaviate.search.rows import Row
-    from weaviate.types import JsonObject
+    from weaviate.types import AnyDict, JsonObject
 
 _DEFAULT_LIMIT = 100
 """The limit that GraphQL has for a query without limit, offset and autocut."""
@@ -40,6 +34,7 @@ _DEFAULT_LIMIT = 100
 _THRESHOLD_LIMITS = (FIRST_STEP, 1000, MOST_RESULTS, 10 * MOST_RESULTS, 100 * MOST_RESULTS)
 """The limits to try for all objects within a distance. Servers refuse those above QUERY_MAXIMUM_RESULTS."""
 
+_LEVELS = {level: f"CONSISTENCY_LEVEL_{level}" for level in ("ONE", "QUORUM", "ALL")}
 _VECTORS = frozenset({"vector", "vectors"})
 """The metadata that a search does not need to find objects."""
 
@@ -52,71 +47,52 @@ class GetTranslation:
             raise QueryValueError(f"{field.name} needs the properties to select")
         self._selected = ClassSelection(field.name, field.selection)
         # A message consists of what all messages of the query have in common, the search with its filter, and options.
-        self._scope: JsonObject = {"collection": field.name, "uses127Api": True}
-        self._search: JsonObject = {}
-        self._options: JsonObject = {}
-        self._near: JsonObject | None = None
-        self.asks_for_all = asks_for_all(field.arguments)
-        """True for a query for all objects within a distance or certainty."""
-        with Content(field.name, field.arguments) as arguments:
-            self._translate_search(arguments)
+        self._scope: messages.SearchRequest = {"collection": field.name, "uses127Api": True}
+        self._options: messages.SearchRequest = {}
+        self._asks_for_all = asks_for_all(field.arguments)
+        with Content(field.name, field.arguments, is_class=True) as arguments:
+            searches = take_searches(arguments)
+            self._has_search, self._is_near = bool(searches), bool(searches.keys() - {"bm25Search", "hybridSearch"})
+            self._search = self._translate_search(arguments, searches)
             self._translate_options(arguments)
             self._translate_limits(arguments)
-            self._sort = [_sort_message(item) for item in arguments.take_list("sort") or ()]
+            self._sort = arguments.translate_each("sort", _sort_message)
         self._group = self._translate_additional(field.name)
-        hybrid_vectors = inner_list(self._search.get("hybridSearch"), "vectors")
-        self.needs_messages = (
-            self.asks_for_all or not MESSAGE_ARGUMENTS.isdisjoint(field.arguments) or any(map(is_multi, hybrid_vectors))
-        )
-        """True for a query that GraphQL can't answer, or not whole."""
+        self._arguments = field.arguments
 
-    def _translate_search(self, arguments: Content) -> None:
-        for name in sorted(SEARCHES):
-            if (content := arguments.take(name)) is not None:
-                search = search_message(name, content)
-                self._search.update(search)
-                if name.startswith("near"):
-                    (self._near,) = search.values()
-        if (mmr := arguments.take("mmr")) is not None:
-            vector_search = next((search for name, search in self._search.items() if name != "bm25Search"), None)
+    def _translate_search(self, arguments: Content, searches: JsonObject) -> messages.SearchRequest:
+        if "mmr" in arguments:
+            vector_search = next((search for name, search in searches.items() if name != "bm25Search"), None)
             if vector_search is None:
                 raise QueryValueError("mmr needs a vector search, such as nearVector or hybrid")
-            vector_search["selection"] = mmr_message(mmr)
-        if self._search and "after" in arguments:
-            raise QueryValueError("after can't be combined with a search")
-        if (group_by := arguments.take("groupBy")) is not None:
-            if not self._search:
-                raise QueryValueError("groupBy needs a search, such as nearVector or bm25")
-            self._options["groupBy"] = _group_by_message(group_by)
-        if (where := arguments.take("where")) is not None:
-            self._search["filters"] = filter_message(where)
+            vector_search["selection"] = arguments.translate("mmr", mmr_message)
+        if "after" in arguments and (searches or "limit" not in arguments):
+            raise QueryValueError("after can't be combined with a search" if searches else "after needs a limit")
+        message = cast("messages.SearchRequest", searches)
+        return {**message, "filters": arguments.translate("where", filter_message), "after": arguments.take("after")}
 
     def _translate_options(self, arguments: Content) -> None:
-        if (boost := arguments.take("boost")) is not None:
-            self._options["boost"] = boost_message(boost)
+        if "groupBy" in arguments:
+            if not self._has_search:
+                raise QueryValueError("groupBy needs a search, such as nearVector or bm25")
+            self._options["groupBy"] = arguments.translate("groupBy", _group_by_message)
+        if "boost" in arguments:
+            self._options["boost"] = arguments.translate("boost", boost_message)
         arguments.refuse("ask")
         arguments.refuse("group")
-        if (tenant := arguments.take("tenant")) is not None:
-            self._scope["tenant"] = tenant
-        if (level := arguments.take("consistencyLevel")) is not None:
-            self._scope["consistencyLevel"] = f"CONSISTENCY_LEVEL_{level}"
-        if (after := arguments.take("after")) is not None:
-            if "limit" not in arguments:
-                raise QueryValueError("after needs a limit")
-            self._search["after"] = after
+        self._scope["tenant"] = arguments.take("tenant")
+        self._scope["consistencyLevel"] = arguments.take_choice("consistencyLevel", _LEVELS)
 
     def _translate_limits(self, arguments: Content) -> None:
-        is_plain = not any(name in arguments for name in ("autocut", "limit", "offset"))
-        limit, offset, autocut = (arguments.take_int(name) for name in ("limit", "offset", "autocut"))
+        is_plain = not arguments.among(("autocut", "limit", "offset"))
+        limit, offset, autocut = map(arguments.take_int, ("limit", "offset", "autocut"))
         if limit == 0 or (offset or 0) < 0:
             raise QueryValueError(f"limit is {limit} and offset {offset}: they must be at least 1 and 0")
         if autocut is not None and autocut > 0:
             self._options["autocut"] = autocut
         self._offset = offset or 0
-        self._limits: Sequence[int | None] = [limit if limit is not None and limit > 0 else None]
-        if limit is None and is_plain:
-            self._limits = [_DEFAULT_LIMIT]
-        if self.asks_for_all:
+        self._limits = [_DEFAULT_LIMIT if is_plain else max(limit or 0, 0)]  # 0 is the default of the server
+        if self._asks_for_all:
             self._limits = [total - self._offset for total in _THRESHOLD_LIMITS if total > self._offset]
 
     def _translate_additional(self, class_name: str) -> GroupSelection | None:
@@ -130,60 +106,43 @@ class GetTranslation:
             self._options["rerank"] = rerank_message(rerank)
         if (group := additional.named("group")) is None or "groupBy" not in self._options:
             return None
-        return GroupSelection(group, class_name, self._options["groupBy"]["path"])
+        return GroupSelection(group, class_name, list(self._options["groupBy"].get("path", ())))
 
-    @property
-    def takes_one_message(self) -> bool:
-        """Return True if one message has the answer, except for generated texts, which may fail for some objects."""
-        is_sorted_search = self._sort and not self._search.keys() <= {"after", "filters"}
-        return (
-            len(self._limits) == self._selected.size == 1 and not is_sorted_search and "generative" not in self._options
-        )
+    def traits(self) -> dict[str, bool]:
+        """Return what decides which API answers the query. See `FIRST_CHOICE`."""
+        return {
+            "all objects within a distance": self._asks_for_all,
+            "boost or mmr": not MESSAGE_ARGUMENTS.isdisjoint(self._arguments),
+            "hybrid search by a multi-vector": has_multi_vector(self._search.get("hybridSearch", {})),
+            "several messages": self._selected.size > 1 or bool(self._sort and self._has_search),
+            "generated texts": "generative" in self._options,
+        }
 
     def answer(self) -> Flow[list[JsonObject]]:
         """Return the objects as GraphQL does."""
-        plain = yield from self._plain_rows()
-        if plain is not None:
-            return plain
-        limits, offset = self._limits, self._offset
-        within: list[str] = []
-        if len(limits) > 1 and not self._options.keys().isdisjoint({"autocut", "generative", "groupBy"}):
-            # These are for the objects within the threshold alone, but messages apply them to all up to the limit.
-            if not self._sort and "groupBy" not in self._options:
-                offset = 0  # this search leaves out the first objects, and the next one does not
-            within = yield from self._found(limits, offset=self._offset - offset)
-            if not within:
-                return []
-            self._search["filters"] = both_filters(self._search.get("filters"), uuid_filter(within))
-            limits = [max(MOST_RESULTS - self._offset, len(within))]
+        if len(self._limits) == 1 or self._options.keys().isdisjoint({"autocut", "generative", "groupBy"}):
+            return (yield from self._answer(self._limits, self._offset))
+        # These options are for the objects within the threshold alone, but messages apply them to all up to the limit.
+        offset = self._offset if self._sort or "groupBy" in self._options else 0
+        within = yield from self._found(self._limits, offset=self._offset - offset)
+        if not within:
+            return []
+        narrowed = copy(self)
+        narrowed._search = {**self._search, "filters": uuid_filter(within, self._search.get("filters"))}
+        return (yield from narrowed._answer([max(MOST_RESULTS - self._offset, len(within))], offset, within))
+
+    def _answer(self, limits: Sequence[int], offset: int, order: Sequence[str] = ()) -> Flow[list[JsonObject]]:
         if "groupBy" in self._options:
             return (yield from self._groups(limits))
-        if self._sort and self._near:
+        if self._sort and self._is_near:
             results = yield from self._sorted_search(limits)
         elif self._sort and "generative" in self._options:
             results = yield from self._sorted_generation(limits)
         else:
-            sort = [] if self._near else self._sort
-            order = [] if "rerank" in self._options else within  # keeps the order of objects with equal distances
-            results = yield from self._results(limits, order, offset=offset, sortBy=sort)
-        rows = yield from self._rows(self._selected, results)
-        return [self._selected.read(row) for row in rows]
+            results = yield from self._results(limits, order, offset=offset, sortBy=self._sort)
+        return self._selected.read((yield from self._rows(self._selected, results)))
 
-    def _plain_rows(self) -> Flow[list[JsonObject] | None]:
-        """Return the objects if one message is enough for plain rows, else None."""
-        reader = None if self._options or (self._sort and self._near) or self.asks_for_all else self._selected.plain()
-        if reader is None:
-            return None
-        properties, metadata = self._selected.request(0)
-        message = {**self._scope, **self._search, "properties": properties, "metadata": metadata or None}
-        message |= {"limit": self._limits[0], "offset": self._offset, "sortBy": self._sort}
-        try:
-            return reader.read((yield from call_binary("Search", message)))
-        except ReplyTooLargeError:
-            results = (yield from self._in_parts(message))["results"]
-            return [self._selected.read(row) for row in (yield from self._rows(self._selected, results))]
-
-    def _send(self, limits: Sequence[int | None], message: JsonObject) -> Flow[JsonObject]:
+    def _send(self, limits: Sequence[int], message: AnyDict) -> Flow[JsonObject]:
         """Send a search with growing limits until its results don't fill the limit, and return the reply.
 
         If a generative module fails, the search is repeated without: GraphQL gives the objects beside the error.
@@ -199,7 +158,7 @@ class GetTranslation:
             try:
                 reply = yield from self._reply(sent)
             except RefusedCall as refused:
-                if self.asks_for_all and limit and TOO_MANY_RESULTS in str(refused):
+                if self._asks_for_all and limit and TOO_MANY_RESULTS in str(refused):
                     lower = (maximum_results(str(refused)) or (limit + offset) // 2) - offset
                     if lower <= 0:
                         raise
@@ -207,18 +166,18 @@ class GetTranslation:
                     continue
                 if "generative" not in sent:
                     raise
-                reply = yield from call("Search", {key: value for key, value in sent.items() if key != "generative"})
+                reply = yield from search({key: value for key, value in sent.items() if key != "generative"})
                 reply["generativeError"] = str(refused)
-            if limit is None or len(reply["results"]) < limit:
+            if not limit or len(reply["results"]) < limit:
                 return reply
-        if self.asks_for_all:
+        if self._asks_for_all:
             Warnings.results_cut_off(len(reply["results"]) + offset)
         return reply
 
     def _reply(self, message: JsonObject) -> Flow[JsonObject]:
         """Send a search. If the reply is too large for a message, read it in parts."""
         try:
-            return (yield from call("Search", message))
+            return (yield from search(message))
         except ReplyTooLargeError:
             if not message.keys().isdisjoint({"boost", "generative", "groupBy", "rerank"}):
                 raise
@@ -229,139 +188,130 @@ class GetTranslation:
         metadata: JsonObject = message.get("metadata") or {}
         vectors = {key: metadata[key] for key in metadata if key in _VECTORS}
         others = {key: metadata[key] for key in metadata if key not in _VECTORS}
-        reply = yield from call("Search", {**message, "properties": {}, "metadata": {**others, "uuid": True}})
+        reply = yield from search({**message, "properties": {}, "metadata": {**others, "uuid": True}})
         selected = {"properties": message["properties"], "metadata": {**vectors, "uuid": True}}
-        found = yield from self._halves([result["metadata"]["id"] for result in reply["results"]], selected)
-        results: list[JsonObject] = []
-        for result in reply["results"]:
-            if (item := found.get(result["metadata"]["id"])) is not None:
-                vectors = {key: value for key, value in item["metadata"].items() if key.startswith("vector")}
-                results.append({**item, "metadata": {**result["metadata"], **vectors}})
-        return {**reply, "results": results}
+        found = yield from self._objects([result.uuid for result in reply["results"]], selected, in_halves=True)
+        kept: list[FoundObject] = [result for result in reply["results"] if result.uuid in found]
+        for result in kept:
+            vectors = {key: value for key, value in found[result.uuid].metadata.items() if key.startswith("vector")}
+            found[result.uuid].metadata = {**result.metadata, **vectors}
+        return {**reply, "results": [found[result.uuid] for result in kept]}
 
-    def _objects(self, uuids: list[str], selected: JsonObject) -> Flow[dict[str, JsonObject]]:
+    def _objects(self, uuids: list[str], more: JsonObject, *, in_halves: bool = False) -> Flow[dict[str, FoundObject]]:
         """Fetch objects by uuid, in as many parts as the size of messages needs."""
-        try:
-            reply = yield from self._fetch(uuids, **selected)
-        except ReplyTooLargeError:
-            if len(uuids) == 1:
-                raise
-            return (yield from self._halves(uuids, selected))
-        return {result["metadata"]["id"]: result for result in reply["results"]}
-
-    def _halves(self, uuids: list[str], selected: JsonObject) -> Flow[dict[str, JsonObject]]:
-        found: dict[str, JsonObject] = {}
-        middle = len(uuids) // 2
-        for half in (uuids[:middle], uuids[middle:]):
-            if half:
-                found |= yield from self._objects(half, selected)
+        found: dict[str, FoundObject] = {}
+        middle = len(uuids) // 2 if in_halves else 0
+        for part in filter(None, (uuids[:middle], uuids[middle:])):
+            try:
+                found |= {result.uuid: result for result in (yield from self._fetch(part, **more))}
+            except ReplyTooLargeError:
+                if len(part) == 1:
+                    raise
+                found |= yield from self._objects(part, more, in_halves=True)
         return found
 
-    def _found(self, limits: Sequence[int | None], **changes: Any) -> Flow[list[str]]:
+    def _found(self, limits: Sequence[int], **changes: Unpack[messages.SearchRequest]) -> Flow[list[str]]:
         """Return the uuids of the objects that the search finds."""
         message = {**self._scope, **self._search, **changes, "properties": {}, "metadata": {"uuid": True}}
         reply = yield from self._send(limits, message)
-        return [result["metadata"]["id"] for result in reply["results"]]
+        return [result.uuid for result in reply["results"]]
 
     def _results(
-        self, limits: Sequence[int | None], order: Sequence[str] = (), **changes: Any
-    ) -> Flow[list[JsonObject]]:
-        """Return the results of the search with all selected fields, in the order of `order` if it is given."""
+        self, limits: Sequence[int], order: Sequence[str] = (), **changes: Unpack[messages.SearchRequest]
+    ) -> Flow[list[FoundObject]]:
+        """Return the results of the search with all selected fields, in this order unless they are reranked."""
+        places = {} if "rerank" in self._options else {uuid: place for place, uuid in enumerate(order)}
         properties, selected = self._selected.request(0)
-        needs_uuids = order or self._sort or self._selected.size > 1
+        needs_uuids = places or (self._sort and self._is_near) or self._selected.size > 1
         metadata = {**selected, "uuid": True} if needs_uuids else selected
         message = {**self._scope, **self._search, **self._options, **changes}
         reply = yield from self._send(limits, {**message, "properties": properties, "metadata": metadata})
-        results: list[JsonObject] = reply["results"]
+        results: list[FoundObject] = reply["results"]
         if "hybridSearch" in self._search and "distance" in selected and metadata != selected:
             # Servers leave out the distances of hybrid searches that ask for uuids.
             distances = yield from self._send(limits, {**message, "properties": {}, "metadata": selected})
             for result, found in zip(results, distances["results"], strict=False):
-                result["metadata"] = {**found["metadata"], "id": result["metadata"]["id"]}
-        if order:
-            results.sort(key=lambda result: order.index(result["metadata"]["id"]))
-        for number, result in enumerate(results):
-            self._add_generated(result["metadata"], number, result.get("generative"), reply)
+                result.metadata = {**found.metadata, "id": result.uuid}
+        if places:
+            results.sort(key=lambda result: places[result.uuid])
+        self._add_generated(results, reply)
         if results and reply.get("queryProfile") is not None:
-            results[0]["metadata"]["queryProfile"] = reply["queryProfile"]
+            results[0].add_metadata(queryProfile=reply["queryProfile"])
         return results
 
-    def _add_generated(self, metadata: JsonObject, number: int, single: Any, reply: JsonObject) -> None:
-        """Add generated texts to the metadata of an object. The first object also gets the text for all objects."""
-        generative = self._options.get("generative")
-        if generative is not None and (number == 0 or "single" in generative):
-            # With groupBy, replies have an older field for the result.
-            result = reply.get("generativeGroupedResults") or {
-                "values": [{"result": reply.get("generativeGroupedResult")}]
-            }
-            grouped = result if number == 0 else None
-            metadata["generated"] = {"single": single, "grouped": grouped, "error": reply.get("generativeError")}
+    def _add_generated(self, results: list[FoundObject], reply: JsonObject) -> None:
+        """Add generated texts to the metadata of objects. The first object also gets the text for all objects."""
+        if "generative" not in self._options:
+            return
+        # With groupBy, replies have an older field for the result.
+        text = reply["generativeGroupedResults"] or {"values": [{"result": reply["generativeGroupedResult"]}]}
+        for result in results if self._options["generative"].get("single") else results[:1]:
+            grouped, error = text if result is results[0] else None, reply.get("generativeError")
+            result.add_metadata(generated={"single": result.generated, "grouped": grouped, "error": error})
 
-    def _sorted_search(self, limits: Sequence[int | None]) -> Flow[list[JsonObject]]:
+    def _sorted_search(self, limits: Sequence[int]) -> Flow[list[FoundObject]]:
         """Search, then let the server sort the objects: a message can't combine both."""
-        if limits[0] is None:
+        if not limits[0]:
             limits = [len((yield from self._found(limits, offset=self._offset)))]
-        results = yield from self._results([limit + self._offset for limit in limits if limit is not None])
-        by_uuid = {result["metadata"]["id"]: result for result in results}
+        results = yield from self._results([limit + self._offset for limit in limits])
+        by_uuid = {result.uuid: result for result in results}
         if not by_uuid:
             return []
-        names = sorted({item["path"][0] for item in self._sort})
+        names = sorted({name for item in self._sort for name in item.get("path", ())[:1]})
         properties = [name for name in names if name != "id" and name[0] != "_"]
-        reply = yield from self._fetch(
+        in_order = yield from self._fetch(
             list(by_uuid),
             sortBy=[*self._sort, self._sort[-1]],  # with one criterion, servers may drop objects that lack the property
             properties={"nonRefProperties": properties},
         )
         uuids: list[str] = []
-        for _, group in groupby(reply["results"], lambda result: result["properties"]["nonRefProps"]):
-            tied = [result["metadata"]["id"] for result in group]
+        for _, group in groupby(in_order, lambda result: result.values):
+            tied = [result.uuid for result in group]
             # Objects with equal values stay in the order of the search.
             uuids += [uuid for uuid in by_uuid if uuid in tied] if properties == names and len(tied) > 1 else tied
         page = [by_uuid[uuid] for uuid in uuids[self._offset :]]
         if "rerank" in self._options:
-            page.sort(key=lambda result: result["metadata"]["rerankScore"], reverse=True)
+            page.sort(key=lambda result: result.metadata.get("rerankScore", 0), reverse=True)
         return page
 
-    def _sorted_generation(self, limits: Sequence[int | None]) -> Flow[list[JsonObject]]:
+    def _sorted_generation(self, limits: Sequence[int]) -> Flow[list[FoundObject]]:
         """Find the sorted objects, then generate for them: a message can't combine both."""
         uuids = yield from self._found(limits, offset=self._offset, sortBy=self._sort)
         if not uuids:
             return []
-        order = [] if "rerank" in self._options else uuids
-        return (yield from self._results([len(uuids)], order, filters=uuid_filter(uuids), after=None))
+        return (yield from self._results([len(uuids)], uuids, filters=uuid_filter(uuids), after=""))
 
-    def _rows(self, selected: ClassSelection, results: list[JsonObject]) -> Flow[list[Row]]:
+    def _rows(self, selected: ClassSelection, results: list[FoundObject]) -> Flow[list[Row]]:
         """Return the objects with all their references, which may take further messages."""
-        rows: list[Row] = [[{**(result["properties"] or {}), "metadata": result["metadata"]}] for result in results]
-        uuids = [result["metadata"]["id"] for result in results]
-        for number in range(1, selected.size if results else 0):
+        replies = [results]
+        for number in range(1, selected.size):
+            uuids = [result.uuid for result in results]
             found = yield from self._objects(uuids, {"properties": selected.request(number)[0]})
-            rows = [[*row, found.get(uuid, {}).get("properties")] for row, uuid in zip(rows, uuids, strict=True)]
-        return rows
+            replies.append([found.get(uuid) or FoundObject() for uuid in uuids])
+        return list(zip(*replies, strict=True))
 
-    def _fetch(self, uuids: list[str], **more: Any) -> Flow[JsonObject]:
+    def _fetch(self, uuids: list[str], **more: Unpack[messages.SearchRequest]) -> Flow[list[FoundObject]]:
         """Send a search for objects that were found before."""
         common = {"limit": len(uuids), "filters": uuid_filter(uuids), "properties": {}, "metadata": {"uuid": True}}
-        return call("Search", {**self._scope, **common, **more})
+        return list((yield from search({**self._scope, **common, **more}))["results"])
 
-    def _groups(self, limits: Sequence[int | None]) -> Flow[list[JsonObject]]:
+    def _groups(self, limits: Sequence[int]) -> Flow[list[JsonObject]]:
         """Return the groups of a search. As in GraphQL, each is an object whose own properties are null."""
         hits = None if self._group is None else self._group.hits
         properties, metadata = ({}, {}) if hits is None else hits.request(0)
         message = {**self._scope, **self._search, **self._options, "offset": self._offset, "properties": properties}
         reply = yield from self._send(limits, {**message, "metadata": {**metadata, "uuid": True}})
-        first = self._offset if self._near else 0  # where the numbers of groups begin
-        groups: list[JsonObject] = []
-        for number, result in enumerate(reply["groupByResults"]):
-            group: JsonObject = {}
+        first = self._offset if self._is_near else 0  # where the numbers of groups begin
+        groups = [FoundObject() for _ in reply["groupByResults"]]
+        for number, (group, result) in enumerate(zip(groups, reply["groupByResults"], strict=True), first):
             if self._group is not None:
                 rows = [] if hits is None else (yield from self._rows(hits, result["objects"]))
-                group["group"] = self._group.read(first + number, result, rows)
-            if result.get("rerank") is not None:
-                group |= {"rerankScore": result["rerank"]["score"], "rerankScorePresent": True}
-            self._add_generated(group, number, {"values": [result.get("generative")]}, reply)
-            groups.append(self._selected.read([{"metadata": group}]))
-        return groups
+                group.add_metadata(group=self._group.read(number, result, rows))
+            if result["rerank"] is not None:
+                group.add_metadata(rerankScore=result["rerank"]["score"], rerankScorePresent=True)
+            group.generated = {"values": [result["generative"]]}
+        self._add_generated(groups, reply)
+        return self._selected.read([[group] for group in groups])
 
 
 def _with_scored_properties(properties: JsonObject, boost: JsonObject) -> JsonObject:
@@ -379,22 +329,17 @@ def _properties_of(message: Any) -> Iterator[str]:
         for key, value in message.items():
             if key != "property":
                 yield from _properties_of(value)
-            elif value.isidentifier() and value[0] != "_":
+            elif value and value.isidentifier() and value[0] != "_":
                 yield value
 
 
-def _sort_message(content: Any) -> JsonObject:
-    with Content("sort", content) as sort:
-        order = sort.take("order") or "asc"
-        if order not in {"asc", "desc"}:
-            raise QueryValueError(f"sort.order is {order!r}: it must be asc or desc")
-        return {"path": sort.take_list("path"), "ascending": order == "asc"}
+def _sort_message(sort: Content) -> messages.SortBy:
+    order = sort.take("order") or "asc"
+    if order not in {"asc", "desc"}:
+        raise QueryValueError(f"sort.order is {order!r}: it must be asc or desc")
+    return {"path": sort.take_list("path"), "ascending": order == "asc"}
 
 
-def _group_by_message(content: Any) -> JsonObject:
-    with Content("groupBy", content) as group_by:
-        return {
-            "path": group_by.take_list("path"),
-            "numberOfGroups": group_by.take_int("groups"),
-            "objectsPerGroup": group_by.take_int("objectsPerGroup"),
-        }
+def _group_by_message(group_by: Content) -> messages.GroupBy:
+    groups, objects = group_by.take_int("groups") or 0, group_by.take_int("objectsPerGroup") or 0
+    return {"path": group_by.take_list("path"), "numberOfGroups": groups, "objectsPerGroup": objects}

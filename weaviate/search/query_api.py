@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING, Any
 
 from graphql import GraphQLError
 
-from weaviate.connect.message_api import MessagesUnavailableError
+from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MessagesUnavailableError
 from weaviate.connect.operations import decode_object, unexpected_status
 from weaviate.exceptions import WeaviateQueryError
 from weaviate.gql.execute import QueryText, post_graphql
 from weaviate.gql.validation import SchemaCheck
+from weaviate.search.graphql_errors import name_errors
 from weaviate.search.introspection import answer_introspection, is_introspection
-from weaviate.search.names import name_errors
 from weaviate.search.thresholds import read_whole
 from weaviate.search.translation import Translation, answer_document
 
@@ -32,13 +32,11 @@ _NO_MESSAGES = "the server accepts no search messages"
 class QueryApi:
     """Sends the queries of one client, and remembers which APIs its server has.
 
-    With "auto", messages answer the queries that take one of them, because that is faster, and those that GraphQL can't
-    answer whole. GraphQL answers the others while the server has it. `is_local` is True for local mode, which returns
-    all objects within a distance at once.
+    With "auto", `FIRST_CHOICE` decides while the server has both. `is_local` is True for local mode, which returns all
+    objects within a distance at once.
     """
 
     def __init__(self, connection: BaseConnection, *, is_local: bool = False) -> None:
-        self._connection = connection
         self._apis = connection.apis
         self._is_local = is_local
         self._names = known_names()
@@ -56,7 +54,7 @@ class QueryApi:
         response = yield from post_graphql(query, operation_name)
         reason = graphql_refusal(response)
         self._apis.has_graphql = reason is None
-        if reason is None or (response.status_code == 403 and not self._connection.has_message_api):
+        if reason is None or (response.status_code == 403 and self._apis.release < FIRST_WITH_MESSAGES):
             answer = decode_object(response, "Query")
             return (yield from self._whole(query, answer, operation_name))
         if self._apis.choice == "graphql":
@@ -80,13 +78,13 @@ class QueryApi:
 
     def _preferred_translation(self, query: QueryLike, operation_name: str | None) -> Translation | None:
         """Translate a query if messages are the first choice for it."""
-        if not self._connection.takes_messages:
+        if not self._apis.has_messages:
             return None
         try:
             translation = Translation(query.ast(), operation_name=operation_name)
         except (GraphQLError, WeaviateQueryError):
             return None  # GraphQL may have an answer
-        return translation if translation.is_best_by_messages or not self._apis.has_graphql else None
+        return translation if not self._apis.has_graphql or translation.is_best_by_messages else None
 
 
 _THRESHOLD = re.compile("distance|certainty")

@@ -6,21 +6,22 @@ from dataclasses import replace
 from itertools import zip_longest
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from weaviate.connect.floats import read_all_floats
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.search.additional_fields import AdditionalFields
 from weaviate.search.fields import Selection, merged, select, select_from
-from weaviate.search.plain_rows import PlainRows
-from weaviate.search.reply_values import inner, inner_list, property_value
+from weaviate.search.replies import FoundObject
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
+    from weaviate.connect.protobuf import messages
     from weaviate.search.fields import Field
     from weaviate.types import JsonObject
 
-Row: TypeAlias = "Sequence[JsonObject | None]"
-"""One object in the replies to all messages of a query; None where a reply does not have it."""
+Row: TypeAlias = "Sequence[FoundObject]"
+"""One object in the replies to all messages of a query. It is empty where a reply does not have it."""
 
 _WHOLE = frozenset(
     {
@@ -31,6 +32,7 @@ _WHOLE = frozenset(
 )
 """Fields of geo coordinates and phone numbers, which a message can only request as a whole."""
 
+_TYPES = {"geoValue": "GeoCoordinatesObj", "phoneValue": "PhoneNumberObj"}
 _GROUP_FIELDS = frozenset({"__typename", "count", "groupedBy", "hits", "id", "maxDistance", "minDistance"})
 
 
@@ -52,7 +54,9 @@ class ClassSelection:
         self._references: list[_References] = []
         fields = selection.of(class_name).fields
         self._names = {field.key: field.name for field in fields}
-        self._columns = [(field.key, self._column(field, class_name)) for field in fields]
+        self._empty: JsonObject = dict.fromkeys(self._names)
+        self._has_aliases = any(field.key != field.name for field in fields)
+        self._computed = [(field.key, read) for field in fields if (read := self._column(field, class_name))]
         self._again = {
             name: small
             for name, fields in self._properties.items()
@@ -60,23 +64,15 @@ class ClassSelection:
         }
         self.size = max(_distribute(self._references), 2 if self._again else 1)
 
-    def plain(self) -> PlainRows | None:
-        """Return a faster reader for rows without references and selected parts of nested objects, else None."""
-        if self._references or any(self._properties.values()) or self._is_reference:
-            return None
-        names = {key: name for key, name in self._names.items() if name in self._properties}
-        has_all = names.keys() | {"_additional"} >= self._names.keys() and len(set(names.values())) == len(names)
-        return PlainRows(names, self.additional, list(self._names)) if has_all else None
-
     @property
     def classes(self) -> set[str]:
         """Return the classes that the references lead to, at any depth."""
         return {name for references in self._references for name in references.classes}
 
-    def request(self, number: int) -> tuple[JsonObject, JsonObject]:
+    def request(self, number: int) -> tuple[messages.PropertiesRequest, messages.MetadataRequest]:
         """Return the properties and the metadata to request with the message of this number."""
-        properties: JsonObject = {}
-        metadata: JsonObject = {}
+        properties: messages.PropertiesRequest = {}
+        metadata: messages.MetadataRequest = {}
         if number == 0:
             properties = _properties_request(self._properties)
             if self.additional is not None:
@@ -86,42 +82,52 @@ class ClassSelection:
         found = [request for references in self._references if (request := references.request(number)) is not None]
         if found:
             properties["refProperties"] = found
-        if not self._is_reference:
-            _share_metadata(found)
+            if not self._is_reference:
+                _share_metadata(found)
         return properties, metadata
 
-    def read(self, row: Row) -> JsonObject:
-        """Return the object as GraphQL does."""
-        first = row[0] or next(part for part in row if part is not None)
-        values: JsonObject = inner(inner(first, "nonRefProps"), "fields")
-        metadata: JsonObject = inner(first, "metadata")
-        return {key: read(row, values, metadata) for key, read in self._columns}
+    def read(self, rows: Sequence[Row]) -> list[JsonObject]:
+        """Return the objects as GraphQL does."""
+        if self.additional is not None and self.additional.named("vector"):
+            found = [row[0] for row in rows if row[0].metadata.get("vectorBytes")]
+            vectors = read_all_floats([item.metadata["vectorBytes"] for item in found])
+            for item, vector in zip(found, vectors, strict=True):
+                item.add_metadata(vector=vector)
+        empty = self._empty
+        objects = [empty | row[0].values for row in rows]
+        if self._has_aliases or sum(map(len, objects)) > len(empty) * len(rows):  # a boost requests more properties
+            objects = [{key: row[0].values.get(name) for key, name in self._names.items()} for row in rows]
+        for key, read in self._computed:
+            for values, row in zip(objects, rows, strict=True):
+                values[key] = read(row)
+        return objects
 
-    def _column(self, field: Field, class_name: str) -> Callable[[Row, JsonObject, JsonObject], Any]:
+    def _column(self, field: Field, class_name: str) -> Callable[[Row], Any] | None:
+        """Note what to request for a field. Return its reader, or None if replies have the value as it is."""
         name, selection = field.name, field.selection
         if name == "__typename":
-            return lambda _row, _values, _metadata: self._type
+            return lambda _: self._type
         if selection is None:
             self._properties.setdefault(name, [])
-            return lambda _row, values, _metadata: property_value(values.get(name))
+            return None
         if name == "_additional":
             additional = self.additional = AdditionalFields(selection, self._type, is_reference=self._is_reference)
-            return lambda _row, _values, metadata: additional.read(metadata)
+            return lambda row: additional.read(row[0].metadata)
         if selection.by_class:
-            references = _References(name, selection)
-            self._references.append(references)
-            return lambda row, _values, _metadata: references.read(row)
+            self._references.append(_References(name, selection))
+            return self._references[-1].read
         if all(item.name == "__typename" for item in selection.fields):
-            # It has a value for objects only: for references GraphQL gives null as well.
-            return lambda _row, _values, _metadata: None
+            return lambda _: None  # it has a value for objects only: for references GraphQL gives null as well
         self._properties.setdefault(name, []).extend(selection.fields)
-        return lambda row, values, _metadata: _selected(
-            selection, values.get(name), class_name, name, self._rest(row, name)
-        )
 
-    def _rest(self, row: Row, name: str) -> JsonObject | None:
-        """Return what the second message has of a property."""
-        return inner(inner(row[1], "nonRefProps"), "fields").get(name) if name in self._again else None
+        def read_nested(row: Row) -> Any:
+            value, kind = row[0].values.get(name), row[0].kinds.get(name)
+            if name in self._again and len(row) > 1:
+                value = _united(value, row[1].values.get(name))
+            type_name = f"{class_name}{name}{_TYPES[kind]}" if kind else f"{class_name}_{name}_object"
+            return _selected_fields(selection, value, type_name)
+
+        return read_nested
 
 
 class _References:
@@ -135,7 +141,7 @@ class _References:
         self.start = 0
         self.size = sum(target.size for target in self._targets.values())
 
-    def request(self, number: int) -> JsonObject | None:
+    def request(self, number: int) -> messages.RefPropertiesRequest | None:
         """Return the references to request with the message of this number, None for none."""
         number -= self.start
         for class_name, target in self._targets.items():
@@ -155,18 +161,14 @@ class _References:
         found: list[JsonObject] | None = None
         start = self.start
         for class_name, target in self._targets.items():
-            parts = [_references_of(part, self.name) for part in row[start : start + target.size]]
+            parts = [part.references.get(self.name) for part in row[start : start + target.size]]
             start += target.size
             if any(part is not None for part in parts):
-                rows = zip_longest(*(part or () for part in parts))
-                found = (found or []) + [self._read_one(class_name, target, referenced) for referenced in rows]
+                rows = list(zip_longest(*(part or () for part in parts), fillvalue=FoundObject()))
+                if others := {item.class_name for part in parts for item in part or ()} - {class_name}:
+                    raise QueryValueError(f"{self.name} refers to objects of {min(others)}, never of {class_name}")
+                found = (found or []) + target.read(rows)
         return found
-
-    def _read_one(self, class_name: str, target: ClassSelection, row: Row) -> JsonObject:
-        found = next(part["targetCollection"] for part in row if part is not None)
-        if found != class_name:
-            raise QueryValueError(f"{self.name} refers to objects of {found}, never of {class_name}")
-        return target.read(row)
 
 
 def _distribute(references: Sequence[_References]) -> int:
@@ -187,7 +189,7 @@ def _distribute(references: Sequence[_References]) -> int:
     return size
 
 
-def _share_metadata(references: Iterable[JsonObject]) -> None:
+def _share_metadata(references: Iterable[Any]) -> None:
     """Ask for the same metadata of all references to a class: servers give an object that is reached in several ways
     only what one of them asks for."""
     by_class: dict[str, list[JsonObject]] = {}
@@ -195,23 +197,16 @@ def _share_metadata(references: Iterable[JsonObject]) -> None:
     def collect(requests: Iterable[JsonObject]) -> None:
         for request in requests:
             by_class.setdefault(request["targetCollection"], []).append(request)
-            collect(inner_list(request["properties"], "refProperties"))
+            collect(request["properties"].get("refProperties", ()))
 
     collect(references)
     for requests in by_class.values():
-        vectors = {name: None for request in requests for name in inner_list(request["metadata"], "vectors")}
+        vectors = {name: None for request in requests for name in request["metadata"].get("vectors", ())}
         shared = {key: value for request in requests for key, value in request["metadata"].items()}
         if vectors:
             shared["vectors"] = list(vectors)
         for request in requests:
             request["metadata"] = shared
-
-
-def _references_of(part: JsonObject | None, name: str) -> Sequence[JsonObject] | None:
-    for reference in inner_list(part, "refProps"):
-        if reference["propName"] == name:
-            return inner_list(reference, "properties")
-    return None
 
 
 class GroupSelection:
@@ -235,7 +230,7 @@ class GroupSelection:
             "id": number,
             "count": result["numberOfObjects"],
             "groupedBy": {"path": self._path, "value": result["name"]},
-            "hits": [] if self.hits is None else [self.hits.read(row) for row in rows],
+            "hits": [] if self.hits is None else self.hits.read(rows),
             "maxDistance": result["maxDistance"],
             "minDistance": result["minDistance"],
         }
@@ -247,16 +242,16 @@ class GroupSelection:
         return select_from(value, field.selection.fields, f"{self._type}GroupedBy")
 
 
-def _properties_request(properties: Mapping[str, list[Field]]) -> JsonObject:
+def _properties_request(properties: Mapping[str, list[Field]]) -> messages.PropertiesRequest:
     """Return the request for properties and their selected fields."""
     names: list[str] = []
-    objects: list[JsonObject] = []
+    objects: list[messages.ObjectPropertiesRequest] = []
     for name, fields in properties.items():
         if all(field.name in _WHOLE for field in fields) or any(map(_has_capital, fields)):
             names.append(name)
         else:
             objects.append(_object_request(name, fields))
-    return _without_empty({"nonRefProperties": names, "objectProperties": objects})
+    return {"nonRefProperties": names, "objectProperties": objects}
 
 
 def _has_capital(field: Field) -> bool:
@@ -277,7 +272,7 @@ def _without_capitals(fields: Iterable[Field]) -> list[Field]:
     return small
 
 
-def _object_request(name: str, fields: Iterable[Field]) -> JsonObject:
+def _object_request(name: str, fields: Iterable[Field]) -> messages.ObjectPropertiesRequest:
     """Return the request for the fields of a nested object, at any depth."""
     plain: dict[str, None] = {}
     nested: dict[str, list[Field]] = {}
@@ -286,36 +281,14 @@ def _object_request(name: str, fields: Iterable[Field]) -> JsonObject:
             nested.setdefault(field.name, []).extend(field.selection.fields)
         elif field.name != "__typename":
             plain[field.name] = None
-    return _without_empty(
-        {
-            "propName": name,
-            "primitiveProperties": list(plain),
-            "objectProperties": [_object_request(*item) for item in nested.items()],
-        }
-    )
-
-
-def _without_empty(message: JsonObject) -> JsonObject:
-    return {key: value for key, value in message.items() if value}
-
-
-_TYPES = {"geoValue": "GeoCoordinatesObj", "phoneValue": "PhoneNumberObj"}
-
-
-def _selected(
-    selection: Selection, value: JsonObject | None, class_name: str, name: str, rest: JsonObject | None
-) -> Any:
-    """Return the selected fields of a property. `rest` has some of them if `value` does not."""
-    kind = next(iter(value or {}), "")
-    type_name = f"{class_name}{name}{_TYPES[kind]}" if kind in _TYPES else f"{class_name}_{name}_object"
-    found = property_value(value)
-    return _selected_fields(selection, found if rest is None else _united(found, property_value(rest)), type_name)
+    objects = [_object_request(*item) for item in nested.items()]
+    return {"propName": name, "primitiveProperties": list(plain), "objectProperties": objects}
 
 
 def _united(value: Any, rest: Any) -> Any:
     """Return a nested object or a list of them with the fields of both, at any depth."""
     if is_list(value) and is_list(rest):
-        return [_united(*pair) for pair in zip(value, rest, strict=False)]
+        return list(map(_united, value, rest))
     if is_object(value) and is_object(rest):
         return value | {key: _united(value.get(key), item) for key, item in rest.items()}
     return value if rest is None else rest

@@ -22,7 +22,7 @@ from graphql.language import (
 from weaviate.connect.message_api import TOO_MANY_RESULTS, maximum_results
 from weaviate.gql.document import argument_node, int_node
 from weaviate.gql.execute import QueryDocument
-from weaviate.search.reply_values import inner
+from weaviate.search.replies import inner
 from weaviate.types import is_object
 from weaviate.warnings import Warnings
 

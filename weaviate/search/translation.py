@@ -13,8 +13,7 @@ from weaviate.exceptions import (
 )
 from weaviate.search.aggregate_queries import AggregateTranslation
 from weaviate.search.fields import selected_fields
-from weaviate.search.graphql_errors import error_of
-from weaviate.search.names import all_name_errors, has_all_values
+from weaviate.search.graphql_errors import all_name_errors, error_of, has_all_values
 from weaviate.search.object_queries import GetTranslation
 
 if TYPE_CHECKING:
@@ -32,6 +31,16 @@ _ROOTS: dict[str, type[AggregateTranslation | GetTranslation]] = {
     "Aggregate": AggregateTranslation,
     "Get": GetTranslation,
 }
+
+FIRST_CHOICE = {
+    "all objects within a distance": "messages",  # GraphQL cuts them off
+    "boost or mmr": "messages",  # GraphQL has neither
+    "hybrid search by a multi-vector": "messages",  # nor this
+    "several or invalid queries": "graphql",  # one request, and the server's own errors
+    "several messages": "graphql",  # one request
+    "generated texts": "graphql",  # it keeps the texts of other objects if one fails
+}
+"""The API for a query with `query_api="auto"`. The first row that applies decides. Without one, messages answer."""
 
 
 def answer_document(
@@ -79,18 +88,23 @@ class Translation:
 
     @property
     def is_best_by_messages(self) -> bool:
-        """Return True if one message answers the document, or if GraphQL can't answer it whole."""
+        """True if messages are the first choice on a server that has both APIs."""
         queries = [query for root in self._queries.values() for query in root.values()]
-        if any(isinstance(query, GetTranslation) and query.needs_messages for query in queries):
-            return True
-        return len(queries) == 1 and not isinstance(queries[0], QueryValueError) and queries[0].takes_one_message
+        gets = [query.traits() for query in queries if isinstance(query, GetTranslation)]
+        traits = {trait for each in gets for trait, applies in each.items() if applies}
+        if len(queries) != 1 or isinstance(queries[0], QueryValueError):
+            traits.add("several or invalid queries")
+        return not traits or next(api for trait, api in FIRST_CHOICE.items() if trait in traits) == "messages"
 
     def answer(self, names: SchemaCheck[JsonObject] | None = None) -> Flow[JsonObject]:
         """Send the messages, and return `{"data": ..., "errors": [...]}` as GraphQL has it.
 
         If a query fails, or a selected field has no value, `names` finds out whether it exists.
         """
-        data, errors = yield from self._send()
+        data: JsonObject = {}
+        errors: list[JsonObject] = []
+        for root in self._roots:
+            data[root.key] = yield from self._answer(root, errors)
         if names is not None and (errors or not self._has_all_values(data)):
             unknown = yield from _unknown_names(self._document, names, is_refused=bool(errors))
             if unknown:
@@ -108,13 +122,6 @@ class Translation:
             field.selection is None or (field.name[0].isupper() and has_all_values(field.selection, found))
             for field, found in queries
         )
-
-    def _send(self) -> Flow[tuple[JsonObject, list[JsonObject]]]:
-        data: JsonObject = {}
-        errors: list[JsonObject] = []
-        for root in self._roots:
-            data[root.key] = yield from self._answer(root, errors)
-        return data, errors
 
     def _answer(self, root: Field, errors: list[JsonObject]) -> Flow[Any]:
         """Return the answers of the queries below a root field. A rejected query is null and adds an error."""

@@ -40,7 +40,7 @@ class Batch(RuleBasedStateMachine):
     def add_object(self, number, tenant, value):
         uuid = str(UUID(int=number))
         payload, plain = encode_object(
-            {"value": value}, "Article", uuid, None, tenant, as_message=self.connection.takes_messages
+            {"value": value}, "Article", uuid, None, tenant, as_message=self.connection.apis.has_messages
         )
         self.queue.add("object", "Article", uuid, tenant, payload, None, plain)
         self.items.append(self.queue._waiting["object"][-1])
@@ -48,7 +48,7 @@ class Batch(RuleBasedStateMachine):
     @rule(source=numbers, to=numbers, tenant=tenants)
     def add_reference(self, source, to, tenant):
         uuid, target = str(UUID(int=source)), ("Article", str(UUID(int=to)))
-        payload = encode_reference(uuid, "Article", "by", target, tenant, as_message=self.connection.takes_messages)
+        payload = encode_reference(uuid, "Article", "by", target, tenant, as_message=self.connection.apis.has_messages)
         self.queue.add("reference", "Article", uuid, tenant, payload, target)
         self.items.append(self.queue._waiting["reference"][-1])
 
