@@ -31,7 +31,7 @@ assert sum(len(batch.{form}()) for batch in export) == {objects}
 """
 ITERATOR = """
 import weaviate
-with weaviate.connect_to_local(port={port}, grpc_port={grpc_port}) as client:
+with weaviate.connect_to_local(port={port}, grpc_port={grpc_port}, skip_init_checks=True) as client:
     articles = client.collections.get("Article").iterator(include_vector=True)
     assert sum(len(article.vector["default"]) == {dimensions} for article in articles) == {objects}
 """

@@ -76,6 +76,7 @@ def _ours(url: str, name: str, vectors: list[list[float]]) -> dict[str, Callable
         "1000 rows": lambda: rows(1000).do(),
         "10 rows near a vector": lambda: rows(10).with_near_vector(near).do(),
         "100 rows with vectors": lambda: rows(100).with_additional("vector").do(),
+        "1000 rows with vectors": lambda: rows(1000).with_additional("vector").do(),
         "count": lambda: client.query.aggregate("Article").with_meta_count().do(),
         "1000 searches, 50 at once": search_in_threads if name == "v3" else lambda: asyncio.run(search_at_once()),
         "import of 20000 objects": import_objects,
@@ -86,7 +87,7 @@ def _version_4(url: str, grpc_port: int, vectors: list[list[float]]) -> dict[str
     weaviate, data = import_module("weaviate"), import_module("weaviate.classes.data")
     host, _, port = url.removeprefix("http://").partition(":")
     address = (host, int(port), False, host, grpc_port, False)
-    client = weaviate.connect_to_custom(*address)
+    client = weaviate.connect_to_custom(*address, skip_init_checks=True)
     articles, imported = client.collections.use("Article"), client.collections.use("Imported")
 
     def import_objects() -> None:
@@ -97,7 +98,7 @@ def _version_4(url: str, grpc_port: int, vectors: list[list[float]]) -> dict[str
                 sys.exit("insert_many failed")
 
     async def search_at_once() -> None:
-        async with weaviate.use_async_with_custom(*address) as many:
+        async with weaviate.use_async_with_custom(*address, skip_init_checks=True) as many:
             query = many.collections.use("Article").query
             await _in_flight(lambda: query.near_vector(vectors[0], limit=10, return_properties=FIELDS))
 
@@ -107,6 +108,9 @@ def _version_4(url: str, grpc_port: int, vectors: list[list[float]]) -> dict[str
         "10 rows near a vector": lambda: articles.query.near_vector(vectors[0], limit=10, return_properties=FIELDS),
         "100 rows with vectors": lambda: articles.query.fetch_objects(
             limit=100, return_properties=FIELDS, include_vector=True
+        ),
+        "1000 rows with vectors": lambda: articles.query.fetch_objects(
+            limit=1000, return_properties=FIELDS, include_vector=True
         ),
         "count": lambda: articles.aggregate.over_all(total_count=True),
         "1000 searches, 50 at once": lambda: asyncio.run(search_at_once()),

@@ -113,6 +113,33 @@ def test_objects_are_those_of_iterate(client, make_class, where, has_references)
     assert set(third.values()) == {None, str(UUID(int=3))}
 
 
+@pytest.mark.since("1.30")
+@pytest.mark.filterwarnings("ignore:The property .* has the integer")
+@pytest.mark.parametrize("where", [None, EVERYTHING], ids=["all", "filter"])
+@pytest.mark.parametrize("inner_type", ["text", "blob"])
+def test_unusual_values_are_those_of_iterate_on_every_page(client, make_class, where, inner_type):
+    nested = [{"name": "Content", "dataType": [inner_type]}, {"name": "tags", "dataType": ["text[]"]}]
+    name = make_class(*properties(), {"name": "file", "dataType": ["object"], "nestedProperties": nested})
+    unusual = [
+        {},
+        FULL,
+        EMPTY,
+        {"title": "", "words": 0, "price": 5e20, "place": {"latitude": 0, "longitude": 0}},
+        {"words": 2**63 - 1},
+        {"sizes": [2**62, 2**63 - 1]},
+        {"part": {"size": 2**63 - 1}},
+        {"call": {"input": "123", "defaultCountry": "de"}},
+        {"file": {"Content": "aGFsbG8=", "tags": []}},
+        {"file": {}},
+    ]
+    for number, values in enumerate(unusual, 1):
+        client.data_object.create(values, name, uuid=UUID(int=number), vector=[0.1, number])
+
+    objects = client.data_object.export(name, where=where, vectors=True, batch_size=1, parallel=1).to_dicts()
+
+    assert by_id(objects) == list(client.data_object.iterate(name, include=["vector"]))
+
+
 @pytest.mark.parametrize("where", [None, EVERYTHING], ids=["all", "filter"])
 def test_a_class_without_objects(client, make_class, where):
     name = make_class({"name": "words", "dataType": ["int"]})

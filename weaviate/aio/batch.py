@@ -156,9 +156,7 @@ class AsyncBatch:
         await self._engine.wait_for_room()
         identity = random_uuid() if uuid is None else get_valid_uuid(uuid)
         name, properties = class_and_properties(data_object, class_name, tenant)
-        payload, plain = encode_object(
-            properties, name, identity, vector, tenant, as_message=self._engine.uses_messages
-        )
+        payload, plain = encode_object(properties, name, identity, vector, tenant, as_message=self._engine.as_message)
         if self._engine.errors:
             self._raise_instead_of_adding("object", name, identity, tenant, payload)
         if self._last_shard != (name, tenant):
@@ -189,7 +187,7 @@ class AsyncBatch:
         to_uuid, to_class = uuid_and_class(to_object_uuid, to_object_class_name, tenant)
         target = (optional_class(to_class, "to_object_class_name"), to_uuid)
         payload = encode_reference(
-            source, name, reference_name(from_property_name), target, tenant, as_message=self._engine.uses_messages
+            source, name, reference_name(from_property_name), target, tenant, as_message=self._engine.as_message
         )
         if self._engine.errors:
             self._raise_instead_of_adding("reference", name, source, tenant, payload)
@@ -227,19 +225,12 @@ class AsyncBatch:
         `options`: how to read a file: `detect_types`, `rename`, `columns`, `encoding`, `separator`, `decimal`, `null`
         and `skip_lines`. They are those of the command `weaviate import`.
         """
-        from weaviate.batch.bulk import import_objects_async
+        from weaviate.batch.bulk import BulkImport, import_objects_async
 
-        self._shards[Shard(class_name_of(class_name), tenant)] = None
+        name, engine = class_name_of(class_name), TaskEngine(self._connection, self._engine.settings)
+        self._shards[Shard(name, tenant)] = None
         return await import_objects_async(
-            TaskEngine(self._connection, self._engine.settings),
-            objects,
-            class_name,
-            uuid=uuid,
-            vector=vector,
-            tenant=tenant,
-            progress=progress,
-            total=total,
-            options=options,
+            engine, BulkImport(engine, objects, name, uuid, vector, tenant, progress, total, options)
         )
 
     async def delete_objects(

@@ -5,59 +5,44 @@ from __future__ import annotations
 import asyncio
 import time
 import warnings
-from collections.abc import AsyncIterable
+from collections.abc import Sized
 from dataclasses import dataclass, field
 from os import PathLike
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import class_name_of, count_text
+from weaviate.arguments import count_text
 from weaviate.batch.delivery import extend_message
-from weaviate.batch.import_rows import count_rows, read_object, read_part, read_rows, readable
+from weaviate.batch.import_rows import read_object, read_part, read_rows, readable
 from weaviate.batch.item_encoding import encode_object
 from weaviate.batch.results import FailedItem, ImportResult
-from weaviate.batch.tables import TablePart
 from weaviate.data.objects import mark_stored
 from weaviate.exceptions import BatchError, WeaviateBaseError
 from weaviate.files.import_file import ImportFile, find_class
+from weaviate.files.tables import TablePart
 from weaviate.progress import progress_bar
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import AsyncIterator, Callable, Iterable
     from contextlib import AbstractContextManager
 
     from weaviate.batch.engine import Engine
-    from weaviate.batch.import_rows import AsyncObjects, Objects, Source, VectorSource
+    from weaviate.batch.import_rows import Source, VectorSource
     from weaviate.batch.task_engine import TaskEngine
     from weaviate.batch.thread_engine import ThreadEngine
     from weaviate.files.records import FileOptions
-    from weaviate.types import ClassName
+    from weaviate.types import JsonObject
 
 _CAN_NOT_BE_SENT = (TypeError, ValueError, LookupError, AttributeError)
 
 
-def import_objects(
-    engine: ThreadEngine,
-    objects: Objects,
-    class_name: ClassName,
-    *,
-    uuid: Source,
-    vector: VectorSource,
-    tenant: str | None,
-    progress: bool | None,
-    total: int | None,
-    options: FileOptions,
-) -> ImportResult:
+def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
     """Send all objects with an engine that is used for nothing else."""
-    name = class_name_of(class_name)
-    if isinstance(objects, (str, PathLike)):
-        definition = engine.connection.run(find_class(name))
-        objects = file = ImportFile(objects, name, definition, uuid=uuid, vector=vector, tenant=tenant, options=options)
+    if run.is_file:
+        file = run.open_file(engine.connection.run(find_class(run.class_name)))
         engine.connection.run(file.start())
-        uuid, vector = file.uuid, file.vector
-    run = _Import(engine, name, uuid, vector, tenant)
-    rows = read_rows(objects, name, uuid, vector)
+    rows = run.rows()
     try:
-        with run.progress_bar(objects, total, wanted=progress) as advance:
+        with run.progress_bar() as advance:
             for item in rows:
                 engine.wait_for_room()
                 advance(run.add(item))
@@ -72,42 +57,17 @@ def import_objects(
     return run.report()
 
 
-async def import_objects_async(
-    engine: TaskEngine,
-    objects: AsyncObjects,
-    class_name: ClassName,
-    *,
-    uuid: Source,
-    vector: VectorSource,
-    tenant: str | None,
-    progress: bool | None,
-    total: int | None,
-    options: FileOptions,
-) -> ImportResult:
+async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportResult:
     """`import_objects` for asyncio."""
-    name = class_name_of(class_name)
-    if isinstance(objects, (str, PathLike)):
-        definition = await engine.connection.run(find_class(name))
-        objects = file = await asyncio.to_thread(
-            ImportFile, objects, name, definition, uuid=uuid, vector=vector, tenant=tenant, options=options
-        )
+    if run.is_file:
+        file = await asyncio.to_thread(run.open_file, await engine.connection.run(find_class(run.class_name)))
         await engine.connection.run(file.start())
-        uuid, vector = file.uuid, file.vector
-    run = _Import(engine, name, uuid, vector, tenant)
-    rows = objects if isinstance(objects, AsyncIterable) else read_rows(objects, name, uuid, vector)
+    rows: Any = run.objects if hasattr(run.objects, "__aiter__") else _async_rows(run.rows())
     try:
-        with run.progress_bar(objects, total, wanted=progress) as advance:
-
-            async def add(item: Any) -> None:
+        with run.progress_bar() as advance:
+            async for item in rows:
                 await engine.wait_for_room()
                 advance(run.add(item))
-
-            if isinstance(rows, AsyncIterable):
-                async for item in rows:
-                    await add(item)
-            else:
-                for item in rows:
-                    await add(item)
         await engine.flush()
         run.raise_failures()
     except BaseException as error:
@@ -119,23 +79,47 @@ async def import_objects_async(
     return run.report()
 
 
+async def _async_rows(rows: Iterable[Any]) -> AsyncIterator[Any]:
+    for row in rows:
+        yield row
+
+
 @dataclass(slots=True)
-class _Import:
+class BulkImport:
     """Encodes and queues the objects of an import, and reports the result."""
 
     engine: Engine
+    objects: Any
     class_name: str
     uuid: Source
     vector: VectorSource
     tenant: str | None
+    progress: bool | None
+    total: int | None
+    options: FileOptions
     read: int = 0
     started: float = field(default_factory=time.monotonic)
 
-    def progress_bar(
-        self, objects: AsyncObjects, total: int | None, *, wanted: bool | None
-    ) -> AbstractContextManager[Callable[[int], None]]:
+    @property
+    def is_file(self) -> bool:
+        """True if the objects are given by a path."""
+        return isinstance(self.objects, (str, PathLike))
+
+    def open_file(self, definition: JsonObject | None) -> ImportFile:
+        """Read a file in advance, which decides where uuids and vectors come from."""
+        given: JsonObject = {"uuid": self.uuid, "vector": self.vector, "tenant": self.tenant, "options": self.options}
+        file = ImportFile(self.objects, self.class_name, definition, **given)
+        self.objects, self.uuid, self.vector = file, file.uuid, file.vector
+        return file
+
+    def rows(self) -> Iterable[Any]:
+        """Return the objects, or the parts of a table."""
+        return read_rows(self.objects, self.class_name, self.uuid, self.vector)
+
+    def progress_bar(self) -> AbstractContextManager[Callable[[int], None]]:
         """Show a progress bar. It needs the number of objects, which is only found out if it is shown."""
-        return progress_bar(f"Importing {self.class_name}", total or (lambda: count_rows(objects)), wanted=wanted)
+        total = self.total or (lambda: len(self.objects) if isinstance(self.objects, Sized) else None)
+        return progress_bar(f"Importing {self.class_name}", total, wanted=self.progress)
 
     def add(self, item: Any) -> int:
         """Queue an object, or the rows of a table, and return how many these are. Raises errors of earlier requests.
@@ -157,7 +141,7 @@ class _Import:
         return size
 
     def _add_part(self, part: TablePart) -> None:
-        name, tenant, as_message = self.class_name, self.tenant, self.engine.uses_messages
+        name, tenant, as_message = self.class_name, self.tenant, self.engine.as_message
         encoded = [
             (uuid, *encode_object(properties, name, uuid, vector, tenant, "properties", as_message=as_message))
             for properties, uuid, vector in read_part(part, name, tenant, self.uuid, self.vector)
@@ -166,30 +150,19 @@ class _Import:
         self.engine.queue.add_objects(name, tenant, encoded)
 
     def _add_object(self, item: Any) -> None:
-        index = self.read
+        name, tenant, as_message = self.class_name, self.tenant, self.engine.as_message
+        index, uuid = self.read, ""
         self.read += 1
-        uuid = ""
         try:
-            properties, uuid, vector = read_object(item, self.class_name, self.tenant, self.uuid, self.vector)
-            payload, plain = encode_object(
-                properties,
-                self.class_name,
-                uuid,
-                vector,
-                self.tenant,
-                "properties",
-                as_message=self.engine.uses_messages,
-            )
+            properties, uuid, vector = read_object(item, name, tenant, self.uuid, self.vector)
+            payload, plain = encode_object(properties, name, uuid, vector, tenant, "properties", as_message=as_message)
         except _CAN_NOT_BE_SENT as error:
             reason = f"objects[{index}] can't be sent: {type(error).__name__}: {error}"
-            given = {"class": self.class_name, "properties": readable(item)}
-            failed = FailedItem(
-                "object", self.class_name, uuid, self.tenant, given, reason, None, 0, stored=False, index=index
-            )
-            self.engine.queue.add_failed(failed)
+            given = {"class": name, "properties": readable(item)}
+            self.engine.queue.add_failed(FailedItem("object", name, uuid, tenant, given, reason, None, 0, False, index))
             return
         mark_stored(item, uuid)
-        self.engine.queue.add("object", self.class_name, uuid, self.tenant, payload, None, plain)
+        self.engine.queue.add("object", name, uuid, tenant, payload, None, plain)
 
     def raise_failures(self) -> None:
         """Raise errors of requests, and `BatchError` for objects that were not stored, if the batch is set to."""

@@ -19,7 +19,8 @@ from weaviate.connect.message_api import batch_errors, is_from_message_api, may_
 from weaviate.connect.operations import unexpected_status
 from weaviate.connect.retry import TRANSIENT_STATUSES, RetryPolicy, will_pass
 from weaviate.connect.transport import Timeouts
-from weaviate.data.objects import get_object, is_same_object, object_exists
+from weaviate.data.comparison import is_same_object
+from weaviate.data.objects import get_object, object_exists
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
@@ -28,6 +29,7 @@ from weaviate.exceptions import (
     WeaviateTimeoutError,
     item_error,
 )
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -381,10 +383,7 @@ def _properties(item: Item, consistency_level: str | None) -> Flow[JsonObject]:
 
 def _count(references: Any, target: tuple[str | None, str]) -> int:
     """Return how many references of a property point to the target."""
-    if not isinstance(references, list):
-        return 0
-    beacons = [str(cast("JsonObject", item).get("beacon")) for item in cast("list[Any]", references)]
-    return sum(_points_to(beacon, *target) for beacon in beacons)
+    return sum(_points_to(str(item.get("beacon")), *target) for item in references) if is_list(references) else 0
 
 
 def _points_to(beacon: str, class_name: str | None, uuid: str) -> bool:
@@ -440,10 +439,8 @@ def _results(response: Response, items: Sequence[Item]) -> list[JsonObject | Non
         answer = None
     if answer == []:
         return [{} for _ in items]
-    count = len(items)
-    listed = cast("list[Any]", answer) if isinstance(answer, list) else []
-    results = [cast("JsonObject", result) if isinstance(result, dict) else None for result in listed[:count]]
-    return results + [None] * (count - len(results))
+    results = [result if is_object(result) else None for result in answer[: len(items)]] if is_list(answer) else []
+    return results + [None] * (len(items) - len(results))
 
 
 def _message_results(errors: Sequence[JsonObject], items: Sequence[Item]) -> list[JsonObject | None]:

@@ -85,7 +85,7 @@ class Engine:
             self.retries = self.retries.with_settings(replace(retry, base=4 * retry.base, budget=budget))
 
     @property
-    def uses_messages(self) -> bool:
+    def as_message(self) -> bool:
         """True if items are encoded as messages. Their replies lack what callbacks and `create_objects` return."""
         is_quiet = not self.settings.has_own_callback and self.settings.batch_size is not None
         return is_quiet and self.connection.apis.has_messages

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sized
+from collections.abc import Callable, Mapping
 from dataclasses import asdict, is_dataclass
 from datetime import datetime
 from importlib.util import find_spec
@@ -14,8 +14,13 @@ from uuid import UUID
 
 from weaviate.arguments import get_valid_uuid
 from weaviate.batch.item_encoding import random_uuid, random_uuids
-from weaviate.batch.tables import (
+from weaviate.data.objects import class_and_properties, typed_object
+from weaviate.files.column_names import KEPT_ID, NAMED_VECTOR, UUID_COLUMN
+from weaviate.files.identity import CONTENT, content_uuid, is_uuid
+from weaviate.files.import_file import BadRow, FileRow, ImportFile
+from weaviate.files.tables import (
     PLAIN_TYPES,
+    ColumnVector,
     TablePart,
     pandas_parts,
     plain_value,
@@ -23,11 +28,7 @@ from weaviate.batch.tables import (
     references,
     table_parts,
 )
-from weaviate.batch.vector_column import ColumnVector
-from weaviate.data.objects import class_and_properties, typed_object
-from weaviate.files.column_names import KEPT_ID, NAMED_VECTOR, UUID_COLUMN
-from weaviate.files.identity import CONTENT, content_uuid, is_uuid
-from weaviate.files.import_file import BadRow, FileRow, ImportFile
+from weaviate.types import is_object
 from weaviate.util import generate_uuid5
 
 if TYPE_CHECKING:
@@ -107,11 +108,6 @@ def _with_uuids(parts: Iterable[TablePart], class_name: str) -> Iterator[TablePa
         yield part
 
 
-def count_rows(objects: Any) -> int | None:
-    """Return the number of objects, if that is known without reading them."""
-    return len(objects) if isinstance(objects, Sized) else None
-
-
 def _fits_arrow(frame: Any) -> bool:
     """Return True if pyarrow can read a dataframe of polars. Polars before 1.3 can't pass it on."""
     has_arrow = find_spec("pyarrow") and find_spec("numpy") and hasattr(frame, "__arrow_c_stream__")
@@ -183,10 +179,9 @@ def readable(item: Any) -> Any:
     """Return an object as users know it, for the list of failed objects."""
     if isinstance(item, (BadRow, FileRow)):
         return item.content if isinstance(item, BadRow) else item.properties
-    if not isinstance(item, dict):
+    if not is_object(item):
         return item
-    cells = cast("JsonObject", item).items()
-    return {name: cell.tolist() if isinstance(cell, ColumnVector) else cell for name, cell in cells}
+    return {name: cell.tolist() if isinstance(cell, ColumnVector) else cell for name, cell in item.items()}
 
 
 def _properties(item: Any, class_name: str, tenant: str | None) -> JsonObject:

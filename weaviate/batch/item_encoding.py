@@ -14,11 +14,11 @@ from typing import TYPE_CHECKING, Any, cast
 import orjson
 
 from weaviate.arguments import beacon_of, get_vector, reference_source, type_name
-from weaviate.batch.vector_column import ColumnVector
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties
 from weaviate.connect.floats import is_finite, pack_floats, read_floats
-from weaviate.connect.protobuf import decode, encode, encode_field, encode_struct, encoded_key, varint
+from weaviate.connect.protobuf import decode, encode, encode_struct, encoded_key, varint
+from weaviate.files.tables import ColumnVector
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -68,16 +68,19 @@ def encode_object(
 
 
 def _object_message(values: bytes, class_name: str, uuid: str, vectors: list[bytes], tenant: str | None) -> bytes:
-    properties = encode_field("BatchObjectProperties", "nonRefProperties", encode_struct(orjson.loads(values)))
-    parts = [
-        encode_field("BatchObject", "uuid", uuid.encode()),
-        encode_field("BatchObject", "properties", properties),
-        encode_field("BatchObject", "collection", class_name.encode()),
-        *vectors,
-    ]
-    if tenant is not None:
-        parts.append(encode_field("BatchObject", "tenant", tenant.encode()))
-    return b"".join(parts)
+    start, before_properties, before_values = _object_frame(class_name, tenant)
+    content = encode_struct(orjson.loads(values))
+    head = before_values + varint(len(content))
+    size = varint(len(head) + len(content))
+    return b"".join([start, uuid.encode(), before_properties, size, head, content, *vectors])
+
+
+@lru_cache(256)
+def _object_frame(class_name: str, tenant: str | None) -> tuple[bytes, bytes, bytes]:
+    """Return what stands before the uuid, the properties and their values in all objects of a shard."""
+    shard = encode("BatchObject", {"collection": class_name, "tenant": tenant})
+    uuid, properties = encoded_key("BatchObject", "uuid") + varint(36), encoded_key("BatchObject", "properties")
+    return uuid, shard + properties, encoded_key("BatchObjectProperties", "nonRefProperties")
 
 
 def encode_reference(
@@ -183,10 +186,11 @@ def _rest_vectors(vector: VectorInput | None) -> list[bytes]:
     if vector is None:
         return []
     if not _is_named(vector):
-        return [b',"vector":', _flat_vector(vector) or _any_vector(vector)]
+        return [b',"vector":', _json_vector(vector)]
     if "" in vector:
         return _rest_vectors(vector[""]) + _rest_vectors({name: each for name, each in vector.items() if name})
-    return [b',"vectors":', _named_vectors(vector)]
+    named = [encode_json(name, "vector name") + b":" + _json_vector(each) for name, each in vector.items()]
+    return [b',"vectors":{', b",".join(named), b"}"]
 
 
 def _message_vectors(vector: VectorInput | None) -> list[bytes] | None:
@@ -195,15 +199,9 @@ def _message_vectors(vector: VectorInput | None) -> list[bytes] | None:
         return []
     if not _is_named(vector):
         packed = _packed_vector(vector)
-        return None if packed is None else [encode_field("BatchObject", "vectorBytes", packed)]
-    fields: list[bytes] = []
-    for name, value in vector.items():
-        packed = _packed_vector(value) if name else None
-        if packed is None:
-            return None
-        parts = encode_field("Vectors", "name", name.encode()), encode_field("Vectors", "vectorBytes", packed)
-        fields.append(encode_field("BatchObject", "vectors", b"".join(parts)))
-    return fields or None
+        return None if packed is None else [encoded_key("BatchObject", "vectorBytes"), varint(len(packed)), packed]
+    named = [{"name": name, "vectorBytes": _packed_vector(value)} for name, value in vector.items()]
+    return [encode("BatchObject", {"vectors": named})] if named and all(all(each.values()) for each in named) else None
 
 
 def _is_named(vector: VectorInput) -> TypeIs[Mapping[str, Vector]]:
@@ -212,7 +210,9 @@ def _is_named(vector: VectorInput) -> TypeIs[Mapping[str, Vector]]:
 
 def _packed_vector(vector: Any) -> bytes | None:
     """Return a vector as 32-bit floats, or None for vectors that only the REST API takes or refuses."""
-    kind = cast("type[Any]", type(vector))
+    kind = vector.__class__
+    if kind is list or kind is tuple:
+        return pack_floats(vector)
     if kind is ColumnVector:
         return cast("ColumnVector", vector).packed()
     if kind.__module__ == "numpy" and vector.ndim == 1 and vector.dtype.kind in "fiu" and vector.size:
@@ -220,7 +220,7 @@ def _packed_vector(vector: Any) -> bytes | None:
             return None
         packed = vector.astype("<f4").tobytes()
         return packed if is_finite(packed) else None
-    return pack_floats(vector if kind is list or kind is tuple else get_vector(vector))
+    return pack_floats(get_vector(vector))
 
 
 def _flat_vector(vector: Any) -> bytes | None:
@@ -243,14 +243,6 @@ def _flat_vector(vector: Any) -> bytes | None:
     return encoded
 
 
-def _any_vector(vector: Vector) -> bytes:
-    """Return the JSON of a multi-vector or of any other array. Raises for what is not a vector."""
-    return encode_json(get_vector(vector), "vector")
-
-
-def _named_vectors(vectors: Mapping[str, Vector]) -> bytes:
-    parts = [
-        encode_json(name, "vector name") + b":" + (_flat_vector(vector) or _any_vector(vector))
-        for name, vector in vectors.items()
-    ]
-    return b"{" + b",".join(parts) + b"}"
+def _json_vector(vector: Vector) -> bytes:
+    """Return the JSON of any vector or multi-vector. Raises for what is not a vector."""
+    return _flat_vector(vector) or encode_json(get_vector(vector), "vector")

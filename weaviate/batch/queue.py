@@ -183,7 +183,8 @@ class ItemQueue:
                 return True
         elif objects >= chunks * sizer.size("object") or references >= chunks * sizer.size("reference"):
             return True
-        return max(self._waiting_bytes.values()) >= chunks * sizer.max_bytes
+        limit = chunks * sizer.max_bytes
+        return self._waiting_bytes["object"] >= limit or self._waiting_bytes["reference"] >= limit
 
     def take_next_locked(self, sizer: Sizer, *, flush: bool) -> list[Item]:
         """Take the next chunk from the queue, if one is full. `flush` also takes chunks that are not full.
@@ -201,12 +202,12 @@ class ItemQueue:
         objects_are_sent = any(
             item.kind == "object" and item.state is State.SENT for chunk in self._chunks.values() for item in chunk
         )
-        if full and references and (len(references) >= sizer.size("reference") or not objects):
-            if objects and objects[0].sequence < references[0].sequence:
-                return "object"
-            return None if objects_are_sent else "reference"
-        enough = len(objects) >= sizer.size("object") or self._waiting_bytes["object"] >= sizer.max_bytes
-        return "object" if objects and (flush or enough or (full and not objects_are_sent)) else None
+        references_are_due = full and (len(references) >= sizer.size("reference") or not objects)
+        if references and references_are_due:
+            has_earlier_objects = objects and objects[0].sequence < references[0].sequence
+            return "object" if has_earlier_objects else None if objects_are_sent else "reference"
+        fill_a_request = len(objects) >= sizer.size("object") or self._waiting_bytes["object"] >= sizer.max_bytes
+        return "object" if objects and (flush or fill_a_request or (full and not objects_are_sent)) else None
 
     def take_locked(self, kind: Kind, max_items: int, max_bytes: int, *, ordered: bool = True) -> list[Item]:
         """Take the oldest items: up to `max_items`, and up to `max_bytes` but at least one.

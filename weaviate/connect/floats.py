@@ -46,9 +46,10 @@ def pack_floats(numbers: Sequence[Any]) -> bytes | None:
         packed = _format(len(numbers)).pack(*numbers)
     except (struct.error, TypeError, OverflowError):
         return None
-    if not is_finite(packed):
+    highest = packed[3::4]  # as in `is_finite`. A search for one byte is much faster than one for several
+    if 0x7F in highest or 0xFF in highest:
         return None
-    has_0_or_1 = b"\0" in packed[3::4] or (b"\x80?" in packed and _ONE in packed)
+    has_0_or_1 = 0 in highest or (0x3F in highest and packed.rfind(_ONE) >= 0)
     return None if has_0_or_1 and _has_bools(numbers) else packed
 
 

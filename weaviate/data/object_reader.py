@@ -5,6 +5,8 @@ from __future__ import annotations
 from bisect import bisect_right
 from typing import TYPE_CHECKING, Any, NamedTuple, Unpack, cast
 
+import orjson
+
 from weaviate.arguments import PRIMITIVE_TYPES, check_type, class_name_of
 from weaviate.connect import operations
 from weaviate.connect.message_api import TOO_MANY_RESULTS, MessagesUnavailableError, RefusedCall, maximum_results
@@ -217,10 +219,11 @@ class ObjectReader:
             },
         }
         try:
-            return [_rest_object(self.name, found) for found in (yield from search(message | which))["results"]]
+            results: list[FoundObject] = (yield from search(message | which))["results"]
         except MessagesUnavailableError as error:
             self._connection.apis.has_messages = not error.is_lasting
             return None
+        return None if _has_large_integers(results) else [_rest_object(self.name, found) for found in results]
 
     def _include(self, columns: ArrowColumns) -> str | None:
         """Return what the REST API has to include. Messages have vectors in less time."""
@@ -280,6 +283,15 @@ def _is_whole_in_messages(definition: JsonObject) -> bool:
     return definition["dataType"][0] in PRIMITIVE_TYPES and all(
         item["dataType"] != ["blob"] and _is_whole_in_messages(item) for item in nested
     )
+
+
+def _has_large_integers(results: Sequence[FoundObject]) -> bool:
+    """Return True for integers beyond 2**53. Weaviate 1.39 has other digits in messages, and 2**63 - 1 is negative."""
+    try:
+        orjson.dumps([found.values for found in results], option=orjson.OPT_STRICT_INTEGER)
+    except TypeError:
+        return True
+    return False
 
 
 def _rest_object(class_name: str, found: FoundObject) -> JsonObject:

@@ -1,19 +1,18 @@
-"""Requests for single objects and their references: bodies, flows, and the comparison with what the server stored."""
+"""Requests for single objects and their references: their bodies, and the flows that send them."""
 
 from __future__ import annotations
 
-import json
-import struct
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid, split_vectors
 from weaviate.connect import operations
-from weaviate.connect.encoding import encode_json, warn_of_rounded_integers
+from weaviate.connect.encoding import warn_of_rounded_integers
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect
+from weaviate.data.comparison import is_same_object
 from weaviate.exceptions import ObjectAlreadyExistsException, ResponseCannotBeDecodedException, WeaviateBaseError
-from weaviate.types import TypedClass, is_list, is_list_or_tuple, is_object
+from weaviate.types import TypedClass, is_list_or_tuple
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -476,67 +475,3 @@ def _errors(response: Response) -> list[Any]:
         return body["error"] if "error" in body else [{"message": body["message"]}]
     except (ValueError, LookupError, TypeError):
         return [{"message": response.text}]
-
-
-# Comparison
-
-_SINGLE_PRECISION = frozenset({"latitude", "longitude"})
-
-
-def is_same_object(sent: JsonObject, stored: JsonObject) -> bool:
-    """Return True if the server stored the object that was sent. Vectors are compared only if some were sent.
-
-    Servers drop null, write the first letter of a property in lower case, normalize uuids, complete beacons and phone
-    numbers, and round vectors and coordinates to 32-bit floats.
-    """
-    plain: JsonObject = json.loads(encode_json(sent, "object"))
-    properties = {name[:1].lower() + name[1:]: raw for name, raw in plain["properties"].items() if raw is not None}
-    kept: JsonObject = stored.get("properties") or {}
-    if properties.keys() != kept.keys() or not all(_is_same(value, kept[name]) for name, value in properties.items()):
-        return False
-    return all(_is_same_vector(plain[key], stored.get(key)) for key in ("vector", "vectors") if plain.get(key))
-
-
-def _is_same(sent: Any, stored: Any, key: str = "") -> bool:
-    if is_object(sent):
-        return is_object(stored) and _is_same_dict(sent, stored)
-    if is_list(sent):
-        return is_list(stored) and len(sent) == len(stored) and all(map(_is_same, sent, stored))
-    if isinstance(sent, str):
-        return sent == stored or (isinstance(stored, str) and _uuid_in(sent) == _uuid_in(stored) != "")
-    if isinstance(sent, bool) or isinstance(stored, bool) or not isinstance(sent, (int, float)):
-        return sent is stored
-    if not isinstance(stored, (int, float)):
-        return False
-    return _single(sent) == _single(stored) if key in _SINGLE_PRECISION else float(sent) == float(stored)
-
-
-def _is_same_dict(sent: JsonObject, stored: JsonObject) -> bool:
-    """Compare what was sent. Of a phone number, that is only the input."""
-    if "input" in sent and "internationalFormatted" in stored:
-        return bool(sent["input"] == stored.get("input"))
-    return all(_is_same(value, stored.get(key), key) for key, value in sent.items())
-
-
-def _uuid_in(text: str) -> str:
-    """Return the uuid that a text or a beacon has, or ""."""
-    try:
-        return get_valid_uuid(text)
-    except ValueError:
-        return ""
-
-
-def _is_same_vector(sent: Any, stored: Any) -> bool:
-    if is_object(sent):
-        return is_object(stored) and all(_is_same_vector(vector, stored.get(name)) for name, vector in sent.items())
-    if is_list(sent):
-        return is_list(stored) and len(sent) == len(stored) and all(map(_is_same_vector, sent, stored))
-    return isinstance(stored, (int, float)) and _single(sent) == _single(stored)
-
-
-def _single(number: float) -> bytes:
-    """Return a number as a 32-bit float. Numbers that are too large become infinite."""
-    try:
-        return struct.pack("f", number + 0.0)
-    except OverflowError:
-        return struct.pack("f", float("inf"))

@@ -10,7 +10,6 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from weaviate.arguments import PROPERTY_NAME, get_valid_uuid
 from weaviate.batch.item_encoding import random_uuid
-from weaviate.batch.tables import TablePart
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect
 from weaviate.files.column_names import NAMED_VECTOR, UUID_COLUMN, ColumnRoles, property_name
@@ -19,6 +18,7 @@ from weaviate.files.identity import CONTENT, content_uuid
 from weaviate.files.import_plan import ImportPlan
 from weaviate.files.notes import RecordError
 from weaviate.files.records import ParquetRecords, open_records
+from weaviate.files.tables import TablePart
 from weaviate.files.values import references
 from weaviate.schema.definitions import references_of
 from weaviate.schema.properties.crud_properties import add_property

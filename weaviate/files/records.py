@@ -8,19 +8,19 @@ from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, TypeAlias, TypedDict
 
-from weaviate.batch.tables import open_parquet, record_batches, table_parts
 from weaviate.files.delimited_text import delimited_rows, find_layout
 from weaviate.files.input_bytes import STANDARD_INPUT, InputFile, InputText, StandardInput
 from weaviate.files.json_records import json_records
 from weaviate.files.notes import FileError, Note, RecordError
 from weaviate.files.spreadsheet import find_sheet_header, sheet_names, sheet_rows
+from weaviate.files.tables import open_parquet, record_batches, table_parts
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 
-    from weaviate.batch.tables import TablePart
     from weaviate.files.delimited_text import Layout
     from weaviate.files.table_header import Header
+    from weaviate.files.tables import TablePart
     from weaviate.types import JsonObject
 
 Record: TypeAlias = "tuple[int, JsonObject | RecordError]"

@@ -25,10 +25,10 @@ from graphql.language import (
 
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError, QueryValueError
 from weaviate.gql.document import VectorValueNode
-from weaviate.types import is_list
+from weaviate.types import is_list, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Container, Iterable
+    from collections.abc import Callable, Container, Iterable, Mapping
 
     from graphql.language import DirectiveNode, NamedTypeNode, SelectionSetNode, ValueNode
 
@@ -203,11 +203,11 @@ class Content:
     """
 
     def __init__(self, name: str, content: Any, *, is_class: bool = False) -> None:
-        if not isinstance(content, Mapping):
+        if not is_mapping(content):
             raise QueryTypeError(f"{name} must be an object, {type(content).__name__} was given")
         self.name = name
         self._prefix = "" if is_class else f"{name}."
-        self._rest = {key: value for key, value in cast("Mapping[str, Any]", content).items() if value is not None}
+        self._rest = {key: value for key, value in content.items() if value is not None}
 
     def __contains__(self, key: object) -> bool:
         return key in self._rest

@@ -10,7 +10,7 @@ import pytest
 from tests.unit.support import UUID, ScriptedTransport, answer, connection_over
 from weaviate.config import Retry
 from weaviate.data import DataObject
-from weaviate.data.objects import is_same_object
+from weaviate.data.comparison import is_same_object
 from weaviate.exceptions import (
     ObjectAlreadyExistsException,
     UnexpectedStatusCodeException,

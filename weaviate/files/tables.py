@@ -6,13 +6,15 @@ from base64 import b64encode
 from datetime import UTC, datetime
 from decimal import Decimal
 from importlib import import_module
+from itertools import pairwise
 from os import fspath
 from pathlib import Path
 from types import NoneType
 from typing import TYPE_CHECKING, Any, cast
 from uuid import UUID
 
-from weaviate.batch.vector_column import column_vectors
+import orjson
+
 from weaviate.version import install_command
 
 if TYPE_CHECKING:
@@ -95,7 +97,7 @@ def table_parts(batches: Iterable[Any], vectors: Callable[[Collection[str]], Col
         for start in range(0, batch.num_rows, ROWS_AT_ONCE):
             rows = batch.slice(start, ROWS_AT_ONCE)
             columns = [
-                column_vectors(column) if name in vector_columns else _column_values(column)
+                _column_vectors(column) if name in vector_columns else _column_values(column)
                 for name, column in zip(names, rows.columns, strict=True)
             ]
             yield from _small_parts(names, columns, rows.num_rows)
@@ -229,3 +231,55 @@ def references(items: Any) -> list[JsonObject] | None:
     if items and isinstance(items[0], str) and items[0].startswith(_BEACON):
         return [{"beacon": item} for item in items]
     return None
+
+
+class ColumnVector:
+    """A vector of a table: 32-bit floats, all finite."""
+
+    __slots__ = ("_floats",)
+
+    def __init__(self, floats: memoryview) -> None:
+        self._floats = floats
+
+    def packed(self) -> bytes:
+        """Return the vector as messages have it."""
+        return self._floats.tobytes()
+
+    def json(self) -> bytes:
+        """Return the vector as the REST API has it."""
+        import numpy as np
+
+        return orjson.dumps(np.frombuffer(self._floats, "<f4"), option=orjson.OPT_SERIALIZE_NUMPY)
+
+    def tolist(self) -> list[float]:
+        """Return the numbers."""
+        return cast("list[float]", self._floats.tolist())
+
+
+def _column_vectors(column: Any) -> list[Any]:
+    """Return the vectors of an Arrow array. Those that are not finite 32-bit floats are lists or None."""
+    import numpy as np
+
+    types = _import("pyarrow.types")
+    column = getattr(column, "storage", column)  # of a tensor, or another extension type
+    kind = column.type
+    is_fixed = types.is_fixed_size_list(kind)
+    if not (is_fixed or types.is_list(kind) or types.is_large_list(kind)) or not types.is_floating(kind.value_type):
+        return cast("list[Any]", column.to_pylist())
+    if is_fixed:
+        bounds = [(column.offset + row) * kind.list_size for row in range(len(column) + 1)]
+    else:
+        bounds = column.offsets.to_pylist()
+    first = bounds[0]
+    values = column.values.slice(first, bounds[-1] - first).to_numpy(zero_copy_only=False)  # nulls become NaN
+    with np.errstate(over="ignore"):
+        floats = np.ascontiguousarray(values, "<f4")
+    finite = np.isfinite(floats)
+    simple = column.null_count == 0 and bool(finite.all())
+    view = floats.data
+    return [
+        ColumnVector(view[start - first : end - first])
+        if start < end and (simple or (column[row].is_valid and finite[start - first : end - first].all()))
+        else column[row].as_py()
+        for row, (start, end) in enumerate(pairwise(bounds))
+    ]
