@@ -5,10 +5,9 @@ The bytes are copies of what orjson returns, which takes up to eight times as mu
 
 from __future__ import annotations
 
-import contextlib
 import os
 from collections.abc import Mapping
-from functools import cache, lru_cache
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any, cast
 
 import orjson
@@ -18,6 +17,7 @@ from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties
 from weaviate.connect.floats import is_finite, pack_floats, read_floats
 from weaviate.connect.protobuf import decode, encode, encode_struct, encoded_key, varint
+from weaviate.connect.transport import LARGE_BODY, keep_freed_memory
 from weaviate.files.tables import ColumnVector
 
 if TYPE_CHECKING:
@@ -35,7 +35,6 @@ _RESULT_KEY = b'"result"'
 _LARGEST = 3.4028234663852886e38  # of 32-bit floats
 _FLOAT_BYTES = 4
 _UNNAMED = frozenset({list, tuple, ColumnVector})  # `isinstance` takes longer
-_MMAP_THRESHOLD = 2**17  # bytes; glibc maps larger blocks separately, at first
 
 
 def encode_object(
@@ -130,8 +129,8 @@ def item_of(payload: bytes, kind: Kind) -> JsonObject:
 
 def batch_request(items: Sequence[Item], consistency_level: str | None, *, as_message: bool = False) -> Operation[Any]:
     """Return the request that creates these items, which are all of one kind. `as_message` needs encoded messages."""
-    if sum(len(item.payload) for item in items) > _MMAP_THRESHOLD:
-        _keep_freed_memory()
+    if sum(len(item.payload) for item in items) > LARGE_BODY:
+        keep_freed_memory()
     is_object = items[0].kind == "object"
     if as_message:
         method, field = ("BatchObjects", "objects") if is_object else ("BatchReferences", "references")
@@ -147,19 +146,6 @@ def batch_request(items: Sequence[Item], consistency_level: str | None, *, as_me
     if is_object:
         return operations.batch_objects_create.build(body=body, consistency_level=consistency_level)
     return operations.batch_references_create.build(body=body, consistency_level=consistency_level)
-
-
-@cache
-def _keep_freed_memory() -> None:
-    """Let glibc keep the memory of large requests for the next ones.
-
-    It returns larger blocks than any before to the system when they are freed, and the system clears each page before
-    it gives them out again. That takes a third of the CPU time of an import with vectors. Freeing one large block
-    raises the limit for the whole process. The block is never written to, so it takes no memory itself. Up to 32 MiB of
-    freed memory stay with the process.
-    """
-    with contextlib.suppress(MemoryError):
-        bytes(2**24)
 
 
 def random_uuid() -> str:

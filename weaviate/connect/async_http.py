@@ -87,7 +87,7 @@ class AsyncHttpTransport(HttpTranslation):
     ) -> tuple[httpcore2.Response, bytes]:
         while True:
             connection, exchange = await pool.take() or self._open()
-            exchange.deadline = deadline
+            exchange.deadline, exchange.received = deadline, 0
             with suppress(httpcore2.ConnectionNotAvailable):
                 answer = await connection.handle_async_request(self._encode(request))
                 if not exchange.unsent:
@@ -95,12 +95,11 @@ class AsyncHttpTransport(HttpTranslation):
                 await answer.aclose()
                 exchange.unsent.clear()
                 await connection.aclose()
-        parts, left = list[bytes](), self._max_response_bytes
+        parts: list[bytes] = []
         async with aclosing(answer):
             async for part in answer.aiter_stream():
                 parts.append(part)
-                left -= len(part)
-                if left < 0:
+                if exchange.count(part) > self._max_response_bytes:
                     break
         if connection.is_idle() and self._keep_alive and self._pools.get(asyncio.get_running_loop()) is pool:
             pool.idle.append((connection, exchange))

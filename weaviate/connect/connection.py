@@ -14,8 +14,9 @@ from urllib.parse import urljoin, urlsplit
 from weaviate.arguments import check_type, release_numbers
 from weaviate.connect.encoding import ServerUrl, check_call_path, check_headers, encode_json, encode_query, render_path
 from weaviate.connect.flow import Pause, Send, drive, drive_async, respond
-from weaviate.connect.message_api import ServerApis
+from weaviate.connect.message_api import MESSAGE_HEADERS, ServerApis
 from weaviate.connect.operations import decode_object
+from weaviate.connect.protobuf import encode
 from weaviate.connect.startup import META, wait_until_ready
 from weaviate.connect.transport import Request, Timeouts, connection_error
 from weaviate.exceptions import (
@@ -196,13 +197,15 @@ class BaseConnection:
         return response
 
     def _encode(self, operation: Operation[Any]) -> Request:
+        body: Any = operation.body
+        if operation.path.startswith("/grpc-web/"):  # neither its path nor its headers have values of the user
+            content = body if isinstance(body, bytes) else self._encode_message(operation.operation_id, body)
+            headers = (*self.headers, *MESSAGE_HEADERS)
+            return Request("POST", f"/v1{operation.path}", headers, content, operation.path, is_repeatable(operation))
         headers = self.headers
         if operation.headers:
             own = ((name, _header_text(value)) for name, value in operation.headers.items())
             headers = (*headers, *check_headers(own))
-        body: Any = operation.body
-        if operation.path.startswith("/grpc-web/") and not isinstance(body, bytes):
-            body = self._encode_message(operation.operation_id, body)
         return Request(
             operation.method,
             f"/v1{render_path(operation.path, operation.path_values)}{encode_query(operation.query)}",
@@ -213,8 +216,6 @@ class BaseConnection:
         )
 
     def _encode_message(self, method: str, message: JsonObject) -> bytes:
-        from weaviate.connect.protobuf import encode
-
         try:
             return encode(f"{method}Request", message, self._server_version)
         except ValueError as error:

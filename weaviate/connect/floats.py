@@ -71,8 +71,10 @@ def _format(size: int) -> struct.Struct:
 
 def json_number(value: float) -> float:
     """Return a number as JSON has it, where servers write 1.0 as 1: int if it is whole and fits into 64 bits."""
-    if abs(value) < 2**53 or not value.is_integer():
-        return int(value) if value.is_integer() else value
+    if not value.is_integer():
+        return value
+    if -(2.0**53) < value < 2.0**53:
+        return int(value)
     whole = int(Decimal(repr(value)))  # JSON has the shortest digits that stand for the number, then zeros
     return whole if -(2**63) <= whole < 2**64 else value
 
@@ -117,11 +119,11 @@ def _vectors_reader() -> Callable[[Sequence[bytes]], list[list[Any]]]:
     def shortest_floats(vectors: Sequence[bytes]) -> list[list[Any]]:
         """Round to as many decimals as may be enough for floats of this size, and to one more where they are not."""
         floats = from_buffer(b"".join(vectors), "<f4")
-        scale = scales.take(floats.view("<u4") >> 23)
-        finer = scale * 10
-        rounded = rint(floats * scale) / scale
-        numbers = np.where(rounded.astype("<f4") == floats, rounded, rint(floats * finer) / finer)
-        if (numbers.astype("<f4") != floats).any() or (numbers == rint(numbers)).any():
+        exact, scale = floats.astype(float), scales.take(floats.view("<u4") >> 23)
+        needs_more = (rint(exact * scale) / scale).astype("<f4") != floats
+        scale *= needs_more.view("u1") * 9 + 1  # `np.where` is slow for conditions without a pattern
+        numbers = rint(exact * scale) / scale
+        if (numbers.astype("<f4") != floats).any() or (floats == rint(floats)).any():
             return [through_text(from_buffer(vector, "<f4")) for vector in vectors]
         bounds = accumulate((len(vector) // 4 for vector in vectors), initial=0)
         return [numbers[start:end].tolist() for start, end in pairwise(bounds)]

@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Self, cast
 import httpcore2
 
 from weaviate.connect.network import Network
-from weaviate.connect.transport import Deadline, Response, request_error, shortest
+from weaviate.connect.transport import LARGE_BODY, Deadline, Response, keep_freed_memory, request_error, shortest
 from weaviate.exceptions import SNIPPET_LENGTH, ResponseCannotBeDecodedException, WeaviateConnectionError
 
 if TYPE_CHECKING:
@@ -30,6 +30,9 @@ _SMALL_REQUEST = 64 * 1024
 
 _SLICE = 1024 * 1024
 """Bytes. A larger body is sent in slices, with a check of the deadline before each."""
+
+_LARGE_READ = 256 * 1024
+"""Bytes. A large body is read in pieces of this size, because httpcore2 takes time for each piece."""
 
 _KEEP_ALIVE = 8.0
 """Seconds. Weaviate closes connections that are idle for 10 s, and a request may already be on its way then."""
@@ -46,7 +49,7 @@ ERRORS = (*_TIMEOUTS, *_NOT_SENT, httpcore2.NetworkError, httpcore2.ProtocolErro
 
 
 class Exchange:
-    """The current exchange of a connection: its deadline, and the parts of the request that are not sent yet.
+    """The current exchange of a connection: its deadline, what is not sent yet, and the size of the body so far.
 
     httpcore2 takes one fixed timeout for each phase. The streams below ask for the time that is left before each wait.
     """
@@ -54,6 +57,14 @@ class Exchange:
     def __init__(self) -> None:
         self.deadline = Deadline()
         self.unsent: list[bytes] = []
+        self.received = 0
+
+    def count(self, part: bytes) -> int:
+        """Count a part of the response's body, and return the bytes of all parts."""
+        self.received += len(part)
+        if self.received > LARGE_BODY:
+            keep_freed_memory()
+        return self.received
 
     def connect_timeout(self) -> float | None:
         """Return the seconds for connecting. Raises `httpcore2.ConnectTimeout` after the deadline."""
@@ -177,7 +188,7 @@ class HttpTransport(HttpTranslation):
     def _exchange(self, request: Request, deadline: Deadline, pool: _Pool) -> tuple[httpcore2.Response, bytes]:
         while True:
             connection, exchange = pool.take() or self._open()
-            exchange.deadline = deadline
+            exchange.deadline, exchange.received = deadline, 0
             with suppress(httpcore2.ConnectionNotAvailable):  # the server has closed it while it was idle
                 answer = connection.handle_request(self._encode(request))
                 if not exchange.unsent:
@@ -185,12 +196,11 @@ class HttpTransport(HttpTranslation):
                 answer.close()  # the server sent it without a request
                 exchange.unsent.clear()
                 connection.close()
-        parts, left = list[bytes](), self._max_response_bytes
+        parts: list[bytes] = []
         with closing(answer):
             for part in answer.iter_stream():
                 parts.append(part)
-                left -= len(part)
-                if left < 0:
+                if exchange.count(part) > self._max_response_bytes:
                     break
         if connection.is_idle() and self._keep_alive and self._pools.get(os.getpid()) is pool:
             pool.idle.append((connection, exchange))
@@ -252,7 +262,7 @@ class _Stream(httpcore2.NetworkStream):
         self._stream, self._exchange = stream, exchange
 
     def write(self, buffer: bytes, *_: Any, **__: Any) -> None:
-        self._exchange.unsent.append(buffer)
+        self._exchange.unsent.append(buffer)  # deferred to `read`
 
     def read(self, max_bytes: int, *_: Any, **__: Any) -> bytes:
         exchange = self._exchange
@@ -265,7 +275,7 @@ class _Stream(httpcore2.NetworkStream):
                     for start in range(0, len(buffer), _SLICE):
                         part = cast("bytes", memoryview(buffer)[start : start + _SLICE])
                         self._stream.write(part, exchange.read_timeout())
-        return self._stream.read(max_bytes, exchange.read_timeout())
+        return self._stream.read(_LARGE_READ if exchange.received > LARGE_BODY else max_bytes, exchange.read_timeout())
 
     def close(self) -> None:
         self._stream.close()

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 FIRST_WITH_MESSAGES = (1, 38, 3)
+MESSAGE_HEADERS = (("connect-protocol-version", "1"), ("content-type", "application/proto"))
 _PASSING = TRANSIENT_STATUSES | {413}
 
 

@@ -90,7 +90,7 @@ def message_call(method: str, message: Mapping[str, Any] | bytes) -> Operation[A
         path=f"/grpc-web/weaviate.v1.Weaviate/{method}",
         path_values={},
         query={},
-        headers={"Connect-Protocol-Version": "1", "Content-Type": "application/proto"},
+        headers={},
         body=message,
         success=(200,),
         parse=lambda _, value: value,

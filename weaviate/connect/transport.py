@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import sys
 import time
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cache
 from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, cast, runtime_checkable
@@ -18,6 +19,9 @@ from weaviate.exceptions import SNIPPET_LENGTH, WeaviateConnectionError, Weaviat
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
     from types import ModuleType
+
+LARGE_BODY = 2**17
+"""Bytes. glibc maps larger blocks separately, until `keep_freed_memory` is called."""
 
 _MAX_TIMEOUT = 10**9
 """Seconds. Operating systems refuse to wait much longer."""
@@ -166,6 +170,19 @@ class ThreadTransport:
         import asyncio
 
         await asyncio.to_thread(self.transport.close)
+
+
+@cache
+def keep_freed_memory() -> None:
+    """Let glibc keep the memory of large requests and responses for the next ones.
+
+    It returns larger blocks than any before to the system when they are freed, and the system clears each page before
+    it gives them out again. That takes a third of the CPU time of an import with vectors. Freeing one large block
+    raises the limit for the whole process. The block is never written to, so it takes no memory itself. Up to 32 MiB of
+    freed memory stay with the process.
+    """
+    with suppress(MemoryError):
+        bytes(2**24)
 
 
 def request_error(

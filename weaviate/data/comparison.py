@@ -38,7 +38,7 @@ def _is_same(sent: Any, stored: Any, is_rounded: bool = False) -> bool:
     pair: list[Any] = [sent, stored]
     if {*map(type, pair)} <= {int, float}:
         first, second = array("f" if is_rounded else "d", pair)
-        return first == second
+        return bool(first == second)
     return sent is stored
 
 

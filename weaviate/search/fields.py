@@ -91,7 +91,7 @@ def merged(selections: Iterable[Selection]) -> Selection:
             fields[item.key] = item if known is None else _union(known, item)
         for name, inner in selection.by_class.items():
             by_class[name] = merged([by_class[name], inner]) if name in by_class else inner
-    return Selection(tuple(fields[key] for key in sorted(fields)), by_class)
+    return Selection(tuple(map(fields.__getitem__, sorted(fields))), by_class)
 
 
 def _union(first: Field, second: Field) -> Field:
@@ -132,17 +132,19 @@ class _Reader:
         self._open: list[str] = []
 
     def selection(self, node: SelectionSetNode) -> Selection:
+        fields: list[Field] = []
         parts: list[Selection] = []
         for item in node.selections:
             if item.directives and not all(map(self._includes, item.directives)):
                 continue
             if isinstance(item, FieldNode):
-                parts.append(Selection((self._field(item),)))
+                fields.append(self._field(item))
             elif isinstance(item, FragmentSpreadNode):
                 parts.append(self._spread(item.name.value))
             elif isinstance(item, InlineFragmentNode):
                 parts.append(self._typed(item.type_condition, item.selection_set))
-        return merged(parts)
+        own = Selection(tuple(fields))
+        return merged([own, *parts]) if parts or len(fields) > 1 else own
 
     def _field(self, node: FieldNode) -> Field:
         return Field(
@@ -237,7 +239,7 @@ class Content:
         value = self.take(key)
         if (required or value is not None) and str(value) not in choices:
             raise QueryValueError(f"{self.name}.{key} is {value!r}: it must be one of {', '.join(choices)}")
-        return choices.get(value)
+        return None if value is None else choices[value]
 
     def translate(self, key: str, message_of: Callable[[Content], object]) -> Any:
         """Return the message for the object that a key has, None if it is missing. Messages leave out None."""

@@ -298,7 +298,8 @@ class GetTranslation:
     def _groups(self, limits: Sequence[int]) -> Flow[list[JsonObject]]:
         """Return the groups of a search. As in GraphQL, each is an object whose own properties are null."""
         hits = None if self._group is None else self._group.hits
-        properties, metadata = ({}, {}) if hits is None else hits.request(0)
+        selected: tuple[AnyDict, AnyDict] = ({}, {}) if hits is None else hits.request(0)
+        properties, metadata = selected
         message = {**self._scope, **self._search, **self._options, "offset": self._offset, "properties": properties}
         reply = yield from self._send(limits, {**message, "metadata": {**metadata, "uuid": True}})
         first = self._offset if self._is_near else 0  # where the numbers of groups begin

@@ -41,14 +41,12 @@ class FoundObject:
     look like nested objects. Only referenced objects have a `class_name`.
     """
 
+    values: JsonObject = {}  # noqa: RUF012 - replaced, never changed. A constructor would cost time for each object
     metadata: Mapping[str, Any] = _NOTHING
     references: Mapping[str, Sequence[FoundObject]] = _NOTHING
     kinds: Mapping[str, str] = _NOTHING
     generated: JsonObject | None = None
     class_name = ""
-
-    def __init__(self) -> None:
-        self.values: JsonObject = {}
 
     @property
     def uuid(self) -> str:
@@ -116,7 +114,8 @@ def _read_other(name: str, data: bytes, position: int, found: FoundObject) -> in
 
 def _read_values(data: bytes, position: int, end: int, found: FoundObject) -> JsonObject:
     """Read `Properties`, a map in which servers write each name before its value."""
-    values = found.values
+    values: JsonObject = {}
+    found.values = values
     while position < end:
         if data[position] != _ENTRY:
             key, position = read_varint(data, position)
@@ -142,16 +141,15 @@ def _read_values(data: bytes, position: int, end: int, found: FoundObject) -> Js
         elif key == _INTEGER:
             number = read_varint(data, value + 1)[0]
             values[name] = number - (1 << 64) if number >> 63 else number
+        elif key == _NUMBER:
+            values[name] = json_number(_read_double(data, value + 1)[0])
         else:
             values[name] = None if key == _NULL else _read_value(data, value, position, name, found)
     return values
 
 
 def _read_value(data: bytes, position: int, end: int, name: str, found: FoundObject) -> Any:
-    key = data[position]
-    if key == _NUMBER:
-        return json_number(_read_double(data, position + 1)[0])
-    if key == _BOOLEAN:
+    if data[position] == _BOOLEAN:
         return data[position + 1] == 1
     for kind, content in message_reader("Value", _SHORTCUTS)(data, position, end).items():
         if kind in {"geoValue", "phoneValue"}:
