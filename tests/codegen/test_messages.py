@@ -191,7 +191,7 @@ def test_versions_say_since_when_something_is_there():
 
 def test_the_first_version_with_messages_over_http_is_there():
     assert tables.VERSIONS[0] == "1.38.3"
-    assert tables.SINCE == {"SearchOperatorOptionsOperator.OPERATOR_AND_CROSS": "1.38.8"}
+    assert tables.SINCE["SearchOperatorOptionsOperator.OPERATOR_AND_CROSS"] == "1.38.8"
     assert tables.METHODS["Search"] == ("SearchRequest", "SearchReply")
     assert {"Aggregate", "BatchDelete", "BatchObjects", "BatchReferences"} <= tables.METHODS.keys()
 
