@@ -50,6 +50,7 @@ LAYERS = (
         "classes",
         "search",
         "files",
+        "migration",
         "display",
     ),
     ("local", "embedded"),

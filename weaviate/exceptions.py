@@ -18,6 +18,7 @@ WeaviateBaseError
 ├── AuthenticationFailedException
 ├── MissingScopeException
 ├── SchemaValidationException
+├── MigrationError
 ├── BackupFailedException
 ├── EmptyResponseException
 ├── AdditionalPropertiesException
@@ -256,6 +257,22 @@ class MissingScopeException(WeaviateBaseError):
 
 class SchemaValidationException(WeaviateBaseError):
     """A class definition is incomplete."""
+
+
+class MigrationError(WeaviateBaseError):
+    """`schema.apply` stopped. If objects are the cause, `failed` has the reason for each `(tenant, uuid)`."""
+
+    def __init__(self, message: str = "", failed: Mapping[tuple[str | None, str], str] | None = None) -> None:
+        super().__init__(message)
+        self.failed = dict(failed or {})
+        self.message = "\n".join([message, *self.failed_lines()[:10]])
+
+    def failed_lines(self) -> list[str]:
+        """Return a line for each failed object. The message has the first ten."""
+        return [
+            f"{uuid} of tenant {tenant}: {reason}" if tenant else f"{uuid}: {reason}"
+            for (tenant, uuid), reason in self.failed.items()
+        ]
 
 
 class BackupFailedException(WeaviateBaseError):

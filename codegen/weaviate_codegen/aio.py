@@ -35,7 +35,7 @@ MODULES = {
 """The generated modules, and the modules of `weaviate` whose classes they have."""
 
 _WAITING = {
-    *(f"self._connection.{name}" for name in ("close", "get_meta", "run", "send")),
+    *(f"self._connection.{name}" for name in ("close", "drive", "get_meta", "run", "send")),
     *(f"self._engine.{name}" for name in ("flush", "send_all", "stop", "wait_for_room")),
     "import_objects",
     "json_object",

@@ -12,6 +12,7 @@ from weaviate.batch.results import FailedItem
 from weaviate.exceptions import (
     AdditionalPropertiesException,
     BatchError,
+    MigrationError,
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
     WeaviateBaseError,
@@ -35,6 +36,7 @@ TREE = {
     "QueryAttributeError": (exceptions.WeaviateQueryError, AttributeError),
     "WeaviateGraphQLError": (WeaviateBaseError,),
     "BatchError": (WeaviateBaseError,),
+    "MigrationError": (WeaviateBaseError,),
     "ObjectAlreadyExistsException": (WeaviateBaseError,),
     "AuthenticationFailedException": (WeaviateBaseError,),
     "MissingScopeException": (WeaviateBaseError,),
@@ -59,6 +61,7 @@ EXAMPLES = [
     ResponseCannotBeDecodedException("Get object", answer(200, b"<html>")),
     WeaviateGraphQLError([{"message": "no such field"}], {"Get": None}),
     BatchError([FAILED]),
+    MigrationError("Article is unchanged", {(None, "1"): "no number"}),
     AdditionalPropertiesException("{'a': 1}", "AdditionalProperties()"),
     WeaviateEmbeddedInvalidVersion("latest-ish"),
 ]

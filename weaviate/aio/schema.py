@@ -40,9 +40,13 @@ from weaviate.types import resource
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Callable, Iterable, Mapping, Sequence
+    from os import PathLike
+    from types import ModuleType
 
     from weaviate.connect.connection import AsyncConnection
+    from weaviate.migration import MigrationPlan
+    from weaviate.migration.wanted_schema import WantedClass
     from weaviate.schema.types import ClassDefinition
     from weaviate.types import AnyDict, ClassName, JsonObject
 
@@ -128,6 +132,47 @@ class AsyncSchema:
         changes = await json_object_async(config, "config")
         await self._connection.run(_replace(name, merged(await self.get(name), changes)))
 
+    async def diff(
+        self,
+        wanted: Mapping[str, Any] | str | PathLike[str] | ModuleType,
+        *,
+        rename: Mapping[str, str] | None = None,
+        drop: Iterable[str] = (),
+        alias: bool = True,
+    ) -> MigrationPlan:
+        """Return what `apply` would do with these arguments, and change nothing."""
+        from weaviate.migration.planning import read_plan
+
+        return await self._connection.run(read_plan(self._connection, await self._wanted(wanted, rename, drop, alias)))
+
+    async def apply(
+        self,
+        wanted: Mapping[str, Any] | str | PathLike[str] | ModuleType,
+        *,
+        rename: Mapping[str, str] | None = None,
+        drop: Iterable[str] = (),
+        alias: bool = True,
+        confirm: Callable[[MigrationPlan], bool] | None = None,
+        progress: bool | None = None,
+    ) -> MigrationPlan:
+        """Change the server's classes to the wanted ones, keep their objects, and return the plan that was carried out.
+
+        `wanted` is `{"classes": [...]}`, one class, or a module of typed classes. Classes, properties and settings that
+        it lacks stay. `rename={"Article.title": "headline"}` keeps the values of a renamed property, and
+        `drop=["Article.subtitle"]` removes one.
+
+        What the server can't change takes a copy of the class, whose name becomes an alias of the copy where that is
+        possible. With `alias=False` the class is created again instead. The plan says what other programs will notice.
+        `confirm` gets it before any change, and returns True to go on. `progress` shows a bar, by default on terminals.
+
+        Raises `MigrationError` if the plan is not possible or not confirmed, or if values can't be converted. After any
+        error or interruption, the same call continues.
+        """
+        from weaviate.migration.plan_execution import apply_schema
+
+        classes = await self._wanted(wanted, rename, drop, alias)
+        return await self._connection.drive(apply_schema(self._connection, classes, confirm, progress=progress))
+
     async def get(self, class_name: ClassName | None = None) -> JsonObject:
         """Return the definition of a class, or the whole schema.
 
@@ -178,6 +223,14 @@ class AsyncSchema:
         if self._check_keys and (unknown := list(unknown_keys(checked))):
             Warnings.unknown_schema_keys("; ".join(unknown))
         return checked
+
+    async def _wanted(
+        self, wanted: object, rename: Mapping[str, str] | None, drop: Iterable[str], alias: bool
+    ) -> list[WantedClass]:
+        from weaviate.migration.wanted_schema import listed_classes, schema_source, wanted_classes
+
+        definitions = listed_classes(await json_object_async(schema_source(wanted), "wanted"))
+        return wanted_classes([self._checked(item) for item in definitions], rename, drop, alias=alias)
 
     async def _create(self, classes: list[JsonObject]) -> None:
         properties = [item for definition in classes for item in definition["properties"]]

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast
 
+from weaviate.class_parts import has_tenants
 from weaviate.classes.record import properties_of
 from weaviate.classes.relations import Nesting, Reference
-from weaviate.schema.definitions import has_tenants
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence

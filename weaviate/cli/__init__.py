@@ -1,1 +1,1 @@
-"""The `weaviate` command: import and export files, copy between servers, show the schema."""
+"""The `weaviate` command: import and export files, copy between servers, show and change the schema."""

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, cast
 
-from weaviate.schema.definitions import replication_factor, vectorizers
-from weaviate.types import is_list, is_object
+from weaviate.class_parts import omit_everywhere, replication_factor, vectorizers
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
@@ -31,7 +31,7 @@ def names_of_hashes(definition: JsonObject) -> list[str]:
 
 def portable(definition: JsonObject, nodes: int, modules: Collection[str]) -> JsonObject:
     """Return a definition for a server with this number of nodes and these modules."""
-    copy = cast("JsonObject", _without(_CHOSEN_BY_THE_SERVER, definition))
+    copy = cast("JsonObject", omit_everywhere(_CHOSEN_BY_THE_SERVER, definition))
     factor = min(replication_factor(definition), nodes)
     if factor > 1:
         copy["replicationConfig"]["factor"] = factor
@@ -45,13 +45,6 @@ def portable(definition: JsonObject, nodes: int, modules: Collection[str]) -> Js
         if missing.intersection(vector["vectorizer"]):
             vector["vectorizer"] = {"none": {}}
     return copy
-
-
-def without_named_vectors(definition: JsonObject) -> JsonObject:
-    """Return a class without its named vectors if it also has one without a name. Servers refuse to create both."""
-    if not (definition.get("vectorConfig") and definition.get("vectorIndexType")):
-        return definition
-    return {key: value for key, value in definition.items() if key != "vectorConfig"}
 
 
 def as_allowed(definition: JsonObject, refusal: JsonObject) -> JsonObject:
@@ -81,17 +74,7 @@ def _with_allowed_index(allowed: Collection[str], vector: JsonObject) -> JsonObj
 def _without_compression(vector: JsonObject) -> JsonObject:
     if "vectorIndexConfig" not in vector:
         return vector
-    return {**vector, "vectorIndexConfig": _without(_COMPRESSION, vector["vectorIndexConfig"])}
-
-
-def _without(keys: Collection[str], value: Any) -> Any:
-    """Return a copy of a definition without these settings, at any depth."""
-    if is_object(value):
-        settings = value.items()
-        return {key: _without(keys, item) for key, item in settings if key not in keys}
-    if is_list(value):
-        return [_without(keys, item) for item in value]
-    return value
+    return {**vector, "vectorIndexConfig": omit_everywhere(_COMPRESSION, vector["vectorIndexConfig"])}
 
 
 def differences(wanted: JsonObject, existing: JsonObject, place: str = "") -> Iterator[str]:

@@ -10,11 +10,12 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
+from weaviate.class_parts import has_tenants
 from weaviate.cli.connection_options import UsageError, add_connection_options, connect
 from weaviate.cli.file_options import add_file_options, file_options
 from weaviate.cli.run_report import RunReport, printable
+from weaviate.cli.schema_changes import add_apply_options, add_diff_options, run_apply, run_diff
 from weaviate.exceptions import AuthenticationFailedException, WeaviateBaseError
-from weaviate.schema.definitions import has_tenants
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -70,7 +71,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
             return 2
         except (WeaviateBaseError, OSError, ValueError, ImportError, NotImplementedError) as error:
             _complain(args, _message(error))
-            return 1
+            return 2 if getattr(args, "action", None) == "diff" else 1  # there, 1 means a difference
 
 
 def _program() -> str:
@@ -243,9 +244,20 @@ def _add_schema(parser: argparse.ArgumentParser) -> None:
     show.add_argument("--class", dest="class_name", metavar="CLASS", help="show only this class")
     show.add_argument("--json", action="store_true", help="print the definitions as JSON")
     _add_url(show)
+    for name, purpose, add_options in (
+        ("diff", "show what it takes to get a wanted schema; the status is 1 if anything", add_diff_options),
+        ("apply", "change classes to a wanted schema, and keep their objects", add_apply_options),
+    ):
+        action = actions.add_parser(name, help=purpose, description=f"{purpose.capitalize()}.")
+        add_options(action)
+        _add_url(action)
 
 
 def _schema(args: Namespace) -> int:
+    return {"show": _show_schema, "diff": run_diff, "apply": run_apply}[args.action](args)
+
+
+def _show_schema(args: Namespace) -> int:
     import orjson
 
     with connect(args.url, args, must_exist=True) as client:
@@ -290,5 +302,5 @@ _COMMANDS: dict[str, tuple[str, Callable[[argparse.ArgumentParser], None], Calla
     "import": ("store the objects of a file", _add_import, _import),
     "export": ("write the objects of a class to a file", _add_export, _export),
     "copy": ("copy classes and objects to another server or file", _add_copy, _copy),
-    "schema": ("show the classes of a server", _add_schema, _schema),
+    "schema": ("show, compare and change the classes of a server", _add_schema, _schema),
 }

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
-from weaviate.data.arrow_columns import UNNAMED
+from weaviate.class_parts import UNNAMED
 from weaviate.files.column_names import NAMED_VECTOR
 from weaviate.files.file_survey import ABOUT
 

@@ -7,12 +7,13 @@ from itertools import islice
 from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate.arguments import class_name_of, target_of
-from weaviate.cli.class_definitions import as_allowed, differences, names_of_hashes, portable, without_named_vectors
+from weaviate.class_parts import has_tenants, replication_factor, vectorizers, without_named_vectors
+from weaviate.cli.class_definitions import as_allowed, differences, names_of_hashes, portable
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.object_rows import NewObject, new_object
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.schema.crud_schema import Tenant, TenantActivityStatus
-from weaviate.schema.definitions import has_tenants, references_of, replication_factor, vectorizers, without_references
+from weaviate.schema.definitions import references_of, without_references
 from weaviate.types import is_object
 
 if TYPE_CHECKING:

@@ -10,6 +10,7 @@ from itertools import accumulate
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.arguments import PRIMITIVE_TYPES
+from weaviate.class_parts import UNNAMED
 from weaviate.connect.floats import read_all_floats
 from weaviate.types import is_list
 from weaviate.version import install_command
@@ -22,8 +23,6 @@ if TYPE_CHECKING:
 ArrowTable: TypeAlias = Any
 """A `pyarrow.Table`. The package pyarrow has no type information."""
 
-UNNAMED = ""
-"""The name of the vector that a class has if it has no named ones. Its column is `vector`."""
 
 _EXTRAS = {"openpyxl": "excel", "pyarrow": "arrow"}
 _TOO_PRECISE = re.compile(r"(\.\d{6})\d+")

@@ -6,7 +6,8 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, TypedDict
 
 from weaviate.arguments import check_type, count_text
-from weaviate.data.arrow_columns import UNNAMED, packed_vector
+from weaviate.class_parts import UNNAMED
+from weaviate.data.arrow_columns import packed_vector
 from weaviate.data.objects import check_count
 from weaviate.display.html_tables import value_html
 from weaviate.version import install_command

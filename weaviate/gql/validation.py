@@ -32,12 +32,12 @@ from graphql.validation import (
     ValuesOfCorrectTypeRule,
 )
 
+from weaviate.class_parts import has_tenants
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object
 from weaviate.connect.transport import Request
 from weaviate.gql.document import VectorValueNode
 from weaviate.gql.ranking import MESSAGE_ARGUMENTS
-from weaviate.schema.definitions import has_tenants
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping

@@ -1,4 +1,4 @@
-"""Class definitions: check, read, compare and merge them."""
+"""Class definitions: check, compare and merge them."""
 
 from __future__ import annotations
 
@@ -83,25 +83,6 @@ def _unknown(value: Any, known: frozenset[str], place: str) -> Iterator[str]:
 
             close = difflib.get_close_matches(str(key), known, n=1)
             yield f"{key!r} in {place}" + (f" (did you mean {close[0]!r}?)" if close else "")
-
-
-def has_tenants(definition: Mapping[str, Any]) -> bool:
-    """Return True if the class has multi-tenancy."""
-    settings: JsonObject = definition.get("multiTenancyConfig") or {}
-    return bool(settings.get("enabled"))
-
-
-def replication_factor(definition: Mapping[str, Any]) -> int:
-    """Return the number of copies of each object."""
-    settings: JsonObject = definition.get("replicationConfig") or {}
-    return settings.get("factor") or 1
-
-
-def vectorizers(definition: Mapping[str, Any]) -> list[str]:
-    """Return the modules that make the vectors of a class."""
-    vectors: dict[str, JsonObject] = definition.get("vectorConfig") or {}
-    named: list[str] = [name for vector in vectors.values() for name in vector.get("vectorizer") or ()]
-    return [name for name in dict.fromkeys([definition.get("vectorizer") or "none", *named]) if name != "none"]
 
 
 def is_reference(definition: Mapping[str, Any]) -> bool:

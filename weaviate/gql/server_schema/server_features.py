@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from weaviate.arguments import parse_version_string
-from weaviate.schema.definitions import has_tenants, replication_factor, vectorizers
+from weaviate.class_parts import has_tenants, replication_factor, vectorizers
 
 
 @dataclass(frozen=True, slots=True)

@@ -7,11 +7,11 @@ import string
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
+from weaviate.class_parts import has_tenants
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.storage.partition import tokens_of
-from weaviate.schema.definitions import has_tenants
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

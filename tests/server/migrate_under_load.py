@@ -1,0 +1,260 @@
+"""Change a large class while another program writes and reads, then compare it with what was acknowledged.
+
+    python -m tests.server.migrate_under_load VERSION [COUNT] [--kills N] [--changes NAME...]
+
+VERSION is that of a real server, or "local". `weaviate schema apply` runs in its own process, once for each of the
+changes. Takes some minutes for each.
+
+Servers acknowledge the delete of a missing object, so a plan asks to pause deletes while objects are missing. The writer
+deletes only objects that it finds. With --blind-deletes it does not look, and the objects that come back are counted.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import logging
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack, contextmanager, suppress
+from pathlib import Path
+from random import Random
+
+import weaviate
+from tests import servers
+from tests.server.text_model import MODULE, serving_model, vector_of
+from weaviate.exceptions import WeaviateBaseError
+from weaviate.local.http_server import HttpServer
+from weaviate.local.server import Server
+from weaviate.util import generate_uuid5
+
+PROPERTIES = [
+    {"name": "body", "dataType": ["text"], "tokenization": "field"},
+    {"name": "headline", "dataType": ["text"]},
+    {"name": "words", "dataType": ["int"]},
+]
+FLAT = {"vectorIndexType": "flat", "vectorIndexConfig": {"distance": "dot"}}
+COMPUTED = {"vectorizer": {MODULE: {"properties": ["body"], "vectorizeClassName": False}}, **FLAT}
+CHANGES = {
+    # Add a property, and change a setting.
+    "calls": {"properties": [{"name": "tag", "dataType": ["text"]}], "invertedIndexConfig": {"bm25": {"b": 0.5}}},
+    # Rename, drop and retype properties, and change a tokenization and the distance.
+    "properties": {"properties": PROPERTIES, **FLAT},
+    # Give the vector a name and a vectorizer.
+    "vectorizer": {"vectorConfig": {"default": COMPUTED}},
+}
+
+
+def given_vector(number):
+    return [float(number), 1.0, 2.0, 3.0]
+
+
+class Load:
+    """A writer and a reader. `states` has what each uuid may be: the number in its body, or None if it is deleted."""
+
+    def __init__(self, url, options):
+        self.url, self.options = url, options
+        self.states = {generate_uuid5(number): {number} for number in range(options.count)}
+        self.first = {uuid: number for number, uuid in enumerate(self.states)}
+        self.last_uuid = max(self.states)  # it is refilled last, and never written
+        self.uuids = [uuid for uuid in self.states if uuid != self.last_uuid]
+        self.number = options.count
+        self.random = Random(options.seed)
+
+    @contextmanager
+    def running(self, *, with_vectors):
+        self.with_vectors, self.outcomes, self.stop = with_vectors, {"write": [], "read": []}, threading.Event()
+        with ThreadPoolExecutor() as pool:
+            ends = pool.map(self.repeat, [self.write, self.read])
+            try:
+                yield
+            finally:
+                self.stop.set()
+            list(ends)  # raises their errors
+
+    def repeat(self, action):
+        with weaviate.Client(self.url) as client:
+            while not self.stop.wait(1 / self.options.rate):
+                worked = False
+                with suppress(WeaviateBaseError):
+                    worked = action(client)
+                if worked is not None:
+                    self.outcomes[action.__name__].append((time.monotonic(), worked))
+
+    def read(self, client):
+        where = {"path": ["id"], "operator": "Equal", "valueText": self.last_uuid}
+        answer = client.query.get("Article", ["body"]).with_where(where).do()
+        return "errors" not in answer and len(answer["data"]["Get"]["Article"]) == 1
+
+    def write(self, client):
+        self.number += 1
+        kind = self.random.choice(["create", "batch", "update", "delete"])
+        uuid = generate_uuid5(self.number) if kind == "create" else self.random.choice(self.uuids)
+        looks = kind == "update" or (kind == "delete" and not self.options.blind_deletes)
+        if looks and not client.data_object.exists(uuid, class_name="Article"):
+            return None
+        state = None if kind == "delete" else self.number
+        self.states.setdefault(uuid, {None}).add(state)  # a write that fails may have happened
+        properties, vector = {"body": f"text {state}"}, given_vector(self.number) if self.with_vectors else None
+        if kind == "create":
+            client.data_object.create(properties, "Article", uuid, vector)
+            self.uuids.append(uuid)
+        elif kind == "update":
+            client.data_object.update(properties, "Article", uuid, vector)
+        elif kind == "delete":
+            client.data_object.delete(uuid, "Article")
+        else:
+            item = {"class": "Article", "id": uuid, "properties": properties, "vector": vector}
+            if client.rest.batch.objects_create(body={"objects": [item]})[0].to_dict()["result"].get("errors"):
+                return False
+        self.states[uuid] = {state}
+        return True
+
+    def longest_failure(self, action):
+        """Return the most seconds from a failure to the next success."""
+        longest, since = 0.0, None
+        for moment, worked in self.outcomes[action]:
+            longest = max(longest, moment - (since or moment))
+            since = None if worked else since or moment
+        return longest
+
+
+def wrong_objects(client, load, done):
+    """Return the uuids of the objects that are not as acknowledged, by what is wrong."""
+    found = {item["id"]: item for item in client.data_object.iterate("Article", include=["vector"], batch_size=1000)}
+    wrong = {"lost": [], "came back": [], "wrong vector": [], "not converted": []}
+    for uuid in load.states.keys() | found.keys():
+        item, states = found.get(uuid), load.states.get(uuid, {None})
+        number = item and int(item["properties"]["body"].split()[1])
+        if number not in states:
+            wrong["came back" if None in states else "lost"].append(uuid)
+        elif item:
+            vector = item["vectors"]["default"] if "vectorizer" in done else item["vector"]
+            if vector != (vector_of(f"text {number}") if "vectorizer" in done else given_vector(number)):
+                wrong["wrong vector"].append(uuid)
+            converted = {"body": f"text {number}", "headline": "tides", "words": number}
+            if "properties" in done and number == load.first.get(uuid) and item["properties"] != converted:
+                wrong["not converted"].append(uuid)
+        load.states[uuid] = {number}
+    return wrong
+
+
+def apply_with_kills(command, client, options):
+    """Run the command until it ends. A third of the kills each wait for the read-only time and for the switch."""
+    random, moments = Random(options.seed), []
+    for number in range(options.kills):
+        part = 3 * number // options.kills
+        with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
+            before = checkpoint(client).get("owner")
+            while process.poll() is None and not has_reached(checkpoint(client), before, part):
+                time.sleep(0.02 if part == 2 else 0.1)
+            is_brief = checkpoint(client).get("phase") in {"switch", "clean up"}
+            with suppress(subprocess.TimeoutExpired):
+                process.wait(random.uniform(0, 0.02 if is_brief else options.count / (20_000 if part else 10_000)))
+            process.kill()
+        assert process.returncode in {0, -9}, "the command failed"
+        if process.returncode:
+            state = checkpoint(client)
+            phase = state.get("phase", "end")
+            moments.append("read-only" if phase == "copy" and state["is_read_only"] else phase)
+    subprocess.run(command, stdout=subprocess.DEVNULL, check=True)
+    return moments
+
+
+def checkpoint(client):
+    with suppress(WeaviateBaseError):
+        for item in client.data_object.iterate("Article_migration"):
+            return json.loads(item["properties"]["state"]) | item["properties"]
+    return {}
+
+
+def has_reached(state, old_owner, part):
+    is_running = state.get("owner", old_owner) != old_owner
+    return is_running and [True, state["is_read_only"], state["phase"] != "copy"][part]
+
+
+def migrate(client, load, done, folder):
+    """Apply the last of the changes under load, print what happened, and return True if all is as promised."""
+    name, options, file = done[-1], load.options, folder / "wanted.json"
+    file.write_text(json.dumps({"class": "Article", **CHANGES[name]}))
+    command = [sys.executable, "-m", "weaviate", "schema", "apply", str(file), "--url", load.url, "--yes"]
+    arguments = {}
+    if name == "properties":
+        command += ["--rename", "Article.title=headline", "--drop", "Article.subtitle"]
+        arguments = {"rename": {"Article.title": "headline"}, "drop": ["Article.subtitle"]}
+    (plan,), started, kills = client.schema.diff(file, **arguments).classes, time.monotonic(), []
+    with load.running(with_vectors="vectorizer" not in done):
+        if len(done) == len(set(options.changes)):
+            kills = apply_with_kills(command, client, options)
+        else:
+            subprocess.run(command, stdout=subprocess.DEVNULL, check=True)
+        seconds = time.monotonic() - started
+        time.sleep(1)
+    wrong, reads, writes = wrong_objects(client, load, done), *map(load.longest_failure, ("read", "write"))
+    print(f"{name}: {seconds:.0f} s, {sum(worked for _, worked in load.outcomes['write'])} acknowledged writes")
+    print("  " + ", ".join(f"{kind} {len(uuids)}" for kind, uuids in wrong.items()))
+    print(f"  reads failed for {reads:.2f} s (plan: {plan.unavailable_seconds})", end=", ")
+    print(f"writes for {writes:.1f} s (plan: {plan.read_only_seconds}); {len(kills)} kills {kills}", flush=True)
+    is_in_time = kills or reads <= max(plan.unavailable_seconds, 1)
+    return is_in_time and not any(wrong.values()) and not client.schema.diff(file, **arguments)
+
+
+@contextmanager
+def serving(version, folder):
+    """Run a server that has the vectorizer, and yield its URL."""
+    with ExitStack() as stack:
+        if version == "local":
+            front = stack.enter_context(HttpServer("127.0.0.1", 0))
+            front.respond = Server(vectorizer=lambda texts: [vector_of(text) for text in texts]).respond
+            threading.Thread(target=front.serve_forever, daemon=True).start()
+            stack.callback(front.shutdown)
+            yield front.url
+        else:
+            server = servers.start(version, folder, stack.enter_context(serving_model()))
+            stack.callback(server.database.stop)
+            yield server.url
+
+
+def fill(client, options):
+    properties = [{"name": name, "dataType": ["text"]} for name in ("body", "title", "subtitle", "words")]
+    client.schema.create_class(
+        {"class": "Article", "properties": properties, "vectorizer": "none", "vectorIndexType": "flat"}
+    )
+    if options.referenced:
+        client.schema.create_class({"class": "Book", "properties": [{"name": "about", "dataType": ["Article"]}]})
+    with client.batch.configure(batch_size=1000, dynamic=False) as batch:
+        for number in range(options.count):
+            values = {"body": f"text {number}", "title": "tides", "subtitle": "moon", "words": str(number)}
+            batch.add_data_object(values, "Article", generate_uuid5(number), given_vector(number))
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("version", help='a server version such as 1.39, or "local"')
+    parser.add_argument("count", type=int, nargs="?", default=100_000, help="the number of objects")
+    parser.add_argument("--changes", nargs="+", choices=list(CHANGES), default=list(CHANGES))
+    parser.add_argument("--kills", type=int, default=0, help="how often the last change gets SIGKILL")
+    parser.add_argument("--rate", type=float, default=20, help="the most writes and reads per second")
+    parser.add_argument("--referenced", action="store_true", help="let another class refer to it, so it is refilled")
+    parser.add_argument("--blind-deletes", action="store_true", help="also delete objects that are missing")
+    parser.add_argument("--seed", type=int, default=1)
+    options = parser.parse_args()
+    logging.getLogger("weaviate").setLevel(logging.ERROR)
+    names = [name for name in CHANGES if name in options.changes]
+    with (
+        tempfile.TemporaryDirectory() as folder,
+        serving(options.version, Path(folder) / "data") as url,
+        weaviate.Client(url) as client,
+    ):
+        fill(client, options)
+        load = Load(url, options)
+        results = [migrate(client, load, names[: index + 1], Path(folder)) for index in range(len(names))]
+    sys.exit(0 if all(results) else 1)
+
+
+if __name__ == "__main__":
+    main()

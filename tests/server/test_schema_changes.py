@@ -1,0 +1,183 @@
+"""`schema.diff` and `schema.apply`: each kind of change keeps the objects, and leaves nothing else behind."""
+
+from uuid import UUID, uuid4
+
+import pytest
+
+from weaviate import Tenant, TenantActivityStatus
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
+
+ONE, TWO, THREE = (str(UUID(int=number)) for number in (1, 2, 3))
+OWN_VECTOR = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+
+
+def typed(**types):
+    return [{"name": name, "dataType": [kind]} for name, kind in types.items()]
+
+
+def stored(client, name, part="properties", tenant=None):
+    return {item["id"]: item.get(part) for item in client.data_object.iterate(name, include=["vector"], tenant=tenant)}
+
+
+def classes_like(client, name):
+    return sorted(item["class"] for item in client.schema.get()["classes"] if item["class"].startswith(name))
+
+
+@pytest.fixture
+def name(client, back_end):
+    """A name for a class. Classes and aliases that start with it are gone after the test."""
+    name = f"Test{uuid4().hex}"
+    yield name
+    for item in (client.rest.aliases.get().aliases or ()) if back_end.version >= "1.32" else ():
+        if item.alias.startswith(name):
+            client.rest.aliases.delete(item.alias)
+    for each in classes_like(client, name):
+        client.schema.delete_class(each)
+
+
+def test_what_the_server_can_change_takes_no_copy(client, name):
+    client.schema.apply({"class": name, "properties": typed(title="text")})
+    wanted = {
+        "class": name,
+        "description": "Articles",
+        "properties": typed(words="int", cites=name),
+        "invertedIndexConfig": {"bm25": {"b": 0.3}, "stopwords": {"additions": ["tide"]}},
+        "vectorIndexConfig": {"ef": 77},
+    }
+
+    plan = client.schema.apply(wanted)
+
+    definition = client.schema.get(name)
+    assert [change.takes for change in plan.classes[0].changes] == ["nothing", *["call"] * 6]
+    assert (definition["class"], definition["vectorIndexConfig"]["ef"]) == (name, 77)
+    assert {item["name"] for item in definition["properties"]} == {"title", "words", "cites"}
+    assert not client.schema.diff(wanted)
+    assert str(client.schema.diff(definition)) == "Nothing to change."
+
+
+def test_an_edited_definition_is_applied_and_all_other_values_stay(client, name, back_end):
+    types = typed(title="text", subtitle="text", words="text", day="text", at="date", tags="text[]", key="uuid")
+    types += typed(place="geoCoordinates", phone="phoneNumber", image="blob", sizes="number[]", free="boolean")
+    details = {"name": "details", "dataType": ["object[]"], "nestedProperties": typed(isbn="text", pages="int")}
+    client.schema.create_class({"class": name, "properties": [*types, details]})
+    values = {"at": "2026-01-02T03:04:05.120+02:00", "tags": [], "key": TWO, "image": "YQ==", "sizes": [0.1, 1e30]}
+    values |= {"place": {"latitude": 54.1, "longitude": 0}, "phone": {"input": "020 1234567", "defaultCountry": "nl"}}
+    values |= {"free": False, "details": [{"isbn": "3", "pages": 7}], "day": "2026-10-26"}
+    client.data_object.create({"title": "Tides", "subtitle": "x", "words": "1200", **values}, name, ONE, [0.1, 3.0])
+    client.data_object.create({}, name, TWO)
+    before, wanted = stored(client, name)[ONE], client.schema.get(name)
+    title, subtitle, words, day, *_ = wanted["properties"]
+    title |= {"name": "headline", "tokenization": "field"}
+    words["dataType"], day["dataType"] = ["int"], ["date"]
+    wanted["properties"].remove(subtitle)
+    wanted["vectorIndexConfig"]["distance"] = "dot"
+    wanted["invertedIndexConfig"]["indexNullState"] = True
+    options = {"rename": {f"{name}.title": "headline"}, "drop": [f"{name}.subtitle"]}
+
+    plan = client.schema.apply(wanted, **options)
+
+    changed = {"headline": "Tides", "words": 1200, "day": "2026-10-26T00:00:00Z"}
+    assert plan.classes[0].objects == 2
+    assert stored(client, name)[ONE] == {key: before[key] for key in values} | changed
+    assert stored(client, name, "vector") == {ONE: [0.1, 3.0], TWO: None}
+    long = client.query.get(name, ["headline"]).with_where(
+        {"path": ["words"], "operator": "GreaterThan", "valueInt": 9}
+    )
+    assert long.do() == {"data": {"Get": {name: [{"headline": "Tides"}]}}}
+    assert classes_like(client, name) == [f"{name}_v2" if back_end.version >= "1.32" else name]
+    assert not client.schema.get(name).get("description")
+    assert not client.schema.apply(wanted, **options)
+
+
+def test_values_that_do_not_fit_stop_the_switch_until_they_are_corrected(client, name):
+    client.schema.create_class({"class": name, "properties": typed(words="text")})
+    for uuid, words in {ONE: "12", TWO: "many", THREE: "3"}.items():
+        client.data_object.create({"words": words}, name, uuid)
+    wanted = {"class": name, "properties": typed(words="int")}
+
+    with pytest.raises(MigrationError, match=f"{TWO}: words: 'many' can't be converted to int") as caught:
+        client.schema.apply(wanted)
+    client.data_object.update({"words": "99"}, name, TWO)
+    client.data_object.delete(THREE, name)
+    client.schema.apply(wanted)
+
+    assert list(caught.value.failed) == [(None, TWO)]
+    assert stored(client, name) == {ONE: {"words": 12}, TWO: {"words": 99}}
+
+
+def test_a_definition_that_the_server_refuses_leaves_nothing_behind(client, name):
+    client.schema.create_class({"class": name})
+
+    with pytest.raises(UnexpectedStatusCodeException, match="no-such-module"):
+        client.schema.apply({"class": name, "vectorizer": "no-such-module"})
+
+    assert classes_like(client, name) == [name]
+
+
+def test_the_vector_gets_a_name_and_then_another_index(client, name):
+    client.schema.create_class({"class": name, "vectorIndexConfig": {"distance": "dot"}})
+    client.data_object.create({}, name, ONE, [1.0, 2.0])
+
+    client.schema.apply({"class": name, "vectorConfig": {"default": OWN_VECTOR}})
+    client.schema.apply({"class": name, "vectorConfig": {"default": {"vectorIndexType": "flat"}, "more": OWN_VECTOR}})
+
+    vector = client.schema.get(name)["vectorConfig"]["default"]
+    assert (vector["vectorIndexType"], vector["vectorIndexConfig"]["distance"]) == ("flat", "dot")
+    assert stored(client, name, "vectors") == {ONE: {"default": [1.0, 2.0]}}
+    assert len(classes_like(client, name)) == 1
+
+
+@pytest.mark.parametrize("tenant", [None, "a"])
+def test_references_to_and_within_a_class_still_work(client, name, tenant):
+    book, tenancy = f"{name}Book", {"multiTenancyConfig": {"enabled": bool(tenant)}}
+    for each, properties in {name: typed(words="text", cites=name), book: typed(about=name)}.items():
+        client.schema.create_class({"class": each, "properties": properties, **tenancy})
+        if tenant:
+            client.schema.add_class_tenants(each, [Tenant(tenant)])
+    first, second, deleted = ({"beacon": f"weaviate://localhost/{name}/{uuid}"} for uuid in (ONE, TWO, THREE))
+    client.data_object.create({"words": "3"}, name, THREE, tenant=tenant)
+    client.data_object.create({"words": "2"}, name, TWO, tenant=tenant)
+    client.data_object.create({"words": "1", "cites": [second, deleted]}, name, ONE, tenant=tenant)
+    client.data_object.create({"about": [first]}, book, tenant=tenant)
+    client.data_object.delete(THREE, name, tenant=tenant)
+
+    plan = client.schema.apply({"class": name, "properties": typed(words="int")})
+
+    query = client.query.get(book, [f"about {{... on {name} {{words cites {{... on {name} {{words}}}}}}}}"])
+    answer = (query.with_tenant(tenant) if tenant else query).do()
+    assert answer == {"data": {"Get": {book: [{"about": [{"words": 1, "cites": [{"words": 2}]}]}]}}}
+    assert any("created again and filled" in text for text in plan.classes[0].effects)
+    assert classes_like(client, name) == [name, book]
+
+
+def test_tenants_keep_their_objects_and_statuses(client, name):
+    client.schema.create_class(
+        {"class": name, "properties": typed(words="int"), "multiTenancyConfig": {"enabled": True}}
+    )
+    client.schema.add_class_tenants(name, [Tenant("a"), Tenant("b")])
+    client.data_object.create({"words": 1}, name, ONE, tenant="a")
+    client.data_object.create({"words": 2}, name, ONE, tenant="b")
+    client.schema.update_class_tenants(name, [Tenant("b", TenantActivityStatus.COLD)])
+
+    client.schema.apply({"class": name, "properties": typed(words="text")})
+
+    statuses = {tenant.name: tenant.activity_status for tenant in client.schema.get_class_tenants(name)}
+    assert statuses == {"a": "HOT", "b": "COLD"}
+    client.schema.update_class_tenants(client.schema.get(name)["class"], [Tenant("b")])
+    assert [stored(client, name, tenant=tenant) for tenant in "ab"] == [{ONE: {"words": "1"}}, {ONE: {"words": "2"}}]
+
+
+@pytest.mark.since("1.39")
+def test_an_alias_becomes_a_class_again_for_a_reference_and_other_aliases_follow(client, name):
+    client.schema.create_class({"class": name, "properties": typed(words="text")})
+    client.schema.update_config(name, {"vectorConfig": {"more": OWN_VECTOR}})
+    client.rest.aliases.create(body={"alias": f"{name}Other", "class": name})
+    client.data_object.create({"words": "1"}, name, ONE, {"": [1.0], "more": [2.0]})
+
+    client.schema.apply({"class": name, "properties": typed(words="int")})
+    client.schema.apply({"classes": [{"class": f"{name}Book", "properties": typed(about=name)}, {"class": name}]})
+
+    (item,) = client.data_object.iterate(f"{name}Other", include=["vector"])
+    assert (item["properties"], item["vector"], item["vectors"]) == ({"words": 1}, [1.0], {"more": [2.0]})
+    assert classes_like(client, name) == [name, f"{name}Book"]
+    assert client.schema.get(f"{name}Book")["properties"][0]["dataType"] == [name]

@@ -1,0 +1,162 @@
+"""What `schema.diff` finds, and which values and vectors `schema.apply` keeps."""
+
+import pytest
+
+import weaviate
+from weaviate.exceptions import MigrationError
+
+KEY = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
+
+
+def typed(**types):
+    return [{"name": name, "dataType": [kind]} for name, kind in types.items()]
+
+
+def article(*properties, **settings):
+    return {"class": "Article", "properties": list(properties), **settings}
+
+
+def client_with(definition, values, vector=None):
+    client = weaviate.Client(":memory:", vectorizer=lambda texts: [[len(text), 1.0] for text in texts])
+    client.schema.create_class(definition if "vectorConfig" in definition else {"vectorizer": "none"} | definition)
+    client.data_object.create(values, "Article", KEY, vector)
+    return client
+
+
+def the_object(client):
+    return client.data_object.get_by_id(KEY, class_name="Article", with_vector=True)
+
+
+def converted(value, old, new):
+    client = client_with(article(*typed(x=old)), {"x": value})
+    client.schema.apply(article(*typed(x=new)))
+    return the_object(client)["properties"].get("x")
+
+
+@pytest.mark.parametrize(
+    ("value", "old", "new", "expected"),
+    [
+        ("-1200", "text", "int", -1200),
+        ("0", "text", "int", 0),
+        ("1.50", "text", "number", 1.5),
+        ("False", "text", "boolean", False),
+        ("2026-10-26 08:00:00.50+00:00", "text", "date", "2026-10-26T08:00:00.5Z"),
+        (KEY.upper(), "text", "uuid", KEY),
+        (3.0, "number", "int", 3),
+        (0.1, "number", "text", "0.1"),
+        (1, "int", "boolean", True),
+        (True, "boolean", "text", "true"),
+        ("a", "text", "text[]", ["a"]),
+        (["1", "2"], "text[]", "int[]", [1, 2]),
+        (["a"], "text[]", "text", "a"),
+        ([], "text[]", "text", None),
+    ],
+)
+def test_a_value_is_converted_if_that_loses_nothing(value, old, new, expected):
+    assert converted(value, old, new) == expected
+
+
+@pytest.mark.parametrize(
+    ("value", "old", "new"),
+    [
+        *((text, "text", "int") for text in ("", "007", "+49", "1,200", "1.5", "9007199254740993", "1_0")),
+        *((text, "text", "number") for text in ("nan", "1e999", "0.12345678901234567890")),
+        *((text, "text", "date") for text in ("2026-02-30", "2026-10-26T08:00:00", "10/11/2026")),
+        (2, "int", "boolean"),
+        (2026, "int", "date"),
+        (["a", "b"], "text[]", "text"),
+        ({"latitude": 1, "longitude": 2}, "geoCoordinates", "text"),
+        (KEY, "text", "Article"),
+    ],
+)
+def test_any_other_value_is_listed(value, old, new):
+    with pytest.raises(MigrationError, match=f"{KEY}: x: .* can't be converted to {new}"):
+        converted(value, old, new)
+
+
+@pytest.mark.parametrize(
+    ("settings", "takes"),
+    [
+        ({"invertedIndexConfig": {"indexNullState": False, "usingBlockMaxWAND": False}}, []),
+        ({"vectorIndexConfig": {"settingOfTomorrow": 1}}, ["nothing"]),
+        ({"vectorIndexConfig": {"bq": {"enabled": True}}}, ["call"]),
+        ({"moduleConfig": {"generative-openai": {}}}, ["call"]),
+        ({"vectorizer": "none", "vectorConfig": {"more": {}}}, ["call"]),
+        ({"vectorIndexConfig": {"maxConnections": 8}}, ["copy"]),
+        ({"invertedIndexConfig": {"indexTimestamps": True}}, ["copy"]),
+        ({"shardingConfig": {"desiredCount": 2}}, ["copy"]),
+    ],
+)
+def test_what_a_setting_takes(settings, takes):
+    client = client_with(article(), {})
+
+    plan = client.schema.apply(article(**settings))
+
+    assert [change.takes for each in plan.classes for change in each.changes] == takes
+    assert not client.schema.diff(article(**settings))
+
+
+def test_nested_properties_are_renamed_converted_dropped_and_kept():
+    def details(**types):
+        return article({"name": "details", "dataType": ["object"], "nestedProperties": typed(**types)})
+
+    client = client_with(details(a="text", b="text", c="text"), {"details": {"a": "1", "b": "2", "c": "3"}})
+
+    client.schema.apply(details(d="int"), rename={"Article.details.a": "d"}, drop=["Article.details.b"])
+
+    assert the_object(client)["properties"] == {"details": {"d": 1, "c": "3"}}
+
+
+def test_a_rename_collects_what_old_programs_wrote_under_the_old_name():
+    client = client_with(article(*typed(title="text", headline="text")), {"title": "Tides"})
+    both = client.data_object.create({"title": "Moon", "headline": "Sun"}, "Article")
+    wanted, rename = article(*typed(headline="text")), {"Article.title": "headline"}
+
+    with pytest.raises(MigrationError, match=f"{both}: headline would be both"):
+        client.schema.apply(wanted, rename=rename)
+    client.data_object.delete(both, "Article")
+    client.schema.apply(wanted, rename=rename)
+
+    assert the_object(client)["properties"] == {"headline": "Tides"}
+
+
+def test_only_the_vector_whose_vectorizer_changed_is_computed_again():
+    def model(name):
+        return {"vectorizer": {"text2vec-openai": {"model": name, "vectorizeClassName": False}}}
+
+    old = article(*typed(title="text"), vectorConfig={name: model("small") for name in "abcd"})
+    client = client_with(old, {"title": "Tides"}, {name: [9.0, 9.0] for name in "abcd"})
+    wanted = article(vectorConfig={"a": model("large"), "b": {"vectorizer": {"none": {}}}, "e": {}})
+
+    client.schema.apply(wanted, rename={"Article.c": "e"}, drop=["Article.d"])
+
+    assert the_object(client)["vectors"] == {"a": [len("Tides"), 1.0], "b": [9.0, 9.0], "e": [9.0, 9.0]}
+
+
+@pytest.mark.parametrize(
+    ("wanted", "options", "error", "text"),
+    [
+        (article(multiTenancyConfig={"enabled": True}), {}, MigrationError, "multi-tenancy can't"),
+        (article(*typed(title="str")), {}, MigrationError, "Str, which is no data type or class"),
+        (article(vectorConfig={"a": {}, "b": {}}), {}, MigrationError, "--rename Article.vector=a"),
+        (article(), {"rename": {"Article.title": "name"}}, MigrationError, "which the wanted class lacks"),
+        (article(*typed(name="text")), {"rename": {"Article.tilte": "name"}}, MigrationError, "no tilte to rename"),
+        (article(*typed(name="text")), {"confirm": lambda _: False}, MigrationError, "not confirmed"),
+        (article(*typed(title="text")), {"drop": ["Article.title"]}, ValueError, "still has it"),
+        (article(), {"drop": ["title"]}, ValueError, "such as Article.title"),
+        (article(), {"drop": ["Book.title"]}, ValueError, "no class Book"),
+        (article({"name": "title"}), {}, ValueError, "dataType"),
+        (article(vectorConfig={"a": {"vectorizer": "none"}}), {}, ValueError, "the vector a needs the form"),
+        ({"classes": [article(), article()]}, {}, ValueError, "Article twice"),
+        ({"classes": "Article"}, {}, ValueError, "must be a list"),
+        ({}, {}, ValueError, "needs its name"),
+    ],
+)
+def test_a_mistake_changes_nothing(wanted, options, error, text):
+    client = client_with(article(*typed(title="text")), {"title": "Tides"})
+    before = client.schema.get()
+
+    with pytest.raises(error, match=text):
+        client.schema.apply(wanted, **options)
+
+    assert client.schema.get() == before

@@ -1,0 +1,8 @@
+"""Schema changes that keep the data: `client.schema.diff` and `client.schema.apply`.
+
+`planning` compares a wanted schema with the server's and returns a plan. `plan_execution` carries it out.
+"""
+
+from weaviate.migration.migration_plan import ClassPlan, MigrationPlan, SchemaChange
+
+__all__ = ["ClassPlan", "MigrationPlan", "SchemaChange"]

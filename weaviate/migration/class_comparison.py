@@ -1,0 +1,298 @@
+"""Compare a wanted class with a stored one: the changes, what each takes, and the definition that results."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass
+from functools import partial
+from typing import TYPE_CHECKING, Any, TypeAlias, cast
+
+import orjson
+
+from weaviate.class_parts import (
+    COMPUTED_SETTINGS,
+    UNNAMED,
+    VECTOR_KEYS,
+    has_tenants,
+    module_of,
+    module_settings,
+    omit,
+    properties_by_name,
+    section,
+    vectors_by_name,
+    with_vectors,
+)
+from weaviate.migration.migration_plan import SchemaChange
+from weaviate.migration.wanted_schema import fitted_to_type, has_path
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Mapping
+
+    from weaviate.migration.migration_plan import Cost
+    from weaviate.migration.wanted_schema import WantedClass
+    from weaviate.types import JsonObject
+
+_Path: TypeAlias = tuple[str, ...]
+_CostOf: TypeAlias = "Callable[[_Path, Any, Any], Cost]"
+
+NEW_VECTOR: JsonObject = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+
+_INDEX_FLAGS = frozenset({"indexNullState", "indexPropertyLength", "indexTimestamps"})
+_OPTIONAL = (
+    _INDEX_FLAGS
+    | {"asyncConfig", "bm25", "description", "moduleConfig", "objectTtlConfig", "stopwordPresets"}
+    | {"textAnalyzer", "vectorizer"}
+)
+"""Settings that servers report only if they are set. Any other that is missing is unknown to that version."""
+
+_FIXED_IN_INDEX = frozenset(
+    {"bits", "cleanupIntervalSeconds", "distance", "efConstruction", "maxConnections", "multivector", "skip"}
+    | {"skipDefaultQuantization"}
+)
+_COMPRESSIONS = frozenset({"bq", "pq", "rq", "sq"})
+
+
+@dataclass(frozen=True)
+class ClassDifference:
+    """The result of a comparison. `kept_vectors` has the old name for the new name of each vector that is copied."""
+
+    changes: tuple[SchemaChange, ...]
+    obstacles: tuple[str, ...]
+    definition: JsonObject
+    kept_vectors: dict[str, str]
+
+    def taking(self, *costs: Cost) -> list[str]:
+        """Return the texts of the changes that take one of these."""
+        return [change.text for change in self.changes if change.takes in costs]
+
+
+def compare_class(wanted: WantedClass, stored: JsonObject, version: tuple[int, ...]) -> ClassDifference:
+    """Compare the settings that `wanted` gives with those of a class on a server of this version."""
+    return _ClassComparer(wanted, stored, version).compare()
+
+
+class _ClassComparer:
+    """Builds the new definition, and notes each change on the way."""
+
+    def __init__(self, wanted: WantedClass, stored: JsonObject, version: tuple[int, ...]) -> None:
+        self._wanted = wanted
+        self._stored = stored
+        self._version = version
+        self._changes: list[SchemaChange] = []
+        self._obstacles: list[str] = []
+        self._kept_vectors: dict[str, str] = {}
+        self._modules_with_new_input: set[str] = set()
+
+    def compare(self) -> ClassDifference:
+        stored, wanted = self._stored, self._wanted.definition
+        if stored.get("vectorizer") in section(wanted, "moduleConfig") and not wanted.get("vectorConfig"):
+            wanted = {"vectorizer": stored["vectorizer"], **wanted}
+        self._obstacles += self._wrong_renames()
+        properties = self._properties(stored, wanted, "")
+        before = vectors_by_name(stored)
+        vectors = self._vectors(before, vectors_by_name(wanted))
+        old_modules, new_modules = ({*map(module_of, each.values())} for each in (before, vectors))
+        old, new = (_class_settings(each, old_modules | new_modules) for each in (stored, wanted))
+        settings = self._settings("", _without_replaced_modules(old, new), new, self._class_cost)
+        if has_tenants(settings) != has_tenants(stored):
+            self._obstacles.append("multi-tenancy can't be turned on or off: import the objects into another class")
+        properties = [_without_modules(item, old_modules - new_modules) for item in properties]
+        definition = with_vectors({**settings, "class": stored["class"], "properties": properties}, vectors)
+        return ClassDifference(tuple(self._changes), tuple(self._obstacles), definition, self._kept_vectors)
+
+    def _note(self, text: str, takes: Cost) -> None:
+        self._changes.append(SchemaChange(text, takes))
+
+    def _since(self, *version: int) -> Cost:
+        return "call" if self._version >= version else "copy"
+
+    def _wrong_renames(self) -> Iterator[str]:
+        for old, name in self._wanted.renames.items():
+            new = ".".join([*old.split(".")[:-1], name])
+            is_unnamed_vector = old == "vector" and UNNAMED in vectors_by_name(self._stored)
+            if not has_path(self._wanted.definition, new):
+                yield f"{old} can't be renamed to {name}, which the wanted class lacks: add it there"
+            elif not (is_unnamed_vector or has_path(self._stored, old) or has_path(self._stored, new)):
+                yield f"there is no {old} to rename: the class has {', '.join(properties_by_name(self._stored))}"
+
+    def _settings(self, owner: str, old: JsonObject, new: JsonObject, cost: _CostOf, parents: _Path = ()) -> JsonObject:
+        """Return the old settings with the new ones in their place."""
+        result = dict(old)
+        for key, value in new.items():
+            path, before = (*parents, key), old.get(key)
+            if value is None or key in COMPUTED_SETTINGS or _is_same(before, value):
+                continue
+            name = ".".join(path) + (f" of {owner}" if owner else "")
+            if key not in old and _OPTIONAL.isdisjoint(path):
+                self._note(f"ignore {name}, which the server does not have", "nothing")
+            elif is_object(value) and (value or before):
+                result[key] = self._settings(owner, section(old, key), value, cost, path)
+            else:
+                result[key] = value
+                self._note(f"change {name} from {_shown(before)} to {_shown(value)}", cost(path, before, value))
+        return result
+
+    def _class_cost(self, path: _Path, old: Any, new: Any) -> Cost:
+        if path[0] == "moduleConfig":
+            return self._since(1, 28) if path[1].startswith(("generative-", "reranker-")) else "copy"
+        if path == ("replicationConfig", "factor"):  # older servers only add replicas, newer ones never do
+            return "call" if (new > old) == (self._version < (1, 32)) else "copy"
+        return "copy" if path[0] == "shardingConfig" or path[-1] in _INDEX_FLAGS else "call"
+
+    def _properties(self, stored: JsonObject, wanted: JsonObject, prefix: str) -> list[JsonObject]:
+        old, new = properties_by_name(stored), properties_by_name(wanted)
+        result: dict[str, JsonObject] = {}
+        for name, item in old.items():
+            path = prefix + name
+            new_name = self._wanted.renames.get(path, name)
+            if new_name != name and (new_name in old or new_name in result):
+                self._note(f"move the values of {path} to {new_name}", "copy")
+            elif new_name in new:
+                if new_name != name:
+                    self._note(f"rename {path} to {new_name}", "copy")
+                result[new_name] = self._property(path, item | {"name": new_name}, new[new_name])
+            elif self._keeps(path, path):
+                result[name] = self._property(path, item, item)
+        for name, item in omit(new, *result).items():
+            self._note(f"add {prefix}{name} ({_type_text(item)})", "copy" if prefix else "call")
+            result[name] = item
+        return list(result.values())
+
+    def _keeps(self, path: str, title: str) -> bool:
+        """Decide about a property or a vector that the wanted class lacks."""
+        if path in self._wanted.drops:
+            self._note(f"drop {title} with its values", "copy")
+            return False
+        self._note(f"keep {title}, which only the server has (--drop {self._wanted.name}.{path} removes it)", "nothing")
+        return True
+
+    def _property(self, path: str, old: JsonObject, new: JsonObject) -> JsonObject:
+        given = omit(new, "dataType", "nestedProperties")
+        if sorted(old["dataType"]) == sorted(new["dataType"]):
+            result = self._settings(path, old, given, self._property_cost)
+        else:
+            self._note(f"convert {path} from {_type_text(old)} to {_type_text(new)}", "copy")
+            inherited = old if old["dataType"][0].startswith("text") else omit(old, "indexSearchable")
+            result = fitted_to_type(inherited | given | {"dataType": new["dataType"]})
+        if new["dataType"][0].startswith("object"):
+            dropped = [name for name in properties_by_name(new) if f"{path}.{name}" in self._wanted.drops]
+            nested = {"nestedProperties": list(omit(properties_by_name(new), *dropped).values())}
+            result["nestedProperties"] = self._properties(old, nested, f"{path}.")
+        return result
+
+    def _property_cost(self, path: _Path, _old: Any, _new: Any) -> Cost:
+        if path[0] == "moduleConfig":
+            self._modules_with_new_input.update(path[1:2])
+        return self._since(1, 30, 23) if path == ("description",) else "copy"
+
+    def _vectors(self, old: Mapping[str, JsonObject], new: Mapping[str, JsonObject]) -> dict[str, JsonObject]:
+        result: dict[str, JsonObject] = {}
+        for name, vector in old.items():
+            new_name = self._new_vector_name(name, old, new)
+            if new_name != name:
+                self._note(f"turn {vector_title(name)} into {vector_title(new_name)}", "copy")
+                if new_name in old or new_name in result:
+                    self._obstacles.append(f"{vector_title(new_name)} exists already: choose another name")
+            is_dropped = (name or "vector") in self._wanted.drops
+            if new_name in new or not (new or is_dropped) or self._keeps(name or "vector", vector_title(name)):
+                result[new_name] = self._vector(name, new_name, vector, new.get(new_name, {}))
+        for name, vector in omit(dict(new), *result).items():
+            result[name] = NEW_VECTOR | vector
+            is_empty = name != UNNAMED and module_of(vector) == "none"
+            self._note(f"add {vector_title(name)}", self._since(1, 31) if is_empty else "copy")
+        if UNNAMED in result and len(result) > 1 and self._version < (1, 31):
+            self._obstacles.append(
+                "before Weaviate 1.31, a class with named vectors can't have vectorizer, vectorIndexType or "
+                "vectorIndexConfig: move them into vectorConfig"
+            )
+        return result
+
+    def _new_vector_name(self, name: str, old: Mapping[str, JsonObject], new: Mapping[str, JsonObject]) -> str:
+        """Return which of the wanted vectors takes the values of a stored one."""
+        path, added = name or "vector", [each for each in new if each not in old]
+        if name in new or path in self._wanted.drops:
+            return name
+        if self._wanted.renames.get(path) in new:
+            return self._wanted.renames[path]
+        if name != UNNAMED:
+            return UNNAMED if added == [UNNAMED] and len(old) == 1 else name
+        if len(added) > 1 and "default" not in added:
+            option = f"--rename {self._wanted.name}.vector={added[0]}"
+            self._obstacles.append(f"say which of {', '.join(added)} takes the stored vectors: {option}")
+        return "default" if "default" in added else next(iter(added), name)
+
+    def _vector(self, name: str, new_name: str, old: JsonObject, new: JsonObject) -> JsonObject:
+        title, module = vector_title(new_name), module_of(old)
+        before = {"vectorizer": {module: self._with_new_names(module_settings(old))}}
+        after = {"vectorizer": new.get("vectorizer") or before["vectorizer"]}
+        if module_of(after) == module:
+            after = self._settings(title, before, after, lambda _path, _old, _new: "copy")
+        else:
+            self._note(f"change the vectorizer of {title} from {module} to {module_of(after)}", "copy")
+        if module_of(after) == "none" or (after == before and module not in self._modules_with_new_input):
+            self._kept_vectors[new_name] = name
+        return self._index(title, old, new) | after
+
+    def _with_new_names(self, settings: JsonObject) -> JsonObject:
+        """Return the settings of a vectorizer, whose lists of properties follow renames and drops."""
+        renames, drops = self._wanted.renames, self._wanted.drops
+        lists = [key for key, value in settings.items() if value and (key == "properties" or key.endswith("Fields"))]
+        return settings | {
+            key: [renames.get(name, name) for name in settings[key] if name not in drops] for key in lists
+        }
+
+    def _index(self, title: str, old: JsonObject, new: JsonObject) -> JsonObject:
+        kind = old.get("vectorIndexType")
+        new_kind = new.get("vectorIndexType") or kind
+        before, given = section(old, "vectorIndexConfig"), section(new, "vectorIndexConfig")
+        if new_kind == kind:
+            settings = self._settings(title, before, given, partial(_index_cost, kind))
+        else:
+            self._note(f"change the index of {title} from {kind} to {new_kind}", "copy")
+            settings = {key: value for key, value in before.items() if key == "distance"} | given
+        return {"vectorIndexType": new_kind, "vectorIndexConfig": settings}
+
+
+def _index_cost(kind: str | None, path: _Path, _old: Any, new: Any) -> Cost:
+    if not _COMPRESSIONS.isdisjoint(path) and path[-1] != "rescoreLimit":
+        is_turned_off = path[-1] == "enabled" and not new
+        if is_turned_off or "flat" in {kind, path[0]}:
+            return "copy"
+    return "call" if _FIXED_IN_INDEX.isdisjoint(path) else "copy"
+
+
+def vector_title(name: str) -> str:
+    """Return what a plan calls a vector."""
+    return f"the vector {name}".strip()
+
+
+def _class_settings(definition: JsonObject, vectorizers: set[str]) -> JsonObject:
+    return _without_modules(omit(definition, "class", "properties", "vectorConfig", *VECTOR_KEYS), vectorizers)
+
+
+def _without_modules(definition: JsonObject, names: set[str]) -> JsonObject:
+    modules = omit(section(definition, "moduleConfig"), *names)
+    return omit(definition, "moduleConfig") | ({"moduleConfig": modules} if modules else {})
+
+
+def _without_replaced_modules(old: JsonObject, new: JsonObject) -> JsonObject:
+    """Return the old settings without the modules that others replace. A class has one of each of these kinds."""
+    wanted = section(new, "moduleConfig")
+    kinds = tuple(kind for kind in ("generative-", "reranker-") if any(name.startswith(kind) for name in wanted))
+    replaced = {name for name in section(old, "moduleConfig") if name.startswith(kinds) and name not in wanted}
+    return _without_modules(old, replaced)
+
+
+def _is_same(stored: Any, wanted: Any) -> bool:
+    if isinstance(stored, float) and isinstance(wanted, float):  # some settings have 32 bits
+        return math.isclose(stored, wanted, rel_tol=1e-6)
+    return wanted in (False, "", []) if stored is None else cast("bool", stored == wanted)
+
+
+def _type_text(item: JsonObject) -> str:
+    return " or ".join(item["dataType"])
+
+
+def _shown(value: Any) -> str:
+    return "nothing" if value is None else orjson.dumps(value).decode()

@@ -1,0 +1,119 @@
+"""What other programs notice when a class is copied: the part of a plan that says what is unavailable or unsafe."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from weaviate.arguments import count_text
+from weaviate.class_parts import (
+    has_tenants,
+    module_of,
+    module_settings,
+    reference_targets,
+    replication_factor,
+    vectors_by_name,
+)
+from weaviate.migration.class_comparison import vector_title
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from weaviate.migration.checkpoints import CopyOrder
+    from weaviate.migration.migration_plan import ClassPlan
+    from weaviate.types import JsonObject
+
+# A plan writes nothing, so it can't measure. These rates are meant for a busy server.
+_COMPARED_PER_SECOND = 1_000
+_REFILLED_PER_SECOND = 100
+_TENANTS_PER_SECOND = 5
+_FIXED_SECONDS = 10
+
+
+def with_effects(plan: ClassPlan, order: CopyOrder, stored: JsonObject, tenants: Mapping[str, str]) -> ClassPlan:
+    """Return the plan of a copy with its times and effects. `tenants` has the status of each."""
+    fixed = _FIXED_SECONDS + len(tenants) // _TENANTS_PER_SECOND
+    refill_seconds = fixed + plan.objects // _REFILLED_PER_SECOND
+    plan = replace(
+        plan,
+        read_only_seconds=fixed + plan.objects // _COMPARED_PER_SECOND,
+        unavailable_seconds=refill_seconds if order.refills else int(order.name == order.source),
+    )
+    effects = [
+        f"The objects are copied to {order.copy}, and get new creation and update times.",
+        f"Writes are refused during the last comparison, for up to about {_duration(plan.read_only_seconds)}.",
+        *(_of_refill(order, refill_seconds) if order.refills else _of_alias(order)),
+        *_of_content(order),
+        *(_of_tenants(order, tenants) if has_tenants(stored) else ()),
+    ]
+    if replication_factor(stored) > 1:
+        effects.append("Objects are read from one replica: all nodes must be up and in sync. They are written to all.")
+    offloaded = [
+        f"the tenant {name} is offloaded ({status}): activate it"
+        for name, status in tenants.items()
+        if status not in {"HOT", "COLD"}
+    ]
+    return replace(plan, effects=tuple(effects), obstacles=(*plan.obstacles, *offloaded))
+
+
+def _of_alias(order: CopyOrder) -> Iterator[str]:
+    name, copy = order.name, order.copy
+    if name != order.source:
+        yield f"The alias {name} moves to {copy}, and {order.source} is deleted. Queries go on."
+        return
+    yield (
+        f"{name} is deleted and becomes an alias of {copy}. Queries fail for about a second. If auto-schema creates "
+        f"{name} again in that moment, writes to it are kept, but deletes have no effect."
+    )
+    yield (
+        f"Calls that change or delete the class{' or its tenants' if has_tenants(order.definition) else ''}, backups "
+        f"and roles then need the name {copy}, and no reference can lead to {name}. --no-alias avoids that."
+    )
+
+
+def _of_refill(order: CopyOrder, seconds: int) -> Iterator[str]:
+    yield (
+        f"{order.name} is deleted, created again and filled from the copy. For up to about {_duration(seconds)}, "
+        "queries, updates and references miss the objects that are not back yet."
+    )
+    yield (
+        "Pause programs that delete or overwrite objects for that time. The server acknowledges the delete of an "
+        "object that is not back yet, and it comes back. A write at the instant when its object comes back can be "
+        "lost. New objects are safe."
+    )
+
+
+def _of_content(order: CopyOrder) -> Iterator[str]:
+    if gone := [*order.renames, *order.drops]:
+        yield f"From the switch on, queries for {', '.join(gone)} fail, and a write lets auto-schema add it again."
+    for name, vector in vectors_by_name(order.definition).items():
+        module, is_kept = module_of(vector), name in order.kept_vectors
+        if is_kept and order.kept_vectors[name] != name:
+            yield f"From the switch on, programs have to read and write {vector_title(name)} under its new name."
+        if module == "none":
+            continue
+        if not is_kept:
+            yield f"{module} computes {vector_title(name)} of each object anew. Its provider may charge for that."
+        if is_kept != order.refills and module_settings(vector).get("vectorizeClassName", True):
+            yield (
+                f"With vectorizeClassName, {module} reads the name {order.copy} for {'later' if is_kept else 'copied'} "
+                "objects, so their vectors differ slightly from the others."
+            )
+
+
+def _of_tenants(order: CopyOrder, tenants: Mapping[str, str]) -> Iterator[str]:
+    if inactive := list(tenants.values()).count("COLD"):
+        yield (
+            f"{count_text(inactive, 'inactive tenant')} will be active until the end. The count and the times here "
+            "leave out their objects."
+        )
+    yield "Don't add, remove or deactivate tenants at the instant of the switch: that change can be lost."
+    if reference_targets(order.definition):
+        yield "References to deleted objects are left out. The tenants that references lead to must be active."
+
+
+def _duration(seconds: int) -> str:
+    if seconds < 120:
+        return f"{seconds} seconds"
+    return f"{math.ceil(seconds / 60)} minutes" if seconds < 7200 else f"{math.ceil(seconds / 3600)} hours"

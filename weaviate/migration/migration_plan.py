@@ -1,0 +1,83 @@
+"""The plan of a migration: what is different, what each change takes, and what programs will notice."""
+
+from __future__ import annotations
+
+import textwrap
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Literal, TypeAlias
+
+from weaviate.arguments import count_text
+
+if TYPE_CHECKING:
+    from weaviate.migration.checkpoints import Checkpoint, CopyOrder
+
+Cost: TypeAlias = Literal["nothing", "call", "copy"]
+
+_WIDTH = 100
+
+
+@dataclass(frozen=True)
+class SchemaChange:
+    """One difference in words, and what it takes: "nothing", a "call", or a "copy" of the class."""
+
+    text: str
+    takes: Cost
+
+
+@dataclass(frozen=True)
+class ClassPlan:
+    """The changes of one class.
+
+    `stored_as` differs from `name` if that is an alias. `objects` is the number of objects to copy, without those of
+    inactive tenants. `effects` says what other programs will notice, `obstacles` why the changes can't be made.
+    """
+
+    name: str
+    stored_as: str
+    changes: tuple[SchemaChange, ...]
+    objects: int = 0
+    effects: tuple[str, ...] = ()
+    obstacles: tuple[str, ...] = ()
+    read_only_seconds: int = 0
+    """An estimate of the time in which writes are refused."""
+    unavailable_seconds: int = 0
+    """An estimate of the time in which queries fail or miss objects."""
+    order: CopyOrder | None = field(default=None, repr=False, compare=False)
+    interrupted: Checkpoint | None = field(default=None, repr=False, compare=False)
+
+    def __bool__(self) -> bool:
+        return bool(self.obstacles) or any(change.takes != "nothing" for change in self.changes)
+
+    def __str__(self) -> str:
+        title = self.name if self.name == self.stored_as else f"{self.name} (alias of {self.stored_as})"
+        if self.order is not None:
+            title += f": a copy of {count_text(self.objects)}"
+        lines = [(f"  {change.takes:9}", change.text) for change in self.changes]
+        lines += [("  * ", text) for text in self.effects]
+        lines += [("  Not possible: ", text) for text in self.obstacles]
+        return "\n".join([title, *(_wrapped(label, text) for label, text in lines)])
+
+
+@dataclass(frozen=True)
+class MigrationPlan:
+    """What `schema.apply` does. It is false if there is nothing to do, and `print` shows it in words."""
+
+    classes: tuple[ClassPlan, ...]
+
+    @property
+    def obstacles(self) -> tuple[str, ...]:
+        """The reasons why `schema.apply` refuses this plan."""
+        return tuple(f"{each.name}: {text}" for each in self.classes for text in each.obstacles)
+
+    def __bool__(self) -> bool:
+        return any(self.classes)
+
+    def __str__(self) -> str:
+        return "\n".join([*map(str, self.classes), *([] if self else ["Nothing to change."])])
+
+
+def _wrapped(label: str, text: str) -> str:
+    indent = " " * len(label)
+    return textwrap.fill(
+        text, _WIDTH, initial_indent=label, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False
+    )

@@ -1,0 +1,188 @@
+"""Give the name of a class to its successor: an alias of the copy, or a new class.
+
+No call does that in one step. While the name is free, any write lets auto-schema create a class with it, and the server
+acknowledges that write. The objects of such a stray class go to the copy, and the switch is tried again.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate.class_parts import has_tenants, module_of, vectors_by_name
+from weaviate.connect.flow import Pause, Together
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
+from weaviate.migration import schema_calls
+from weaviate.migration.checkpoints import REFILL_MARK
+from weaviate.migration.class_mirror import adopt_properties, convert_all
+from weaviate.migration.object_access import ObjectAccess
+from weaviate.migration.value_conversion import ObjectConverter
+
+if TYPE_CHECKING:
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Flow, Steps
+    from weaviate.migration.checkpoints import CheckpointKeeper
+    from weaviate.migration.schema_calls import Catalog
+    from weaviate.types import JsonObject
+
+_ATTEMPTS = 50
+_RETRY_SECONDS = 0.002
+
+
+class NameSwitch:
+    """Switches a name from the source to its successor."""
+
+    def __init__(self, connection: BaseConnection, keeper: CheckpointKeeper, version: tuple[int, ...]) -> None:
+        self._steps = connection.steps
+        self._keeper = keeper
+        self._version = version
+        self._order = keeper.state.order
+        self.spare_alias = f"{self._order.copy}_migration_alias"
+        self._is_freeing = False
+
+    def rehearse(self) -> Flow[None]:
+        """Create and delete an alias, so that a missing permission shows before the class is deleted."""
+        if not self._order.refills:
+            yield from schema_calls.delete_alias(self.spare_alias)
+            yield from schema_calls.create_alias(self.spare_alias, self._order.copy)
+            yield from schema_calls.delete_alias(self.spare_alias)
+
+    def begin(self, copy: JsonObject) -> Steps[None]:
+        """Take the source out of use. It must be read-only and equal to the copy, which has this definition."""
+        order = self._order
+        if order.name == order.source:
+            yield from self._replace(schema_calls.delete_class(order.name), copy)
+        elif order.refills:
+            yield from self._replace(schema_calls.delete_alias(order.name), copy)
+        else:
+            yield from self._steps(schema_calls.move_alias(order.name, order.copy))
+
+    def finish(self) -> Steps[None]:
+        """Go on until the successor has the name, and all aliases of the source."""
+        order, refusal = self._order, None
+        for _ in range(_ATTEMPTS):
+            catalog = yield from self._steps(schema_calls.read_catalog(self._version))
+            found = catalog.classes.get(order.name)
+            if found is not None and found.get("description") != REFILL_MARK:
+                yield from self._remove_stray(found, is_hidden=order.name in catalog.aliases)
+            elif found is not None or order.name in catalog.aliases:
+                if not (yield from self._steps(self._has_late_stray())):
+                    yield from self._steps(self._move_aliases(catalog))
+                    return
+            else:
+                copy = yield from self._steps(schema_calls.read_class(order.copy))
+                refusal = yield from self._steps(self._claim(copy))
+        reason = refusal or "other programs create it again and again by writing to it. Pause them"
+        raise MigrationError(
+            f"{order.name} is not available: {reason}. Its objects are safe in {order.copy}: apply the schema again"
+        )
+
+    def _replace(self, free: Flow[None], copy: JsonObject) -> Steps[None]:
+        """Free the name and claim it at the same time. A claim that waits for the answer loses to any busy writer."""
+        self._is_freeing = True
+        yield Together([self._free(free), self._steps(self._claim(copy))], 2)
+
+    def _free(self, free: Flow[None]) -> Steps[None]:
+        try:
+            yield from self._steps(free)
+        finally:
+            self._is_freeing = False
+
+    def _claim(self, copy: JsonObject) -> Flow[UnexpectedStatusCodeException | None]:
+        """Try to create the successor until the name has been freed. Return the last refusal."""
+        order = self._order
+        while True:
+            is_last = not self._is_freeing
+            try:
+                if order.refills:
+                    yield from schema_calls.create_class(copy | {"class": order.name, "description": REFILL_MARK})
+                else:
+                    yield from schema_calls.create_alias(order.name, order.copy)
+            except UnexpectedStatusCodeException as error:
+                if is_last:
+                    return error
+                yield Pause(_RETRY_SECONDS)
+            else:
+                return None
+
+    def _has_late_stray(self) -> Flow[bool]:
+        """Return True if a class was created behind the alias. Servers check names before they queue a change."""
+        order = self._order
+        if order.refills or order.name != order.source:
+            return False
+        yield from schema_calls.move_alias(order.name, order.copy)  # changes nothing, but waits for that queue
+        return order.name in (yield from schema_calls.read_catalog(self._version)).classes
+
+    def _remove_stray(self, stray: JsonObject, *, is_hidden: bool) -> Steps[None]:
+        name = self._order.name
+        if is_hidden:  # its name leads to the copy, so it is read through another alias
+            yield from self._steps(schema_calls.delete_alias(self.spare_alias))
+            yield from self._steps(schema_calls.create_alias(self.spare_alias, name))
+            yield from self._steps(self._rescue(stray | {"class": self.spare_alias}))
+            yield from self._steps(schema_calls.delete_class(name))
+        else:
+            copy = yield from self._steps(self._rescue(stray))
+            yield from self._replace(schema_calls.delete_class(name), copy)
+
+    def _rescue(self, stray: JsonObject) -> Flow[JsonObject]:
+        """Make a stray class read-only and write its objects to the copy. Return the definition of the copy."""
+        order = self._order
+        if has_tenants(stray):
+            raise MigrationError(
+                f"another program has created {order.name} during the switch. The old objects are safe in "
+                f"{order.copy}: export what {order.name} has, delete it, and apply the schema again"
+            )
+        shards = yield from schema_calls.read_shards(stray["class"])
+        yield from schema_calls.set_shards(order.name, shards, "READONLY")
+        rescued: dict[str, JsonObject] = {}
+        while True:  # writes that the server has begun still arrive
+            yield from self._keeper.check()
+            stray = (yield from schema_calls.read_class(stray["class"])) | {"class": stray["class"]}
+            copy = yield from adopt_properties(stray, order)
+            objects = yield from _read_all(stray)
+            changed = {uuid: item for uuid, item in objects.items() if rescued.get(uuid) != item}
+            if not changed:
+                return copy
+            if failed := (yield from self._merge(changed, stray, copy)):
+                yield from schema_calls.set_shards(order.name, shards, "READY")
+                raise MigrationError(
+                    f"objects that were written during the switch don't fit the new class. The others are safe in "
+                    f"{order.copy}. Correct or delete these in {stray['class']}, then apply the schema again",
+                    {(None, uuid): reason for uuid, reason in failed.items()},
+                )
+            rescued = objects
+
+    def _merge(self, objects: dict[str, JsonObject], stray: JsonObject, copy: JsonObject) -> Flow[dict[str, str]]:
+        order, target = self._order, ObjectAccess(copy, None)
+        converter = ObjectConverter(stray, copy, self._stray_vectors(stray, copy), order.renames, order.drops)
+        contents, failed = convert_all(converter, objects)
+        for uuid, content in contents.items():
+            if stray["class"] == self.spare_alias:  # programs write to the copy already
+                stored = yield from target.read([uuid])
+                if stored and stored[uuid]["lastUpdateTimeUnix"] > objects[uuid]["lastUpdateTimeUnix"]:
+                    continue
+            failed |= yield from target.write_verified({uuid: content})
+        return failed
+
+    def _stray_vectors(self, stray: JsonObject, copy: JsonObject) -> dict[str, str]:
+        """Return the vectors to keep. Auto-schema gives a class one vector, with the server's name and vectorizer."""
+        kept, found, wanted = self._order.kept_vectors, vectors_by_name(stray), vectors_by_name(copy)
+        if len(kept) != 1 or len(found) != 1:
+            return kept
+        (new,), (old,) = kept, found
+        return {new: old} if "none" in {module_of(found[old]), module_of(wanted[new])} else {}
+
+    def _move_aliases(self, catalog: Catalog) -> Flow[None]:
+        order = self._order
+        successor = order.name if order.refills else order.copy
+        for alias, target in catalog.aliases.items():
+            if alias == self.spare_alias:
+                yield from schema_calls.delete_alias(alias)
+            elif target == order.source != successor:
+                yield from schema_calls.move_alias(alias, successor)
+
+
+def _read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
+    access, objects = ObjectAccess(definition, None), dict[str, "JsonObject"]()
+    while page := (yield from access.page(next(reversed(objects), ""), vectors=True)):
+        objects |= page
+    return objects

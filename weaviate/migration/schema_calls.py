@@ -1,0 +1,129 @@
+"""The requests of a migration for classes, aliases, shards and tenants."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from weaviate.arguments import release_numbers
+from weaviate.class_parts import creatable, has_tenants, section, without_named_vectors
+from weaviate.connect import operations
+from weaviate.connect.operations import decode_list, decode_object, expect, expect_success
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+FIRST_WITH_ALIASES = (1, 32)
+
+_TENANTS_PER_REQUEST = 100
+
+
+@dataclass(frozen=True)
+class Catalog:
+    """The version, the classes and the aliases of a server."""
+
+    version: tuple[int, ...]
+    classes: Mapping[str, JsonObject]
+    aliases: Mapping[str, str]
+
+    def resolve(self, name: str) -> str:
+        """Return the class that a name stands for."""
+        return self.aliases.get(name, name)
+
+
+def read_catalog(version: tuple[int, ...] = ()) -> Flow[Catalog]:
+    """Read the classes and aliases, and the version unless it is given."""
+    version = version or release_numbers(decode_object((yield operations.meta_get.build()), "Get meta")["version"])
+    aliases: list[JsonObject] = []
+    if version >= FIRST_WITH_ALIASES:
+        aliases = decode_object((yield operations.aliases_get.build()), "Get aliases").get("aliases") or []
+    classes: list[JsonObject] = decode_object((yield operations.schema_dump.build()), "Get schema").get("classes") or []
+    return Catalog(
+        version, {item["class"]: item for item in classes}, {item["alias"]: item["class"] for item in aliases}
+    )
+
+
+def read_class(name: str) -> Flow[JsonObject]:
+    return decode_object((yield operations.schema_objects_get.build(name)), f"Get class {name}")
+
+
+def create_class(definition: JsonObject) -> Flow[None]:
+    """Create a class. Named vectors beside one without a name are left to `add_vectors`."""
+    response = yield operations.schema_objects_create.build(body=creatable(without_named_vectors(definition)))
+    expect(response, f"Create class {definition['class']}", 200)
+
+
+def add_vectors(name: str, definition: JsonObject) -> Flow[None]:
+    """Add the named vectors of a definition that a class lacks."""
+    stored = yield from read_class(name)
+    wanted, existing = section(definition, "vectorConfig"), section(stored, "vectorConfig")
+    if wanted.keys() - existing.keys():
+        yield from update_class(stored | {"vectorConfig": wanted | existing})
+
+
+def update_class(definition: JsonObject) -> Flow[None]:
+    name = definition["class"]
+    expect((yield operations.schema_objects_update.build(name, body=definition)), f"Update class {name}", 200)
+
+
+def delete_class(name: str) -> Flow[None]:
+    expect((yield operations.schema_objects_delete.build(name)), f"Delete class {name}", 200)
+
+
+def add_properties(name: str, properties: Iterable[JsonObject]) -> Flow[None]:
+    for item in properties:
+        response = yield operations.schema_objects_properties_add.build(name, body=creatable(item))
+        expect(response, f"Add property {item['name']} to class {name}", 200)
+
+
+def create_alias(alias: str, name: str) -> Flow[None]:
+    response = yield operations.aliases_create.build(body={"alias": alias, "class": name})
+    expect_success(response, f"Create alias {alias}")
+
+
+def move_alias(alias: str, name: str) -> Flow[None]:
+    expect_success((yield operations.aliases_update.build(alias, body={"class": name})), f"Move alias {alias}")
+
+
+def delete_alias(alias: str) -> Flow[None]:
+    expect((yield operations.aliases_delete.build(alias)), f"Delete alias {alias}", 204, 404)
+
+
+def read_shards(name: str) -> Flow[dict[str, str]]:
+    """Return the status of each shard. All tenants must be active."""
+    response = yield operations.schema_objects_shards_get.build(name)
+    return {item["name"]: item["status"] for item in decode_list(response, f"Get shards of class {name}")}
+
+
+def set_shards(name: str, shards: Iterable[str], status: str) -> Flow[None]:
+    for shard in shards:
+        response = yield operations.schema_objects_shards_update.build(name, shard, body={"status": status})
+        expect(response, f"Set shard {shard} of class {name} to {status}", 200)
+
+
+def read_tenants(definition: JsonObject) -> Flow[dict[str, str]]:
+    """Return the status of each tenant: "HOT", "COLD", or one of offloading."""
+    if not has_tenants(definition):
+        return {}
+    name = definition["class"]
+    items = decode_list((yield operations.tenants_get.build(name)), f"Get tenants of class {name}")
+    return {item["name"]: item.get("activityStatus") or "HOT" for item in items}
+
+
+def set_tenants(definition: JsonObject, tenants: Iterable[str], status: str) -> Flow[None]:
+    """Give tenants a status. Missing ones are created if they are to be active."""
+    name, existing = definition["class"], (yield from read_tenants(definition))
+    bodies = [{"name": tenant, "activityStatus": status} for tenant in tenants if existing.get(tenant) != status]
+    for start in range(0, len(bodies), _TENANTS_PER_REQUEST):
+        part = bodies[start : start + _TENANTS_PER_REQUEST]
+        if changed := [item for item in part if item["name"] in existing]:
+            expect((yield operations.tenants_update.build(name, body=changed)), f"Update tenants of class {name}", 200)
+        if status == "HOT" and (new := [item for item in part if item["name"] not in existing]):
+            expect((yield operations.tenants_create.build(name, body=new)), f"Add tenants to class {name}", 200)
+
+
+def delete_tenants(name: str, tenants: list[str]) -> Flow[None]:
+    expect((yield operations.tenants_delete.build(name, body=tenants)), f"Remove tenants of class {name}", 200)

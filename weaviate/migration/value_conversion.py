@@ -1,0 +1,149 @@
+"""Convert objects for a changed class. A value is converted only if that loses nothing."""
+
+from __future__ import annotations
+
+import datetime
+import re
+from dataclasses import dataclass
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from weaviate.arguments import PRIMITIVE_TYPES, beacon_of, target_of
+from weaviate.class_parts import UNNAMED, properties_by_name, section
+from weaviate.types import is_list
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Collection, Mapping
+
+    from weaviate.types import JsonObject
+
+_LARGEST_INT = 2**53
+"""Servers round larger integers."""
+
+# Without zeros or a plus in front: they belong to postal codes and phone numbers.
+_NUMBER = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d{1,3})?", re.ASCII)
+_DATE = re.compile(r"(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d:\d\d)(\.\d{1,9})?(Z|[+-]\d\d:\d\d))?", re.ASCII)
+_UUID = re.compile(r"[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
+
+
+class LossyValueError(ValueError):
+    """A value does not fit the new data type of its property."""
+
+
+class ObjectContent(NamedTuple):
+    """The properties and vectors of an object, in the form in which they are written and compared."""
+
+    properties: JsonObject
+    vectors: JsonObject
+
+
+@dataclass(frozen=True)
+class ObjectConverter:
+    """Converts the objects of the class `old` for the class `new`. `vectors` has the old name for each new one."""
+
+    old: JsonObject
+    new: JsonObject
+    vectors: Mapping[str, str]
+    renames: Mapping[str, str]
+    drops: Collection[str] = ()
+
+    def convert(self, item: JsonObject) -> ObjectContent:
+        """Return the new content of an object of the REST API. Raises `LossyValueError`."""
+        stored = {UNNAMED: item.get("vector"), **section(item, "vectors")}
+        vectors = {new: stored[old] for new, old in self.vectors.items() if stored.get(old)}
+        return ObjectContent(self._properties(section(item, "properties"), self.old, self.new, ""), vectors)
+
+    def _properties(self, values: JsonObject, old_owner: JsonObject, new_owner: JsonObject, prefix: str) -> JsonObject:
+        old, new = properties_by_name(old_owner), properties_by_name(new_owner)
+        result: JsonObject = {}
+        for name, value in values.items():
+            path = prefix + name
+            if value is None or path in self.drops:
+                continue
+            new_name = self.renames.get(path, name)
+            converted = self._value(value, old[name], new[new_name], path) if name in old and new_name in new else value
+            if converted is not None and result.setdefault(new_name, converted) != converted:
+                raise LossyValueError(f"{new_name} would be both {result[new_name]!r:.80} and {converted!r:.80}")
+        return result
+
+    def _value(self, value: Any, old: JsonObject, new: JsonObject, path: str) -> Any:
+        kind: str = new["dataType"][0]
+        takes_list = kind.endswith("[]") or kind not in PRIMITIVE_TYPES
+        given = value if is_list(value) else [value]
+        items = [self._item(item, old, new, path) for item in given]
+        if None in items or (len(items) > 1 and not takes_list):
+            raise LossyValueError(f"{path}: {value!r:.80} can't be converted to {' or '.join(new['dataType'])}")
+        if not items:
+            return items if kind.endswith("[]") else None
+        return items if takes_list else items[0]
+
+    def _item(self, value: Any, old: JsonObject, new: JsonObject, path: str) -> Any:
+        """Return one converted value, or None."""
+        before, after = old["dataType"][0].removesuffix("[]"), new["dataType"][0].removesuffix("[]")
+        if after not in PRIMITIVE_TYPES:
+            return None if before in PRIMITIVE_TYPES else _reference(value, old["dataType"], new["dataType"])
+        if before != after:
+            return _CONVERSIONS[after](value) if after in _CONVERSIONS else None
+        if after == "object":
+            return self._properties(value, old, new, f"{path}.")
+        if after == "phoneNumber":  # the server computes the rest
+            return {key: value[key] for key in ("input", "defaultCountry") if value.get(key)}
+        return (_date(value) or value) if after == "date" else value
+
+
+def _reference(value: JsonObject, old: list[str], new: list[str]) -> JsonObject | None:
+    name, uuid = target_of(value["beacon"])
+    name = name or (old[0] if len(old) == 1 else None)
+    return {"beacon": beacon_of(uuid, name)} if name in new or set(old) <= set(new) else None
+
+
+def _text(value: object) -> str | None:
+    if isinstance(value, bool):
+        return str(value).lower()
+    if isinstance(value, (int, float)):
+        return str(value).removesuffix(".0")
+    return value if isinstance(value, str) else None
+
+
+def _number(value: object) -> float | None:
+    if isinstance(value, str) and _NUMBER.fullmatch(value):
+        return float(value) if Decimal(repr(float(value))) == Decimal(value) else None
+    return float(value) if isinstance(value, (int, float)) else None
+
+
+def _int(value: object) -> int | None:
+    number = _number(value)
+    return int(number) if number is not None and number.is_integer() and abs(number) <= _LARGEST_INT else None
+
+
+def _boolean(value: object) -> bool | None:
+    return {"true": True, "1": True, "false": False, "0": False}.get((_text(value) or "").lower())
+
+
+def _date(value: object) -> str | None:
+    """Return a date as the server writes it. A day starts at midnight UTC; a time needs its zone."""
+    match = _DATE.fullmatch(value) if isinstance(value, str) else None
+    if match is None:
+        return None
+    day, time, fraction, zone = match.groups("")
+    zone = "Z" if zone in {"", "+00:00", "-00:00"} else zone
+    text = f"{day}T{time or '00:00:00'}{fraction.rstrip('0').rstrip('.')}{zone}"
+    try:
+        datetime.datetime.fromisoformat(text)
+    except ValueError:
+        return None
+    return text
+
+
+def _uuid(value: object) -> str | None:
+    return value.lower() if isinstance(value, str) and _UUID.fullmatch(value) else None
+
+
+_CONVERSIONS: Mapping[str, Callable[[object], object]] = {
+    "boolean": _boolean,
+    "date": _date,
+    "int": _int,
+    "number": _number,
+    "text": _text,
+    "uuid": _uuid,
+}

@@ -1,0 +1,180 @@
+"""What the caller of a migration asks for: classes, and the properties to rename and to drop."""
+
+from __future__ import annotations
+
+import hashlib
+from dataclasses import dataclass
+from types import ModuleType
+from typing import TYPE_CHECKING, Any, cast
+
+import orjson
+
+from weaviate.arguments import check_type, class_name_of, property_name_of
+from weaviate.class_parts import omit, properties_by_name, section
+from weaviate.types import is_list_or_tuple, is_mapping, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping, Sequence
+
+    from weaviate.classes.record import Record
+    from weaviate.types import JsonObject
+
+
+@dataclass(frozen=True)
+class WantedClass:
+    """A class as it should be. `renames` and `drops` have paths such as "title" and "details.isbn"."""
+
+    definition: JsonObject
+    renames: Mapping[str, str]
+    drops: frozenset[str] = frozenset()
+    may_be_alias: bool = True
+
+    @property
+    def name(self) -> str:
+        """The name that programs use."""
+        return str(self.definition["class"])
+
+    @property
+    def digest(self) -> str:
+        """A text that is the same whenever the same is asked for."""
+        parts = [self.definition, self.renames, sorted(self.drops), self.may_be_alias]
+        return hashlib.sha256(orjson.dumps(parts, None, orjson.OPT_SORT_KEYS)).hexdigest()
+
+
+def listed_classes(document: Mapping[str, Any]) -> list[JsonObject]:
+    """Return the classes of `{"classes": [...]}`, or the one class. Raises `ValueError` for parts of the wrong form."""
+    classes = _listed(document.get("classes", [document]), "classes")
+    for item in classes:
+        if not isinstance(item.get("class"), str):
+            raise ValueError(f'each wanted class needs its name under "class", {item!r:.80} was given')  # noqa: TRY004
+        _check_form(item)
+    return classes
+
+
+def _listed(value: Any, key: str) -> list[JsonObject]:
+    items: Any = [] if value is None else value
+    if not is_list_or_tuple(items) or not all(map(is_mapping, items)):
+        raise ValueError(f'"{key}" must be a list of objects, {value!r:.80} was given')
+    return [dict(item) for item in items]
+
+
+def _check_form(definition: JsonObject) -> None:
+    for key, value in definition.items():
+        if key.endswith("Config") and not isinstance(value, dict | None):
+            raise ValueError(f'"{key}" must be an object, {value!r:.80} was given')
+    for name, vector in section(definition, "vectorConfig").items():
+        if not is_object(vector) or not is_object(vector.get("vectorizer", {})):
+            example = '{"vectorizer": {"none": {}}}'
+            raise ValueError(f"the vector {name} needs the form {example}, {vector!r:.80} was given")
+    for key in ("properties", "nestedProperties"):
+        for item in _listed(definition.get(key), key):
+            if not item.get("name") or not item.get("dataType"):
+                raise ValueError(f'a property needs "name" and "dataType", {item!r:.80} was given')
+            _check_form(item)
+
+
+def wanted_classes(
+    definitions: Sequence[JsonObject], rename: Mapping[str, str] | None, drop: Iterable[str], *, alias: bool
+) -> list[WantedClass]:
+    """Check the arguments of a migration, and group them by class."""
+    classes = {item["class"]: item | {"properties": _as_stored(item["properties"])} for item in definitions}
+    if len(classes) < len(definitions):
+        names = [item["class"] for item in definitions]
+        raise ValueError(f"the wanted schema has the class {max(names, key=names.count)} twice: remove one")
+    renames: dict[str, dict[str, str]] = {name: {} for name in classes}
+    drops: dict[str, set[str]] = {name: set() for name in classes}
+    for text, new in dict(rename or {}).items():
+        name, path = _removed_path(text, "rename", classes)
+        check_type(new, str, f"the new name of {text}")
+        renames[name][path] = new if new in section(classes[name], "vectorConfig") else property_name_of(new)
+    for text in [drop] if isinstance(drop, str) else drop:
+        name, path = _removed_path(text, "drop", classes)
+        if path in renames[name]:
+            raise ValueError(f"{text} can't be both renamed and dropped: choose one")
+        drops[name].add(path)
+    return [WantedClass(item, renames[name], frozenset(drops[name]), alias) for name, item in classes.items()]
+
+
+def _removed_path(text: str, action: str, classes: Mapping[str, JsonObject]) -> tuple[str, str]:
+    """Split "Article.title". The wanted class must lack it, or a second run would remove it again."""
+    name, _, path = check_type(text, str, f"a property to {action}").partition(".")
+    if not name or not path:
+        raise ValueError(f"can't {action} {text!r}: give the class and the property, such as Article.title")
+    name = class_name_of(name)
+    if name not in classes:
+        raise ValueError(f"can't {action} {text}: the wanted schema has no class {name}, it has {', '.join(classes)}")
+    if has_path(classes[name], path):
+        raise ValueError(f"can't {action} {text}, because the wanted schema still has it: remove it there")
+    return name, path
+
+
+def has_path(definition: JsonObject, path: str) -> bool:
+    """Return True if a class has this property, nested property or named vector."""
+    found = definition
+    for name in path.split("."):
+        found = properties_by_name(found).get(name, {})
+    return bool(found) or path in section(definition, "vectorConfig")
+
+
+def _as_stored(properties: Iterable[JsonObject], *, is_nested: bool = False) -> list[JsonObject]:
+    """Return properties as the server would report them."""
+    result: list[JsonObject] = []
+    for given in properties:
+        item = omit(given, "indexInverted", "nestedProperties")
+        item["name"] = item["name"] if is_nested else property_name_of(item["name"])
+        if given.get("indexInverted") is not None:
+            for key in ("indexFilterable", "indexSearchable"):
+                item.setdefault(key, given["indexInverted"])
+        kind: str = item["dataType"][0]
+        if kind.startswith("string"):
+            item["dataType"] = [kind.replace("string", "text")]
+            item["tokenization"] = "field" if item.get("tokenization") == "field" else "whitespace"
+        if given.get("nestedProperties"):
+            item["nestedProperties"] = _as_stored(given["nestedProperties"], is_nested=True)
+        result.append(fitted_to_type(item))
+    return result
+
+
+def fitted_to_type(item: JsonObject) -> JsonObject:
+    """Return a property without the settings of other data types, which are left over when its type is edited."""
+    kind: str = item["dataType"][0]
+    if not kind.startswith("text"):
+        item = omit(item, "tokenization", "indexSearchable", "textAnalyzer")
+    if kind not in {"int", "number", "date"}:
+        item = omit(item, "indexRangeFilters")
+    return item if kind.startswith("object") else omit(item, "nestedProperties")
+
+
+def schema_source(wanted: object) -> object:
+    """Return the schema of a module of `weaviate-codegen classes`, the text of a path, or else the argument."""
+    if not isinstance(wanted, ModuleType):
+        return str(wanted) if hasattr(wanted, "__fspath__") else wanted
+    from weaviate.classes.record import Model
+
+    kinds = [item for item in vars(wanted).values() if isinstance(item, type) and issubclass(item, Model)]
+    classes: list[JsonObject] = [
+        {
+            "class": model.__collection__,
+            "properties": _typed_properties(model),
+            "multiTenancyConfig": {"enabled": model.__multi_tenant__},
+            "vectorConfig": {name: {} for name in model.__vectors__},
+        }
+        for model in kinds
+        if "__collection__" in vars(model)
+    ]
+    if not classes:
+        raise ValueError(f"the module {wanted.__name__} has no typed classes: write it with weaviate-codegen classes")
+    return {"classes": classes}
+
+
+def _typed_properties(kind: type[Record]) -> list[JsonObject]:
+    from weaviate.classes.record import properties_of
+    from weaviate.classes.relations import Nesting, Reference
+
+    result: list[JsonObject] = []
+    for name, item in properties_of(kind).items():
+        types = list(item.targets) if isinstance(item, Reference) else [item.data_type]
+        result.append({"name": name, "dataType": types})
+        if isinstance(item, Nesting):
+            result[-1]["nestedProperties"] = _typed_properties(cast("Nesting[Any, Any]", item).kind)
+    return result
