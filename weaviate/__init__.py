@@ -12,9 +12,11 @@ from __future__ import annotations
 import sys
 from typing import TYPE_CHECKING, Any
 
+from weaviate.imports import lazy_name
 from weaviate.version import V4_NAME, __version__
 
 if TYPE_CHECKING:
+    from weaviate import async_client as async_client
     from weaviate import auth as auth
     from weaviate import backup as backup
     from weaviate import batch as batch
@@ -80,75 +82,37 @@ __all__ = [
     "__version__",
 ]
 
-_HOMES = {
-    "AdditionalProperties": "gql.get",
-    "AsyncClient": "async_client",
-    "AuthApiKey": "auth",
-    "AuthBearerToken": "auth",
-    "AuthClientCredentials": "auth",
-    "AuthClientPassword": "auth",
-    "AuthenticationFailedException": "exceptions",
-    "Client": "client",
-    "Config": "config",
-    "ConnectionConfig": "config",
-    "ConsistencyLevel": "data.replication",
-    "EmbeddedOptions": "embedded",
-    "LinkTo": "gql.get",
-    "ObjectAlreadyExistsException": "exceptions",
-    "RequestsConnectionError": "exceptions",
-    "Retry": "config",
-    "SchemaValidationException": "exceptions",
-    "Shard": "batch.crud_batch",
-    "Tenant": "schema.crud_schema",
-    "TenantActivityStatus": "schema.crud_schema",
-    "UnexpectedStatusCodeException": "exceptions",
-    "WeaviateBaseError": "exceptions",
-    "WeaviateErrorRetryConf": "batch.crud_batch",
-    "WeaviateStartUpError": "exceptions",
+_MODULES = {
+    "async_client": ("AsyncClient",),
+    "auth": ("AuthApiKey", "AuthBearerToken", "AuthClientCredentials", "AuthClientPassword"),
+    "batch.crud_batch": ("Shard", "WeaviateErrorRetryConf"),
+    "client": ("Client",),
+    "config": ("Config", "ConnectionConfig", "Retry"),
+    "data.replication": ("ConsistencyLevel",),
+    "embedded": ("EmbeddedOptions",),
+    "exceptions": tuple(name for name in __all__ if name.endswith(("Error", "Exception"))),
+    "gql.get": ("AdditionalProperties", "LinkTo"),
+    "schema": ("Tenant", "TenantActivityStatus"),
+    **dict.fromkeys(("backup", "classification", "cluster", "connect", "contextionary"), ()),
+    **dict.fromkeys(("local", "types", "util", "warnings"), ()),
 }
-_MODULES = frozenset(
-    {
-        "auth",
-        "backup",
-        "batch",
-        "classification",
-        "client",
-        "cluster",
-        "config",
-        "connect",
-        "contextionary",
-        "data",
-        "embedded",
-        "exceptions",
-        "gql",
-        "local",
-        "schema",
-        "types",
-        "util",
-        "warnings",
-    }
-)
-"""Modules that `import weaviate` makes available. They are not in `__all__`, or a star import would hide others."""
+"""The modules that `import weaviate` makes available, with their names in `__all__`.
+
+The modules are not in `__all__` themselves, or a star import would hide others. Type checkers read only the imports
+above and a literal `__all__`, so neither can be computed. A test compares all three.
+"""
 
 _V4_NAMES = ("connect_to_", "use_async_with_", "WeaviateClient", "WeaviateAsyncClient", "collections", "outputs")
 
 
 def __getattr__(name: str) -> Any:
-    if name not in _HOMES and name not in _MODULES:
-        if not name.startswith(_V4_NAMES):
-            raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    if name.startswith(_V4_NAMES):
         if sys._getframe(1).f_code.co_name == "_handle_fromlist":  # pyright: ignore[reportPrivateUsage]
             # `from weaviate import ...` would replace an AttributeError by one of its own, without our text.
             raise ImportError(V4_NAME.format(f"weaviate.{name}"))
         raise AttributeError(V4_NAME.format(f"weaviate.{name}"))
-    from importlib import import_module
-
-    if name in _MODULES:
-        return import_module(f"{__name__}.{name}")
-    value = getattr(import_module(f"{__name__}.{_HOMES[name]}"), name)
-    globals()[name] = value
-    return value
+    return lazy_name(__name__, _MODULES, name)
 
 
 def __dir__() -> list[str]:
-    return sorted([*__all__, *_MODULES])
+    return sorted([*__all__, *(module.partition(".")[0] for module in _MODULES)])

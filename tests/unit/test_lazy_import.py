@@ -1,5 +1,8 @@
 """`import weaviate` costs next to nothing: names are loaded when they are first used, and nothing happens besides."""
 
+import ast
+import importlib
+import inspect
 import json
 import subprocess
 import sys
@@ -116,12 +119,22 @@ def test_names_of_the_v4_client_are_no_attributes():
     assert not hasattr(weaviate, "connect_to_local")
 
 
-def test_the_names_are_those_of_the_modules():
-    from weaviate import client, config, exceptions
-    from weaviate.data.replication import ConsistencyLevel
+@pytest.mark.parametrize("name", ["weaviate", "weaviate.embedded", "weaviate.gql", "weaviate.local"])
+def test_programs_get_the_names_that_type_checkers_see(name):
+    package = importlib.import_module(name)
 
-    assert weaviate.Client is client.Client
-    assert weaviate.Config is config.Config
-    assert weaviate.ConsistencyLevel is ConsistencyLevel
-    assert weaviate.UnexpectedStatusCodeException is exceptions.UnexpectedStatusCodeException
-    assert weaviate.exceptions is exceptions
+    seen = seen_by_type_checkers(package)
+
+    assert {name: package.__getattr__(name) for name in seen} == seen
+    assert {name for name, value in seen.items() if not inspect.ismodule(value)} <= set(package.__all__)
+
+
+def test_type_checkers_see_every_name():
+    assert set(dir(weaviate)) == {*seen_by_type_checkers(weaviate), "__version__"}
+
+
+def seen_by_type_checkers(package):
+    imports = next(node.body for node in ast.parse(inspect.getsource(package)).body if isinstance(node, ast.If))
+    seen = {}
+    exec(ast.unparse(imports), {}, seen)
+    return seen

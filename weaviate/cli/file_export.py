@@ -18,7 +18,7 @@ import orjson
 
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.object_rows import new_object, row_of
-from weaviate.data.arrow_columns import optional_package
+from weaviate.imports import optional_package
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence

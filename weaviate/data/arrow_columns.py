@@ -5,15 +5,14 @@ from __future__ import annotations
 import re
 from array import array
 from datetime import datetime
-from importlib import import_module
 from itertools import accumulate
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.arguments import PRIMITIVE_TYPES
 from weaviate.class_parts import UNNAMED
 from weaviate.connect.floats import read_all_floats
+from weaviate.imports import optional_package
 from weaviate.types import is_list
-from weaviate.version import install_command
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Sequence
@@ -24,17 +23,7 @@ ArrowTable: TypeAlias = Any
 """A `pyarrow.Table`. The package pyarrow has no type information."""
 
 
-_EXTRAS = {"openpyxl": "excel", "pyarrow": "arrow"}
 _TOO_PRECISE = re.compile(r"(\.\d{6})\d+")
-
-
-def optional_package(name: str) -> Any:
-    """Import pyarrow, pandas or polars. `ImportError` says how to install it."""
-    try:
-        return import_module(name)
-    except ImportError as error:
-        command = install_command(_EXTRAS[name]) if name in _EXTRAS else f"pip install {name}"
-        raise ImportError(f"this needs the package {name}: {command}") from error
 
 
 class ArrowColumns:

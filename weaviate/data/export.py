@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast
 
 from weaviate.arguments import check_type, count_text
 from weaviate.connect.background import BackgroundTasks, BackgroundThreads
-from weaviate.data.arrow_columns import optional_package, unpacked
+from weaviate.data.arrow_columns import unpacked
 from weaviate.data.objects import check_count, typed_page
 from weaviate.data.uuid_ranges import UuidRanges
+from weaviate.imports import optional_package
 from weaviate.progress import is_shown, progress_bar
 
 if TYPE_CHECKING:

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from weaviate.embedded.options import EmbeddedOptions
 from weaviate.embedded.options import release_tag as parse_version
+from weaviate.imports import lazy_name
 
 if TYPE_CHECKING:
     from weaviate.embedded.database import EmbeddedDB
@@ -14,8 +15,4 @@ __all__ = ["EmbeddedDB", "EmbeddedOptions", "parse_version"]
 
 
 def __getattr__(name: str) -> object:
-    if name == "EmbeddedDB":
-        from weaviate.embedded.database import EmbeddedDB
-
-        return EmbeddedDB
-    raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    return lazy_name(__name__, {"database": ("EmbeddedDB",)}, name)

@@ -7,9 +7,9 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any
 from zipfile import BadZipFile
 
-from weaviate.data.arrow_columns import optional_package
 from weaviate.files.notes import FileError
 from weaviate.files.table_header import Header, find_header
+from weaviate.imports import optional_package
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence

@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
-from importlib import import_module
 from typing import TYPE_CHECKING, Any
+
+from weaviate.imports import lazy_name
 
 if TYPE_CHECKING:
     from weaviate.gql import aggregate as aggregate
@@ -17,8 +18,4 @@ __all__ = ["Query"]
 
 
 def __getattr__(name: str) -> Any:
-    if name in {"aggregate", "filter", "get", "multi_get", "query"}:
-        return import_module(f"{__name__}.{name}")
-    if name == "Query":
-        return import_module(f"{__name__}.query").Query
-    raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    return lazy_name(__name__, {"aggregate": (), "filter": (), "get": (), "multi_get": (), "query": ("Query",)}, name)

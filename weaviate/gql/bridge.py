@@ -21,13 +21,12 @@ from graphql.language import (
 from weaviate.gql.argument_checker import json_value
 from weaviate.gql.execute import QueryDocument, send_query
 from weaviate.gql.validation import fetch_server_schema
-from weaviate.version import install_command
+from weaviate.imports import optional_package
 
 if TYPE_CHECKING:
     from collections.abc import AsyncGenerator, Mapping
     from contextlib import AbstractContextManager
 
-    from gql import Client as GqlClient
     from gql import GraphQLRequest
     from gql.client import AsyncClientSession, SyncClientSession
     from gql.transport import AsyncTransport, Transport
@@ -51,13 +50,13 @@ class GraphQLBridge:
         `with_schema` validates documents against the server's schema before they are sent, and enables gql's DSL:
         `DSLSchema(session.client.schema)`.
         """
-        client = _gql_client()
+        client = optional_package("gql", "client.graphql").Client
         schema = self._connection.run(fetch_server_schema())[1] if with_schema else None
         transport = _transport(self._connection, self._settings)
-        return cast(
-            "AbstractContextManager[SyncClientSession]",
-            client(transport=transport, schema=schema, execute_timeout=None),
+        session: AbstractContextManager[SyncClientSession] = client(
+            transport=transport, schema=schema, execute_timeout=None
         )
+        return session
 
 
 class AsyncGraphQLBridge:
@@ -74,19 +73,11 @@ class AsyncGraphQLBridge:
         `with_schema` validates documents against the server's schema before they are sent, and enables gql's DSL:
         `DSLSchema(session.client.schema)`.
         """
-        client = _gql_client()
+        client = optional_package("gql", "client.graphql").Client
         schema = (await self._connection.run(fetch_server_schema()))[1] if with_schema else None
         transport = _async_transport(self._connection, self._settings)
         async with client(transport=transport, schema=schema, execute_timeout=None) as session:
             yield session
-
-
-def _gql_client() -> type[GqlClient]:
-    try:
-        from gql import Client
-    except ImportError:
-        raise ImportError(f"client.graphql needs the package gql: {install_command('gql')}") from None
-    return Client
 
 
 def _transport(connection: Connection, settings: QuerySettings) -> Transport:

@@ -6,11 +6,10 @@ import json
 import os
 from collections import defaultdict
 from contextlib import suppress
-from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 
-from weaviate.version import install_command
+from weaviate.imports import optional_package
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -105,10 +104,7 @@ class ModelVectorizer:
 
 
 def _package(name: str) -> Any:
-    try:
-        return import_module(name)
-    except ImportError as error:
-        raise ImportError(f"embedding models need the package {name}: {install_command('model')}") from error
+    return optional_package(name, "an embedding model", "model")
 
 
 def _model_folder(model: str | os.PathLike[str]) -> Path:

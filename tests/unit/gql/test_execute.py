@@ -1,6 +1,6 @@
 """Sending queries: `do`, `raw`, errors in answers, validation against the server's schema, and gql sessions."""
 
-import builtins
+import sys
 
 import httpx
 import pytest
@@ -281,14 +281,7 @@ class TestGqlSessions:
 
     def test_without_the_package_the_extra_is_named(self, monkeypatch):
         client, _ = client_of()
-        real_import = builtins.__import__
-
-        def without_gql(name, *args, **kwargs):
-            if name == "gql":
-                raise ImportError(name)
-            return real_import(name, *args, **kwargs)
-
-        monkeypatch.setattr(builtins, "__import__", without_gql)
+        monkeypatch.setitem(sys.modules, "gql", None)
 
         with pytest.raises(ImportError, match=r"pip install .*\[gql\]"):
             client.graphql.session()
