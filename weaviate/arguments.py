@@ -116,12 +116,12 @@ def get_valid_uuid(uuid: UUID) -> str:
 
 def is_weaviate_object_url(url: object) -> bool:
     """Return True for a beacon such as "weaviate://localhost/Article/<id>", with or without the class."""
-    return isinstance(url, str) and bool(_match_beacon(url)) and _is_uuid(_id_in(url))
+    return isinstance(url, str) and bool(_match_beacon(url)) and is_uuid(_id_in(url))
 
 
 def is_object_url(url: object) -> bool:
     """Return True for the URL or path of an object, such as `http://localhost:8080/v1/objects/Article/<id>`."""
-    return isinstance(url, str) and bool(_OBJECT_URL.fullmatch(url)) and _is_uuid(_id_in(url))
+    return isinstance(url, str) and bool(_OBJECT_URL.fullmatch(url)) and is_uuid(_id_in(url))
 
 
 def _id_in(text: str) -> str:
@@ -134,7 +134,8 @@ def _match_beacon(text: str) -> re.Match[str] | None:
     return match if match and _HOST.fullmatch(match["host"]) else None
 
 
-def _is_uuid(text: str) -> bool:
+def is_uuid(text: str) -> bool:
+    """Return True for every text that `uuid.UUID` accepts."""
     try:
         uuid_lib.UUID(text)
     except ValueError:

@@ -2,15 +2,9 @@
 
 from __future__ import annotations
 
-import datetime
-import math
-import uuid
 from abc import abstractmethod
-from base64 import b64decode, b64encode
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, ClassVar
-
-from weaviate.arguments import rfc3339
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -147,56 +141,3 @@ class Codec:
     filter_key: str
     encode: Callable[[Any], Any]
     decode: Callable[[Any], Any] | None = None
-
-
-def _text(value: Any) -> str | None:
-    return value if isinstance(value, str) else None
-
-
-def _int(value: Any) -> int | None:
-    return value if isinstance(value, int) and not isinstance(value, bool) else None
-
-
-def _number(value: Any) -> float | None:
-    is_number = isinstance(value, (int, float)) and not isinstance(value, bool) and math.isfinite(value)
-    return float(value) if is_number else None
-
-
-def _boolean(value: Any) -> bool | None:
-    return value if isinstance(value, bool) else None
-
-
-def _date(value: Any) -> str | None:
-    return rfc3339(value) if isinstance(value, datetime.datetime) and value.tzinfo else None
-
-
-def _uuid(value: Any) -> str | None:
-    if isinstance(value, str):
-        try:
-            value = uuid.UUID(value)
-        except ValueError:
-            return None
-    return str(value) if isinstance(value, uuid.UUID) else None
-
-
-def _blob(value: Any) -> str | None:
-    return b64encode(value).decode() if isinstance(value, (bytes, bytearray)) else None
-
-
-def _geo(value: Any) -> JsonObject | None:
-    return value.to_dict() if isinstance(value, GeoCoordinates) else None
-
-
-def _phone(value: Any) -> JsonObject | None:
-    return value.to_dict() if isinstance(value, PhoneNumber) else None
-
-
-TEXT = Codec("str", "valueText", _text)
-INT = Codec("int", "valueInt", _int, int)
-NUMBER = Codec("a finite float", "valueNumber", _number, float)
-BOOLEAN = Codec("bool", "valueBoolean", _boolean)
-DATE = Codec("a datetime with a time zone", "valueDate", _date, datetime.datetime.fromisoformat)
-UUID = Codec("a UUID", "valueText", _uuid, uuid.UUID)
-BLOB = Codec("bytes", "", _blob, b64decode)
-GEO = Codec("GeoCoordinates", "valueGeoRange", _geo, GeoCoordinates.from_dict)
-PHONE = Codec("PhoneNumber", "", _phone, PhoneNumber.from_dict)

@@ -10,13 +10,13 @@ from weaviate.classes.expressions import Condition, Filterable, Metric, Ordering
 from weaviate.classes.record import A, Model, Ref, example_of, from_row, uuid_of
 from weaviate.exceptions import QueryAttributeError
 from weaviate.gql.aggregate import AggregateQuery
-from weaviate.gql.builder import Answer, GraphQL
+from weaviate.gql.builder import Answer, ClassQuery, GraphQL
 from weaviate.gql.get import GetQuery
 from weaviate.gql.multi_get import MultiGetQuery
 from weaviate.gql.selection import parse_selection
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Sequence
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.gql.argument_checker import NearObject, Sort, Where
@@ -30,10 +30,30 @@ Neighbor: TypeAlias = "Model | Ref[Any] | UUID | NearObject | AnyDict"
 """An object to search near: an object that was read or written, `Author.ref(uuid)`, a uuid, a beacon, or v3's dict."""
 
 
-class TypedGetQuery(GetQuery["list[A]"], Generic[A]):
-    """A query for objects of a typed class, without `do`."""
+class TypedClassQuery(ClassQuery[Answer], Generic[A, Answer]):
+    """The clauses that queries for objects and for metrics of a typed class share."""
 
     _raise_errors = True
+    _model: type[A]
+
+    def with_where(self, content: Condition[A] | Where | AnyDict) -> Self:
+        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
+        return super().with_where(content.content if isinstance(content, Condition) else content)
+
+    def with_near_object(
+        self, content: Neighbor, *, certainty: float | None = None, distance: float | None = None
+    ) -> Self:
+        """Search near an object, which is given itself, or by `Author.ref(uuid)`, a uuid, a beacon or v3's dict."""
+        return super().with_near_object(_near_object(content, self._class_name, certainty, distance))
+
+    def check_tenant(self) -> None:
+        """Raise `QueryAttributeError` if the class is multi-tenant and the query has no tenant."""
+        if self._model.__multi_tenant__ and "tenant" not in self._arguments:
+            raise QueryAttributeError(f"{self._model.__collection__} is multi-tenant: use with_tenant")
+
+
+class TypedGetQuery(TypedClassQuery[A, "list[A]"], GetQuery["list[A]"]):
+    """A query for objects of a typed class, without `do`."""
 
     def __init__(
         self,
@@ -52,16 +72,6 @@ class TypedGetQuery(GetQuery["list[A]"], Generic[A]):
             raise TypeError(
                 f"properties must be properties of {model.__name__}, such as {example_of(model)}: {selected!r:.200}"
             ) from None
-
-    def with_where(self, content: Condition[A] | Where | AnyDict) -> Self:
-        """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
-        return super().with_where(content.content if isinstance(content, Condition) else content)
-
-    def with_near_object(
-        self, content: Neighbor, *, certainty: float | None = None, distance: float | None = None
-    ) -> Self:
-        """Search near an object, which is given itself, or by `Author.ref(uuid)`, a uuid, a beacon or v3's dict."""
-        return super().with_near_object(_near_object(content, self._class_name, certainty, distance))
 
     def with_sort(
         self, content: Ordering[A] | Sequence[Ordering[A]] | Sort | AnyDict | Sequence[Sort | AnyDict]
@@ -104,10 +114,6 @@ class TypedGetQuery(GetQuery["list[A]"], Generic[A]):
     ) -> Self:
         """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
         return super().with_generate(single_prompt, grouped_task, _names(grouped_properties))
-
-    def check_tenant(self) -> None:
-        """Raise `QueryAttributeError` if the class is multi-tenant and the query has no tenant."""
-        _check_tenant(self._model, self._arguments)
 
     def rows(self, answer: JsonObject) -> list[A]:
         """Return the objects in the server's response."""
@@ -208,10 +214,8 @@ class Aggregated(Generic[A]):
         return f"Aggregated({self._data!r})"
 
 
-class TypedAggregateQuery(AggregateQuery["list[Aggregated[A]]"], Generic[A]):
+class TypedAggregateQuery(TypedClassQuery[A, "list[Aggregated[A]]"], AggregateQuery["list[Aggregated[A]]"]):
     """A query for metrics of a typed class, without `do`."""
-
-    _raise_errors = True
 
     def __init__(self, model: type[A], connection: BaseConnection, *, settings: QuerySettings | None = None) -> None:
         super().__init__(_class_name(model), connection, settings=settings)
@@ -222,16 +226,6 @@ class TypedAggregateQuery(AggregateQuery["list[Aggregated[A]]"], Generic[A]):
         for item in metrics:
             self._fields.extend(metric.node() for metric in _metrics(item))
         return self
-
-    def with_where(self, content: Condition[A] | Where | AnyDict) -> Self:
-        """Filter the objects: `Article.word_count > 1000`."""
-        return super().with_where(content.content if isinstance(content, Condition) else content)
-
-    def with_near_object(
-        self, content: Neighbor, *, certainty: float | None = None, distance: float | None = None
-    ) -> Self:
-        """Search near an object, which is given as in `TypedGet.with_near_object`."""
-        return super().with_near_object(_near_object(content, self._class_name, certainty, distance))
 
     def with_group_by_filter(self, properties: Sequence[str | Filterable[A]]) -> Self:
         """Return one row for each value of a property. `row.grouped_by` has the value."""
@@ -249,10 +243,6 @@ class TypedAggregateQuery(AggregateQuery["list[Aggregated[A]]"], Generic[A]):
     ) -> Self:
         """Aggregate the hits of a hybrid search. Needs `with_object_limit`."""
         return super().with_hybrid(query, alpha, vector, _names(properties), **options)
-
-    def check_tenant(self) -> None:
-        """Raise `QueryAttributeError` if the class is multi-tenant and the query has no tenant."""
-        _check_tenant(self._model, self._arguments)
 
     def _read(self, answer: JsonObject) -> list[Aggregated[A]]:
         return [Aggregated(row) for row in _rows(answer, "Aggregate", self._class_name)]
@@ -279,11 +269,6 @@ def _class_name(model: type[Model]) -> str:
     if not issubclass(model, Model):  # pyright: ignore[reportUnnecessaryIsInstance]
         raise TypeError(f"class_name must be str or a typed class, {model!r} was given")
     return model.__collection__
-
-
-def _check_tenant(model: type[Model], arguments: Mapping[str, object]) -> None:
-    if model.__multi_tenant__ and "tenant" not in arguments:
-        raise QueryAttributeError(f"{model.__collection__} is multi-tenant: use with_tenant")
 
 
 def _names(properties: Sequence[str | Filterable[A]] | None) -> list[str] | None:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import uuid as uuid_lib
 from typing import TYPE_CHECKING, Any, Generic, Protocol, Self, TypeVar, cast, overload
 
-from weaviate.arguments import beacon_of, target_of
+from weaviate.arguments import beacon_of, is_uuid, target_of
 from weaviate.classes.expressions import Comparable, Filterable, R, Selectable, Step, T, field
 from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.record import (
@@ -143,7 +143,7 @@ class Reference(MutableProperty, Generic[L_co]):
         return [item if "beacon" in item else {"beacon": self._beacon(self._object(item))} for item in raw]
 
     def _beacon(self, item: Any) -> str:
-        if _is_uuid(item):
+        if isinstance(item, uuid_lib.UUID) or (isinstance(item, str) and is_uuid(item)):
             if len(self.targets) > 1:
                 raise TypeError(
                     f"{self.owner}.{self.attribute} leads to {', '.join(self.targets)}: "
@@ -262,10 +262,3 @@ class ReferenceExpression(Filterable[R], Generic[R, Linked]):
 
     def _step_to(self, collection: str) -> Step[R, Any]:
         return Step(self, collection, with_typename=len(self.targets) > 1)
-
-
-def _is_uuid(value: object) -> bool:
-    try:
-        return isinstance(value, uuid_lib.UUID) or (isinstance(value, str) and bool(uuid_lib.UUID(value)))
-    except ValueError:
-        return False

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import datetime
+import math
 import uuid
+from base64 import b64decode, b64encode
 from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
 
+from weaviate.arguments import is_uuid, rfc3339
 from weaviate.classes.expressions import (
     BooleanExpression,
     Comparable,
@@ -18,30 +21,55 @@ from weaviate.classes.expressions import (
     Selectable,
     TextExpression,
 )
-from weaviate.classes.property import (
-    BLOB,
-    BOOLEAN,
-    DATE,
-    GEO,
-    INT,
-    NUMBER,
-    PHONE,
-    TEXT,
-    UUID,
-    GeoCoordinates,
-    MutableProperty,
-    PhoneNumber,
-    TypedProperty,
-)
+from weaviate.classes.property import Codec, GeoCoordinates, MutableProperty, PhoneNumber, TypedProperty
 
 if TYPE_CHECKING:
     from weaviate.classes.expressions import R
     from weaviate.classes.record import M, Record
     from weaviate.classes.relations import Path
-    from weaviate.types import SequenceNotStr
+    from weaviate.types import JsonObject, SequenceNotStr
 
 V = TypeVar("V")
 I = TypeVar("I")  # noqa: E741
+
+
+def _text(value: Any) -> str | None:
+    return value if isinstance(value, str) else None
+
+
+def _int(value: Any) -> int | None:
+    return value if isinstance(value, int) and not isinstance(value, bool) else None
+
+
+def _number(value: Any) -> float | None:
+    is_number = isinstance(value, (int, float)) and not isinstance(value, bool) and math.isfinite(value)
+    return float(value) if is_number else None
+
+
+def _boolean(value: Any) -> bool | None:
+    return value if isinstance(value, bool) else None
+
+
+def _date(value: Any) -> str | None:
+    return rfc3339(value) if isinstance(value, datetime.datetime) and value.tzinfo else None
+
+
+def _uuid(value: Any) -> str | None:
+    if isinstance(value, str) and is_uuid(value):
+        value = uuid.UUID(value)
+    return str(value) if isinstance(value, uuid.UUID) else None
+
+
+def _blob(value: Any) -> str | None:
+    return b64encode(value).decode() if isinstance(value, (bytes, bytearray)) else None
+
+
+def _geo(value: Any) -> JsonObject | None:
+    return value.to_dict() if isinstance(value, GeoCoordinates) else None
+
+
+def _phone(value: Any) -> JsonObject | None:
+    return value.to_dict() if isinstance(value, PhoneNumber) else None
 
 
 class Text(TypedProperty):
@@ -49,7 +77,7 @@ class Text(TypedProperty):
 
     data_type = "text"
     expression_type = TextExpression
-    codec = TEXT
+    codec = Codec("str", "valueText", _text)
 
     if TYPE_CHECKING:
 
@@ -68,7 +96,7 @@ class Int(TypedProperty):
 
     data_type = "int"
     expression_type = IntExpression
-    codec = INT
+    codec = Codec("int", "valueInt", _int, int)
 
     if TYPE_CHECKING:
 
@@ -87,7 +115,7 @@ class Number(TypedProperty):
 
     data_type = "number"
     expression_type = NumberExpression
-    codec = NUMBER
+    codec = Codec("a finite float", "valueNumber", _number, float)
 
     if TYPE_CHECKING:
 
@@ -106,7 +134,7 @@ class Boolean(TypedProperty):
 
     data_type = "boolean"
     expression_type = BooleanExpression
-    codec = BOOLEAN
+    codec = Codec("bool", "valueBoolean", _boolean)
 
     if TYPE_CHECKING:
 
@@ -125,7 +153,7 @@ class Date(TypedProperty):
 
     data_type = "date"
     expression_type = DateExpression
-    codec = DATE
+    codec = Codec("a datetime with a time zone", "valueDate", _date, datetime.datetime.fromisoformat)
 
     if TYPE_CHECKING:
 
@@ -144,7 +172,7 @@ class Uuid(TypedProperty):
 
     data_type = "uuid"
     expression_type = Comparable
-    codec = UUID
+    codec = Codec("a UUID", "valueText", _uuid, uuid.UUID)
 
     if TYPE_CHECKING:
 
@@ -163,7 +191,7 @@ class Blob(TypedProperty):
 
     data_type = "blob"
     expression_type = Selectable
-    codec = BLOB
+    codec = Codec("bytes", "", _blob, b64decode)
 
     if TYPE_CHECKING:
 
@@ -188,7 +216,7 @@ class Geo(TypedProperty):
 
     data_type = "geoCoordinates"
     expression_type = GeoExpression
-    codec = GEO
+    codec = Codec("GeoCoordinates", "valueGeoRange", _geo, GeoCoordinates.from_dict)
 
     if TYPE_CHECKING:
 
@@ -207,7 +235,7 @@ class Phone(TypedProperty):
 
     data_type = "phoneNumber"
     expression_type = PhoneExpression
-    codec = PHONE
+    codec = Codec("PhoneNumber", "", _phone, PhoneNumber.from_dict)
 
     def payload(self, raw: Any) -> Any:
         """Return the number without what the server filled in."""
@@ -265,39 +293,39 @@ class TextList(ListProperty[str, str]):
     """A list of texts."""
 
     data_type = "text[]"
-    codec = TEXT
+    codec = Text.codec
 
 
 class IntList(ListProperty[int, int]):
     """A list of ints."""
 
     data_type = "int[]"
-    codec = INT
+    codec = Int.codec
 
 
 class NumberList(ListProperty[float, float]):
     """A list of floats."""
 
     data_type = "number[]"
-    codec = NUMBER
+    codec = Number.codec
 
 
 class BooleanList(ListProperty[bool, bool]):
     """A list of bools."""
 
     data_type = "boolean[]"
-    codec = BOOLEAN
+    codec = Boolean.codec
 
 
 class DateList(ListProperty[datetime.datetime, datetime.datetime]):
     """A list of datetimes with time zones."""
 
     data_type = "date[]"
-    codec = DATE
+    codec = Date.codec
 
 
 class UuidList(ListProperty[uuid.UUID, "uuid.UUID | str"]):
     """A list of UUIDs."""
 
     data_type = "uuid[]"
-    codec = UUID
+    codec = Uuid.codec
