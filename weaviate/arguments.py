@@ -35,8 +35,8 @@ _OBJECT_URL = re.compile(r"(?:https?://[^/]+)?(?:/[^/]+)*?/v1/objects/(?:[^/]+/)
 _HOST = re.compile(r"localhost|(?=.*[A-Za-z])[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+")
 _VERSION = re.compile(r"v?(\d+)(?:\.(\d+)|$)")
 
-_TOO_LARGE = 3.4028235677973366e38
-"""The smallest number that is not rounded to a 32-bit float. Servers refuse a whole batch with such a vector."""
+FLOAT32_MAX = 3.4028235677973362e38
+"""The largest number that is rounded to a finite 32-bit float. Servers refuse a whole batch with a larger one."""
 
 
 @overload
@@ -215,7 +215,7 @@ def _numbers(values: list[Any], where: str) -> list[Any]:
         floats = list(map(float.conjugate, values))
     except TypeError:
         floats = []
-    if floats and abs(sum(floats)) < _TOO_LARGE:
+    if floats and abs(sum(floats)) <= FLOAT32_MAX:
         return floats
     try:
         total = math.fsum(values)
@@ -223,7 +223,7 @@ def _numbers(values: list[Any], where: str) -> list[Any]:
         return _numbers([_number(value, f"{where}[{index}]") for index, value in enumerate(values)], where)
     except (OverflowError, ValueError):
         total = math.nan
-    if not abs(total) < _TOO_LARGE:
+    if not abs(total) <= FLOAT32_MAX:
         for index, value in enumerate(values):
             if not _fits_32_bits(value):
                 raise ValueError(f"{where}[{index}] is {value}, a vector must hold finite numbers of 32 bits")
@@ -234,7 +234,7 @@ def _numbers(values: list[Any], where: str) -> list[Any]:
 
 def _fits_32_bits(value: Any) -> bool:
     try:
-        return abs(float(value)) < _TOO_LARGE
+        return abs(float(value)) <= FLOAT32_MAX
     except OverflowError:  # an int that is larger than any float
         return False
 

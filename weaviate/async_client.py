@@ -16,7 +16,6 @@ from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import ThreadTransport
 
 if TYPE_CHECKING:
-    from types import TracebackType
     from typing import TypeAlias
 
     from typing_extensions import TypeIs, TypeVar
@@ -98,9 +97,7 @@ class AsyncClient(AsyncClientMembers["AsyncioTransport", AsyncRestT_co]):
         await self.connect()
         return self
 
-    async def __aexit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, traceback: TracebackType | None
-    ) -> None:
+    async def __aexit__(self, *_: object) -> None:
         await self.close()
 
 

@@ -29,7 +29,7 @@ from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
-    from types import ModuleType, TracebackType
+    from types import ModuleType
 
     from typing_extensions import TypeVar
 
@@ -316,9 +316,7 @@ class Client(BaseClient[Connection, "BlockingTransport", RestT_co]):
     def __enter__(self) -> Self:
         return self
 
-    def __exit__(
-        self, kind: type[BaseException] | None, error: BaseException | None, traceback: TracebackType | None
-    ) -> None:
+    def __exit__(self, *_: object) -> None:
         self.close()
 
 

@@ -10,10 +10,10 @@ from typing import TYPE_CHECKING
 from weaviate.arguments import check_type, class_name_of
 from weaviate.cluster.cluster import _nodes
 from weaviate.connect import operations
+from weaviate.types import ClassName, JsonObject
 
 if TYPE_CHECKING:
     from weaviate.connect.connection import AsyncConnection
-    from weaviate.types import ClassName, JsonObject
 
 
 class AsyncCluster:

@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 import orjson
 
-from weaviate.arguments import beacon_of, get_vector, reference_source, type_name
+from weaviate.arguments import FLOAT32_MAX, beacon_of, get_vector, reference_source, type_name
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties
 from weaviate.connect.floats import is_finite, pack_floats, read_floats
@@ -32,7 +32,6 @@ if TYPE_CHECKING:
 
 _VARIANTS = dict(zip("0123456789abcdef", "89ab" * 4, strict=True))
 _RESULT_KEY = b'"result"'
-_LARGEST = 3.4028234663852886e38  # of 32-bit floats
 _FLOAT_BYTES = 4
 _UNNAMED = frozenset({list, tuple, ColumnVector})  # `isinstance` takes longer
 
@@ -202,7 +201,7 @@ def _packed_vector(vector: Any) -> bytes | None:
     if kind is ColumnVector:
         return cast("ColumnVector", vector).packed()
     if kind.__module__ == "numpy" and vector.ndim == 1 and vector.dtype.kind in "fiu" and vector.size:
-        if vector.itemsize > _FLOAT_BYTES and not -_LARGEST <= float(vector.min()) <= float(vector.max()) <= _LARGEST:
+        if vector.itemsize > _FLOAT_BYTES and not float(abs(vector).max()) <= FLOAT32_MAX:
             return None
         packed = vector.astype("<f4").tobytes()
         return packed if is_finite(packed) else None

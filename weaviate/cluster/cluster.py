@@ -8,12 +8,12 @@ from weaviate.arguments import check_type, class_name_of
 from weaviate.connect import operations
 from weaviate.connect.operations import decode
 from weaviate.exceptions import EmptyResponseException
+from weaviate.types import ClassName, JsonObject, is_object
 
 if TYPE_CHECKING:
     from weaviate.connect.connection import Connection
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
-    from weaviate.types import ClassName, JsonObject
 
 
 class Cluster:
@@ -40,7 +40,7 @@ class Cluster:
 
 def _nodes(operation: Operation[Any]) -> Flow[list[JsonObject]]:
     answer: object = decode((yield operation), "Get status of nodes")
-    nodes: Any = cast("JsonObject", answer).get("nodes") if isinstance(answer, dict) else None
+    nodes: Any = answer.get("nodes") if is_object(answer) else None
     if not nodes:
         raise EmptyResponseException("the response has no nodes")
     return cast("list[JsonObject]", nodes)

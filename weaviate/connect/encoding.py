@@ -12,20 +12,20 @@ import json
 import math
 import re
 import uuid
-from collections.abc import Mapping
 from dataclasses import dataclass, field
 from enum import Enum
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, unquote, urlsplit
 
 import orjson
 
 from weaviate.arguments import CLASS_NAME, PROPERTY_NAME, check_type, rfc3339, type_name
 from weaviate.connect.floats import json_number
+from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Mapping
 
 _DEFAULT_PORTS = {"http": 80, "https": 443}
 _PRINTABLE = re.compile(r"[\x21-\x7e]+")
@@ -143,9 +143,9 @@ def encode_query(query: Mapping[str, Any] | None) -> str:
 
 def _query_value(name: str, value: Any) -> str:
     name = f"the query parameter {name}"
-    if not isinstance(value, (list, tuple)):
+    if not is_list_or_tuple(value):
         return _quote(_query_text(value, name), ",", name)
-    texts = [_query_text(item, name) for item in cast("list[Any]", value)]
+    texts = [_query_text(item, name) for item in value]
     if any("," in text for text in texts):
         raise ValueError(f"{name} is a list, whose items must not contain a comma")
     return _quote(",".join(texts), ",", name)
@@ -230,11 +230,11 @@ def _warn_of_rounding(value: Any, place: str) -> None:
         if len(_ROUNDED) < _WARNINGS:  # an import may have millions of such numbers
             _ROUNDED.add(place)
             Warnings.integer_rounded(place, value, json_number(float(value)))
-    elif isinstance(value, dict):
-        for key, item in cast("dict[str, Any]", value).items():
+    elif is_object(value):
+        for key, item in value.items():
             _warn_of_rounding(item, f"{place}.{key}" if place else key)
-    elif isinstance(value, list):
-        for item in cast("list[Any]", value):
+    elif is_list(value):
+        for item in value:
             _warn_of_rounding(item, place)
 
 
@@ -242,8 +242,8 @@ def _plain(value: Any) -> Any:
     """Convert a value to JSON types. Raises `TypeError` if that is not possible."""
     if isinstance(value, datetime.date):
         return rfc3339(value)
-    if isinstance(value, Mapping):
-        return dict(cast("Mapping[Any, Any]", value))
+    if is_mapping(value):
+        return dict(value)
     if getattr(getattr(value, "dtype", None), "kind", None) in {"M", "m"}:
         raise TypeError("dates of numpy have no time zone: use datetimes with a time zone")
     for method in ("to_dict", "tolist"):
@@ -278,17 +278,12 @@ def _checked(value: Any, name: str) -> Any:
         return _finite(value, name)
     if isinstance(value, uuid.UUID):
         return str(value)
-    if isinstance(value, Mapping):
-        mapping = cast("Mapping[Any, Any]", value)
+    if is_mapping(value):
         return {
-            _checked_text(check_type(key, str, f"the key {key!r} of {name}"), f"the key {key!r} of {name}"): _checked(
-                item, f"{name}.{key}"
-            )
-            for key, item in mapping.items()
+            _checked_text(key, f"the key {key!r} of {name}"): _checked(value[key], f"{name}.{key}") for key in value
         }
-    if isinstance(value, (list, tuple)):
-        items = cast("list[Any]", value)
-        return [_checked(item, f"{name}[{index}]") for index, item in enumerate(items)]
+    if is_list_or_tuple(value):
+        return [_checked(item, f"{name}[{index}]") for index, item in enumerate(value)]
     try:
         plain = _plain(value)
     except TypeError as error:
@@ -298,7 +293,7 @@ def _checked(value: Any, name: str) -> Any:
 
 def _checked_text(text: str, name: str) -> str:
     try:
-        text.encode()
+        check_type(text, str, name).encode()
     except UnicodeEncodeError:
         raise ValueError(f"{name}: the text contains a lone surrogate, which is not a character") from None
     return str.__str__(text)  # `str()` of an enum would be the name of its member
@@ -312,19 +307,18 @@ def _finite(value: float, name: str) -> float:
 
 def _refuse_non_finite(value: Any, name: str) -> None:
     """Raise an error for NaN and infinity, which orjson encodes as null."""
+    if value is None or isinstance(value, (str, int)):
+        return
     if isinstance(value, float):
         _finite(value, name)
-    elif isinstance(value, Mapping):
-        for key, item in cast("Mapping[Any, Any]", value).items():
+    elif is_mapping(value):
+        for key, item in value.items():
             _refuse_non_finite(item, f"{name}.{key}")
-    elif isinstance(value, (list, tuple)):
-        for index, item in enumerate(cast("list[Any]", value)):
+    elif is_list_or_tuple(value):
+        for index, item in enumerate(value):
             _refuse_non_finite(item, f"{name}[{index}]")
     elif isinstance(value, Enum):
         _refuse_non_finite(value.value, name)
-    elif not isinstance(value, (str, int)) and value is not None:
-        for method in ("to_dict", "tolist"):
-            convert = getattr(value, method, None)
-            if callable(convert):
-                _refuse_non_finite(convert(), name)
-                return
+    elif not isinstance(value, uuid.UUID | datetime.date):
+        with contextlib.suppress(TypeError):  # a type that only orjson knows
+            _refuse_non_finite(_plain(value), name)

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, urljoin, urlsplit, urlunsplit
 
 from weaviate.arguments import type_name
@@ -15,7 +14,7 @@ from weaviate.connect.transport import Deadline, Request, Response
 from weaviate.types import is_mapping, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Mapping
 
 _MAX_BYTES = 2**26
 _MAX_REDIRECTS = 5
@@ -50,15 +49,18 @@ def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.
 
 async def json_object_async(value: Any, argument: str) -> Mapping[str, Any]:
     """`json_object` for asyncio. Files and URLs are read in a thread."""
-    if isinstance(value, Mapping):
-        return cast("Mapping[str, Any]", value)
+    if is_mapping(value):
+        return value
     import asyncio
 
     return await asyncio.to_thread(json_object, value, argument)
 
 
 def fetch(url: str, deadline: Deadline) -> Response:
-    """Send a GET request to any URL, through the proxy of the environment, and follow redirects."""
+    """Send a GET request to any URL, through the proxy of the environment, and follow redirects.
+
+    `network.open_url` can't do it: `httpx2.Client` has no total deadline, so a slow server could block forever.
+    """
     from weaviate.connect.http import HttpTransport
     from weaviate.connect.network import Network
 

@@ -22,7 +22,7 @@ from weaviate.connect.startup import META, READY
 from weaviate.connect.transport import Deadline
 from weaviate.embedded import process
 from weaviate.embedded.data_folder import Writer
-from weaviate.embedded.download import find_binary
+from weaviate.embedded.download import archive_name, find_binary
 from weaviate.embedded.options import RELEASE, DefaultVersion
 from weaviate.exceptions import WeaviateConnectionError, WeaviateStartUpError
 
@@ -80,13 +80,7 @@ class EmbeddedDB:
         if self.options.port and self.is_listening():
             LOG.debug("embedded: using the server that listens at %s", self.url)
             return
-        for folder in (self.options.binary_path, self.options.persistence_data_path):
-            try:
-                Path(folder).mkdir(parents=True, exist_ok=True)
-            except OSError as error:
-                raise WeaviateStartUpError(
-                    f"can't create the folder {folder} of the embedded server: {error}"
-                ) from error
+        self.ensure_paths_exist()
         self._writer = self._choose_writer()
         binary = self._find_binary()
         for attempt in range(1, STARTS + 1):
@@ -223,14 +217,17 @@ class EmbeddedDB:
 
     def check_supported_platform(self) -> None:
         """Raise `WeaviateStartUpError` if Weaviate has no binary for this machine."""
-        from weaviate.embedded.download import archive_name
-
         archive_name("")
 
     def ensure_paths_exist(self) -> None:
         """Create the folders for the binary and the data."""
         for folder in (self.options.binary_path, self.options.persistence_data_path):
-            Path(folder).mkdir(parents=True, exist_ok=True)
+            try:
+                Path(folder).mkdir(parents=True, exist_ok=True)
+            except OSError as error:
+                raise WeaviateStartUpError(
+                    f"can't create the folder {folder} of the embedded server: {error}"
+                ) from error
 
     def ensure_weaviate_binary_exists(self) -> None:
         """Download the binary if it is not in the cache."""

@@ -8,10 +8,11 @@ from dataclasses import dataclass
 from hashlib import blake2b
 from typing import TYPE_CHECKING, Any, cast
 
+from weaviate.arguments import FLOAT32_MAX
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import mapping
 from weaviate.local.storage.collection import MODULE
-from weaviate.local.storage.columns import FLOAT32_MAX, float32s
+from weaviate.local.storage.columns import float32s
 from weaviate.types import is_object
 
 if TYPE_CHECKING:

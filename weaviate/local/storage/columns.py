@@ -15,7 +15,6 @@ if TYPE_CHECKING:
 
 FEW = 32
 """Up to this size, numpy is not worth its import."""
-FLOAT32_MAX = 3.4028235677973362e38  # the largest number that is rounded to a finite float32
 
 
 def float32s(vector: Sequence[float]) -> array[float]:
