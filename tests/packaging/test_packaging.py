@@ -11,6 +11,9 @@ from pathlib import Path
 
 import pytest
 
+from tests import architecture
+from tests.unit.test_architecture import source_folders
+
 ROOT = Path(__file__).parents[2]
 PACKAGES = {
     "weaviate": ROOT / "weaviate",
@@ -181,3 +184,10 @@ print(json.dumps([sorted(hidden & {{"numpy", "gql", "pytest"}}), failed]))
 
     assert hidden == ["gql", "numpy", "pytest"]
     assert set(failed) == NOT_IMPORTABLE, failed
+
+
+def test_its_imports_point_the_right_way(unpacked_wheel):
+    modules = architecture.read({name: unpacked_wheel / name for name in architecture.PACKAGES})
+
+    assert [module.path for module in modules] == [module.path for module in architecture.read(source_folders())]
+    assert architecture.violations(modules) == []

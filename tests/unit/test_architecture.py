@@ -35,15 +35,6 @@ def test_a_circle_through_a_lazy_import_is_noticed(tmp_path):
     assert set(circle) == {"weaviate.a", "weaviate.b"}
 
 
-def test_the_wheel(unpacked_wheel):
-    folders = {name: unpacked_wheel / name for name in architecture.PACKAGES}
-
-    modules = architecture.read(folders)
-
-    assert [module.path for module in modules] == [module.path for module in architecture.read(source_folders())]
-    assert architecture.violations(modules) == []
-
-
 def test_every_seam_is_there_and_is_one():
     modules = {module.path: module for module in architecture.read(source_folders())}
 
@@ -84,7 +75,7 @@ def test_a_wrong_import_is_noticed(tmp_path, path, source, complaint):
         "weaviate/types.py": "import uuid",
         "weaviate/client.py": "from weaviate.local import LocalTransport\nfrom . import types",
         "weaviate_rest/a.py": "from .types import UNSET",
-        "weaviate_codegen/a.py": "from weaviate.gql.server_schema import build_server_schema",
+        "weaviate_codegen/a.py": "from weaviate.version import install_command",
     }
     assert found(tmp_path / "right", files) == []
 
