@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import ast
 from dataclasses import dataclass
+from functools import cache
 from graphlib import CycleError, TopologicalSorter
 from typing import TYPE_CHECKING
 
@@ -164,6 +165,7 @@ def _level(room: str) -> int:
     return next((level for level, names in enumerate(LAYERS, 1) if room in names), 0)
 
 
+@cache
 def _module(path: str, source: bytes) -> Module:
     tree = ast.parse(source)
     folder = path.split("/")[:-1]

@@ -7,6 +7,8 @@ fails them if `WEAVIATE_REQUIRE_SERVERS` lists it, as in `WEAVIATE_REQUIRE_SERVE
 
 from __future__ import annotations
 
+import compileall
+import gc
 import os
 import subprocess
 import sys
@@ -106,6 +108,24 @@ def pytest_configure(config: pytest.Config) -> None:
     config.stash[COUNTS] = Counter()
     config.addinivalue_line("markers", 'since(version): run on this server version and newer ones, as in since("1.30")')
     config.addinivalue_line("markers", 'only(*versions): run on these server versions, as in only("1.24", "1.39")')
+
+
+def pytest_sessionstart() -> None:
+    """Compile our packages once. With PYTHONDONTWRITEBYTECODE, every program that a test starts would do it again."""
+    if sys.dont_write_bytecode:
+        for folder in ("weaviate", "generated", "codegen"):
+            compileall.compile_dir(ROOT / folder, quiet=2)
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection() -> Iterator[None]:
+    """Hide tests and libraries from the garbage collector. They stay, and each full collection would walk them all."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.enable()
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
