@@ -7,6 +7,7 @@ import pytest
 
 import weaviate
 from tests.local_mode import IN_PROCESS
+from tests.servers import VERSIONS
 from weaviate import Shard, Tenant, WeaviateErrorRetryConf
 from weaviate.connect.protobuf import decode
 from weaviate.exceptions import UnexpectedStatusCodeException
@@ -229,13 +230,21 @@ def test_deleting_from_a_class_that_is_not_there(client):
         client.batch.delete_objects("Nowhere", {"path": ["n"], "operator": "Equal", "valueInt": 1})
 
 
-def test_waiting_for_the_index(client, articles):
-    with client.batch as batch:
-        batch.add_data_object({"number": 1}, articles, vector=[1, 2])
+@pytest.mark.parametrize("shards", [None, [Shard("Queued")]], ids=["of the batch", "given"])
+@pytest.mark.parametrize("version", VERSIONS)
+def test_vectors_are_indexed_after_waiting_for_it(server, version, shards):
+    with weaviate.Client(server(version, env={"ASYNC_INDEXING": "true"}).url) as client:
+        client.schema.delete_class("Queued")
+        with client.batch as batch:
+            for number in range(50):
+                batch.add_data_object({"number": number}, "Queued", vector=[number, 1])
 
-    batch.wait_for_vector_indexing()
-    batch.wait_for_vector_indexing([Shard(articles)])
-    batch.wait_for_vector_indexing([])
+        batch.wait_for_vector_indexing(shards)
+
+        (shard,) = client.schema.get_class_shards("Queued")
+        assert shard["vectorQueueSize"] == 0
+        near = client.query.get("Queued", "number").with_near_vector({"vector": [0, 1]}).with_limit(1)
+        assert near.do() == {"data": {"Get": {"Queued": [{"number": 0}]}}}
 
 
 def test_an_import_can_be_run_again(client, articles):

@@ -3,13 +3,15 @@
 import pytest
 
 from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.util import parse_version_string
 
 
 def test_nodes(client, back_end):
     (node,) = client.cluster.get_nodes_status()
 
     assert node["status"] == "HEALTHY"
-    assert node["version"].startswith(f"{back_end.version}.")
+    assert node["version"] == client.get_meta()["version"]
+    assert parse_version_string(node["version"]) >= parse_version_string(back_end.version)
 
 
 def test_shards_of_a_class(client, make_class):
