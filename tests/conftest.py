@@ -122,6 +122,8 @@ def pytest_collection() -> Iterator[None]:
     """Hide tests and libraries from the garbage collector. They stay, and each full collection would walk them all."""
     gc.disable()
     try:
+        import hypothesis  # noqa: F401 - its import asks the collector about objects of trio, which must not be hidden
+
         return (yield)
     finally:
         gc.freeze()
