@@ -1,4 +1,4 @@
-"""Searches and imports on a real server: messages, GraphQL and the default of our client, and weaviate-client 3 and 4.
+"""Searches and imports on a real server: without GraphQL next to weaviate-client 4, then with it next to version 3.
 
 Needs the binary of a server of 1.39, as the tests do. `server_client.py` has the works. Each client is a process of its
 own, and works of all clients alternate.
@@ -30,22 +30,33 @@ ROUNDS = {
     "1000 rows": 40,
     "10 rows near a vector": 200,
     "100 rows with vectors": 40,
+    "1000 rows with vectors": 20,
     "count": 200,
-    "1000 searches, 50 at once": 3,
-    "import of 20000 objects": 2,
+    "1000 searches, 50 at once": 5,
+    "import of 20000 objects": 5,
+}
+ROUNDS_WITH_GRAPHQL = {work: rounds // 4 for work, rounds in ROUNDS.items()} | {
+    "3 queries in one": 50,
+    "sorted search": 50,
 }
 
 
 def main() -> None:
-    """Start a server with 1,000 objects, and print a row for each work and client."""
+    """Print a table for a server without GraphQL, and one for a server with it."""
+    compare(["ours", "http", "v4"], ROUNDS, has_graphql=False)
+    compare(["messages", "graphql", "v3"], ROUNDS_WITH_GRAPHQL, has_graphql=True)
+
+
+def compare(names: Sequence[str], works: Mapping[str, int], *, has_graphql: bool) -> None:
+    """Start a server with 1,000 objects, and print a row for each work and client. Ratios are to the last client."""
     release = servers.newest_release("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: CONTRIBUTING.md says how to get it")
-    pythons = {name: environment("bench") for name in ("messages", "graphql", "ours")}
-    pythons |= {name: environment(name) for name in ("v3", "v4")}
+    pythons = {name: environment(name if name in {"v3", "v4"} else "bench") for name in names}
+    settings = {"DISABLE_GRAPHQL": "false" if has_graphql else "true"}
     numpy, (grpc_port,) = installed("numpy"), free_ports(1)
     with tempfile.TemporaryDirectory() as folder, ExitStack() as running:
-        database = EmbeddedDB(replace(servers.options(release, Path(folder)), grpc_port=grpc_port))
+        database = EmbeddedDB(replace(servers.options(release, Path(folder), settings), grpc_port=grpc_port))
         running.callback(database.stop)
         database.start()
         client = running.enter_context(weaviate.Client(database.url))
@@ -55,9 +66,8 @@ def main() -> None:
             name: running.enter_context(Worker([python, "-I", program, name, database.url, str(grpc_port), numpy]))
             for name, python in pythons.items()
         }
-        rows = [row for work, rounds in ROUNDS.items() for row in measure(work, rounds, clients, client)]
-    title = f"Weaviate {release}, medians in milliseconds"
-    print("ratios are to messages")
+        rows = [row for work, rounds in works.items() for row in measure(work, rounds, clients, client)]
+    title = f"Weaviate {release} {'with' if has_graphql else 'without'} GraphQL, medians in milliseconds"
     print_table(["", "client", "wall", "ratio", "CPU", "ratio"], rows, title)
 
 
@@ -111,7 +121,7 @@ def measure(work: str, rounds: int, clients: Mapping[str, Worker], client: weavi
             name,
             *(
                 text
-                for own, base in zip(own_times, medians["messages"], strict=True)
+                for own, base in zip(own_times, medians[[*clients][-1]], strict=True)
                 for text in (f"{own:.2f}", f"{own / base:.2f}")
             ),
         ]

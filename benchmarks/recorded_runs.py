@@ -60,6 +60,7 @@ def draw(run: dict[str, Any], picture: Path) -> None:
             for row in table["rows"]:
                 if row[client] in run["clients"]:  # others are variants of ours
                     charts.setdefault(row[0], {})[run["clients"][row[client]]] = float(row[wall])
+    charts = {work: times for work, times in charts.items() if run["clients"]["ours"] in times}
     if not charts:
         return
     height = sum(0.28 * len(times) + 0.42 for times in charts.values())

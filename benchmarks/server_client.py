@@ -3,14 +3,15 @@
     server_client.py CLIENT URL GRPC_PORT NUMPY
 
 CLIENT is "ours", "messages" or "graphql" for ours with the API that it chooses or must use, "v3" for weaviate-client 3,
-or "v4" for weaviate-client 4, which uses gRPC. NUMPY is
-a folder with numpy. Reads names of works from the standard input, and prints the wall and CPU time of each in
-milliseconds.
+or "v4" for weaviate-client 4, which uses gRPC. "http" repeats the finished requests of ours and decodes nothing: that
+is the time of the HTTP library and the server. NUMPY is a folder with numpy. Reads names of works from the standard
+input, and prints the wall and CPU time of each in milliseconds.
 """
 
 from __future__ import annotations
 
 import asyncio
+import atexit
 import random
 import sys
 import time
@@ -35,6 +36,8 @@ def main() -> None:
     random.seed(1)
     vectors = [[random.gauss(0, 1) for _ in range(DIMENSIONS)] for _ in range(BATCH_SIZE)]
     works = _version_4(url, int(grpc_port), vectors) if client == "v4" else _ours(url, client, vectors)
+    if client == "http":
+        works = {name: _repeated(url, work) for name, work in works.items()}
     for line in sys.stdin:
         work = works[line.strip()]
         wall, cpu = time.perf_counter(), time.process_time()
@@ -77,10 +80,45 @@ def _ours(url: str, name: str, vectors: list[list[float]]) -> dict[str, Callable
         "10 rows near a vector": lambda: rows(10).with_near_vector(near).do(),
         "100 rows with vectors": lambda: rows(100).with_additional("vector").do(),
         "1000 rows with vectors": lambda: rows(1000).with_additional("vector").do(),
+        "3 queries in one": lambda: client.query.multi_get([rows(10).with_alias(alias) for alias in "abc"]).do(),
+        "sorted search": lambda: rows(10).with_near_vector(near).with_sort({"path": ["number"], "order": "asc"}).do(),
         "count": lambda: client.query.aggregate("Article").with_meta_count().do(),
         "1000 searches, 50 at once": search_in_threads if name == "v3" else lambda: asyncio.run(search_at_once()),
         "import of 20000 objects": import_objects,
     }
+
+
+def _repeated(url: str, work: Callable[[], object]) -> Callable[[], object]:
+    """Return a function that runs a work once, and from then on only sends its messages again."""
+    from unittest.mock import patch
+
+    from weaviate.connect.async_http import AsyncHttpTransport
+    from weaviate.connect.encoding import ServerUrl
+    from weaviate.connect.http import HttpTransport
+    from weaviate.connect.transport import Deadline
+
+    transport, many = HttpTransport(ServerUrl.parse(url)), AsyncHttpTransport(ServerUrl.parse(url))
+    requests: list[Any] = []
+    deadline = Deadline(10, 60)
+
+    def record() -> None:
+        with (
+            patch.object(HttpTransport, "send", autospec=True, side_effect=HttpTransport.send) as blocking,
+            patch.object(AsyncHttpTransport, "send", autospec=True, side_effect=AsyncHttpTransport.send) as waiting,
+        ):
+            work()
+        sent = [call.args[1] for call in (*blocking.call_args_list, *waiting.call_args_list)]
+        requests.extend(request for request in sent if request.method == "POST")
+
+    def repeat() -> None:
+        if not requests:
+            record()
+        elif len(requests) == SEARCHES:
+            asyncio.run(_in_flight(lambda: many.send(requests[0], deadline)))
+        elif any(transport.send(request, deadline).status_code != 200 for request in requests):
+            sys.exit("a repeated request failed")
+
+    return repeat
 
 
 def _version_4(url: str, grpc_port: int, vectors: list[list[float]]) -> dict[str, Callable[[], object]]:
@@ -88,6 +126,7 @@ def _version_4(url: str, grpc_port: int, vectors: list[list[float]]) -> dict[str
     host, _, port = url.removeprefix("http://").partition(":")
     address = (host, int(port), False, host, grpc_port, False)
     client = weaviate.connect_to_custom(*address, skip_init_checks=True)
+    atexit.register(client.close)
     articles, imported = client.collections.use("Article"), client.collections.use("Imported")
 
     def import_objects() -> None:
