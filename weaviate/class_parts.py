@@ -17,6 +17,13 @@ UNNAMED = ""
 
 VECTOR_KEYS = ("vectorizer", "vectorIndexType", "vectorIndexConfig")
 
+_ENGLISH = (
+    "a an and are as at be but by for if in into is it no not of on or such that the their then there these they this"
+    " to was will with"
+)
+STOPWORDS: Mapping[str, frozenset[str]] = {"en": frozenset(_ENGLISH.split()), "none": frozenset()}
+"""The presets of `invertedIndexConfig.stopwords`."""
+
 COMPUTED_SETTINGS = frozenset(
     {"actualCount", "actualVirtualCount", "desiredVirtualCount"}
     | {"bucketGeneration", "searchableBlockmax", "trackDefaultQuantization", "usingBlockMaxWAND"}

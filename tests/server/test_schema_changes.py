@@ -1,9 +1,14 @@
 """`schema.diff` and `schema.apply`: each kind of change keeps the objects, and leaves nothing else behind."""
 
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
 from uuid import UUID, uuid4
 
 import pytest
 
+import weaviate
+from tests.local_mode import IN_PROCESS
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 
@@ -41,7 +46,7 @@ def test_what_the_server_can_change_takes_no_copy(client, name):
         "class": name,
         "description": "Articles",
         "properties": typed(words="int", cites=name),
-        "invertedIndexConfig": {"bm25": {"b": 0.3}, "stopwords": {"additions": ["tide"]}},
+        "invertedIndexConfig": {"bm25": {"b": 0.3}, "stopwords": {"additions": ["the", "tide"]}},
         "vectorIndexConfig": {"ef": 77},
     }
 
@@ -181,3 +186,36 @@ def test_an_alias_becomes_a_class_again_for_a_reference_and_other_aliases_follow
     assert (item["properties"], item["vector"], item["vectors"]) == ({"words": 1}, [1.0], {"more": [2.0]})
     assert classes_like(client, name) == [name, f"{name}Book"]
     assert client.schema.get(f"{name}Book")["properties"][0]["dataType"] == [name]
+
+
+@pytest.mark.since("1.39")
+def test_no_class_can_have_the_name_of_an_alias(client, name):
+    client.schema.create_class({"class": f"{name}_v2"})
+    client.rest.aliases.create(body={"alias": name, "class": f"{name}_v2"})
+
+    with pytest.raises(UnexpectedStatusCodeException, match="already exists"):
+        client.schema.create_class({"class": name})
+
+
+@pytest.mark.not_on(*IN_PROCESS, reason="other programs need a URL")
+def test_a_writer_that_races_for_the_free_name_loses_nothing(client, name, weaviate_url):
+    client.schema.create_class({"class": name, "properties": typed(words="int")})
+    acknowledged, stop = [client.data_object.create({"words": 1}, name, vector=[1.0, 2.0])], threading.Event()
+
+    def write():
+        with weaviate.Client(weaviate_url) as other:
+            while not stop.wait(0.01):
+                with suppress(UnexpectedStatusCodeException):
+                    acknowledged.append(other.data_object.create({"words": 1}, name, vector=[1.0, 2.0]))
+
+    with ThreadPoolExecutor() as pool:
+        writer = pool.submit(write)
+        try:
+            client.schema.apply({"class": name, "properties": typed(words="number")})
+        finally:
+            stop.set()
+        writer.result()
+
+    vectors = stored(client, name, "vector")
+    assert [uuid for uuid in acknowledged if vectors.get(uuid) != [1.0, 2.0]] == []
+    assert len(classes_like(client, name)) == 1

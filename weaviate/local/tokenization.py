@@ -5,15 +5,11 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
+from weaviate.class_parts import STOPWORDS
+
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
-ENGLISH = (
-    "a an and are as at be but by for if in into is it no not of on or such that the their then there these they this"
-    " to was will with"
-)
-STOPWORDS: Mapping[str, frozenset[str]] = {"en": frozenset(ENGLISH.split()), "none": frozenset()}
-"""The presets of `invertedIndexConfig.stopwords`."""
 ASCII_WORD = re.compile(r"[a-z0-9]+")
 
 

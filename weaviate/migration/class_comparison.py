@@ -11,6 +11,7 @@ import orjson
 
 from weaviate.class_parts import (
     COMPUTED_SETTINGS,
+    STOPWORDS,
     UNNAMED,
     VECTOR_KEYS,
     has_tenants,
@@ -94,6 +95,7 @@ class _ClassComparer:
         vectors = self._vectors(before, vectors_by_name(wanted))
         old_modules, new_modules = ({*map(module_of, each.values())} for each in (before, vectors))
         old, new = (_class_settings(each, old_modules | new_modules) for each in (stored, wanted))
+        new = _without_preset_stopwords(old, new)
         settings = self._settings("", _without_replaced_modules(old, new), new, self._class_cost)
         if has_tenants(settings) != has_tenants(stored):
             self._obstacles.append("multi-tenancy can't be turned on or off: import the objects into another class")
@@ -282,6 +284,16 @@ def _without_replaced_modules(old: JsonObject, new: JsonObject) -> JsonObject:
     kinds = tuple(kind for kind in ("generative-", "reranker-") if any(name.startswith(kind) for name in wanted))
     replaced = {name for name in section(old, "moduleConfig") if name.startswith(kinds) and name not in wanted}
     return _without_modules(old, replaced)
+
+
+def _without_preset_stopwords(old: JsonObject, new: JsonObject) -> JsonObject:
+    """Return the new settings without added stop words that the preset has, as the server stores them."""
+    before, after = (section(section(each, "invertedIndexConfig"), "stopwords") for each in (old, new))
+    if not after.get("additions") or after["additions"] == before.get("additions"):
+        return new
+    preset = STOPWORDS.get((before | after).get("preset") or "en", frozenset[str]())
+    stopwords = after | {"additions": [word for word in after["additions"] if word not in preset]}
+    return new | {"invertedIndexConfig": new["invertedIndexConfig"] | {"stopwords": stopwords}}
 
 
 def _is_same(stored: Any, wanted: Any) -> bool:

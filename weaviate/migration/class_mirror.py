@@ -24,6 +24,9 @@ if TYPE_CHECKING:
 
 _MOST_FAILURES = 10_000
 
+_MOST_REFUSALS = 100
+"""If the server refuses so many objects of a page, the cause is not in them: a vectorizer may lack its key."""
+
 
 class ClassMirror:
     """Copies what is new or changed, and deletes what is gone.
@@ -127,11 +130,12 @@ class ClassMirror:
         if not self._keeper.state.is_contended and any(uuid in known for uuid in contents):
             yield from self._keeper.save(is_contended=True)
         yield from self._keeper.check()
-        failed |= yield from copy.write_verified(contents)
+        refused = yield from copy.write_verified(contents)
+        failed |= refused
         known.update({uuid: None if uuid in failed else _fingerprint(item) for uuid, item in objects.items()})
         self._failed |= {(tenant, uuid): reason for uuid, reason in failed.items()}
-        if len(self._failed) >= _MOST_FAILURES:
-            self._raise_failures()
+        if len(self._failed) >= _MOST_FAILURES or len(refused) >= _MOST_REFUSALS:
+            self._raise_failures("at least ")
 
     def _check_source(self) -> Flow[None]:
         """Make sure that what is missing was deleted from the source, and is not missing from a class in its place."""
@@ -140,11 +144,11 @@ class ClassMirror:
         if not (yield from is_source_in_use(self._keeper.state, catalog)):
             raise MigrationError(f"{self._order.source} was replaced while it was copied: apply the schema again")
 
-    def _raise_failures(self) -> None:
+    def _raise_failures(self, qualifier: str = "") -> None:
         if self._failed:
-            count = ("at least " if len(self._failed) >= _MOST_FAILURES else "") + count_text(len(self._failed))
+            count = qualifier + count_text(len(self._failed))
             raise MigrationError(
-                f"{self._order.name} is unchanged, because {count} can't be copied. Correct or delete them, "
+                f"{self._order.name} is unchanged, because {count} can't be copied. Remove the cause, "
                 "then apply the schema again",
                 self._failed,
             )

@@ -11,6 +11,7 @@ from weaviate.class_parts import (
     has_tenants,
     module_of,
     module_settings,
+    properties_by_name,
     reference_targets,
     replication_factor,
     vectors_by_name,
@@ -44,7 +45,8 @@ def with_effects(plan: ClassPlan, order: CopyOrder, stored: JsonObject, tenants:
         f"The objects are copied to {order.copy}, and get new creation and update times.",
         f"Writes are refused during the last comparison, for up to about {_duration(plan.read_only_seconds)}.",
         *(_of_refill(order, refill_seconds) if order.refills else _of_alias(order)),
-        *_of_content(order),
+        *_of_properties(order, stored),
+        *_of_vectors(order),
         *(_of_tenants(order, tenants) if has_tenants(stored) else ()),
     ]
     if replication_factor(stored) > 1:
@@ -63,12 +65,14 @@ def _of_alias(order: CopyOrder) -> Iterator[str]:
         yield f"The alias {name} moves to {copy}, and {order.source} is deleted. Queries go on."
         return
     yield (
-        f"{name} is deleted and becomes an alias of {copy}. Queries fail for about a second. If auto-schema creates "
-        f"{name} again in that moment, writes to it are kept, but deletes have no effect."
+        f"{name} is deleted and becomes an alias of {copy}. For about a second, queries fail or find nothing. If a "
+        f"write lets auto-schema create {name} again in that moment, its objects are kept, but deletes and partial "
+        "updates can miss them and the old ones."
     )
     yield (
-        f"Calls that change or delete the class{' or its tenants' if has_tenants(order.definition) else ''}, backups "
-        f"and roles then need the name {copy}, and no reference can lead to {name}. --no-alias avoids that."
+        f"The schema then lists the class as {copy}. Calls that change or delete it"
+        f"{' or add or change tenants' if has_tenants(order.definition) else ''} need that name, and no reference "
+        f"can lead to {name}. Check your roles and backups for the name. --no-alias avoids all that."
     )
 
 
@@ -84,9 +88,17 @@ def _of_refill(order: CopyOrder, seconds: int) -> Iterator[str]:
     )
 
 
-def _of_content(order: CopyOrder) -> Iterator[str]:
-    if gone := [*order.renames, *order.drops]:
+def _of_properties(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
+    old, new = properties_by_name(stored), properties_by_name(order.definition)
+    for name, item in old.items():
+        changed = new.get(order.renames.get(name, name), item)
+        if changed["dataType"] != item["dataType"]:
+            yield f"From the switch on, programs have to write {changed['name']} as {' or '.join(changed['dataType'])}."
+    if gone := [path for path in (*order.renames, *order.drops) if path.partition(".")[0] in old]:
         yield f"From the switch on, queries for {', '.join(gone)} fail, and a write lets auto-schema add it again."
+
+
+def _of_vectors(order: CopyOrder) -> Iterator[str]:
     for name, vector in vectors_by_name(order.definition).items():
         module, is_kept = module_of(vector), name in order.kept_vectors
         if is_kept and order.kept_vectors[name] != name:
@@ -105,8 +117,8 @@ def _of_content(order: CopyOrder) -> Iterator[str]:
 def _of_tenants(order: CopyOrder, tenants: Mapping[str, str]) -> Iterator[str]:
     if inactive := list(tenants.values()).count("COLD"):
         yield (
-            f"{count_text(inactive, 'inactive tenant')} will be active until the end. The count and the times here "
-            "leave out their objects."
+            f"{count_text(inactive, 'inactive tenant')} will be active until the end, then inactive even if used "
+            "meanwhile. The count and the times here leave out their objects."
         )
     yield "Don't add, remove or deactivate tenants at the instant of the switch: that change can be lost."
     if reference_targets(order.definition):

@@ -23,6 +23,7 @@ _LARGEST_INT = 2**53
 # Without zeros or a plus in front: they belong to postal codes and phone numbers.
 _NUMBER = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d{1,3})?", re.ASCII)
 _DATE = re.compile(r"(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d:\d\d)(\.\d{1,9})?(Z|[+-]\d\d:\d\d))?", re.ASCII)
+_BASE64 = re.compile(r"[A-Za-z0-9+/]*={0,2}")
 _UUID = re.compile(r"[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
 
 
@@ -139,7 +140,12 @@ def _uuid(value: object) -> str | None:
     return value.lower() if isinstance(value, str) and _UUID.fullmatch(value) else None
 
 
+def _blob(value: object) -> str | None:
+    return value if isinstance(value, str) and len(value) % 4 == 0 and _BASE64.fullmatch(value) else None
+
+
 _CONVERSIONS: Mapping[str, Callable[[object], object]] = {
+    "blob": _blob,
     "boolean": _boolean,
     "date": _date,
     "int": _int,

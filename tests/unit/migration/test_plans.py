@@ -42,6 +42,7 @@ def converted(value, old, new):
         ("False", "text", "boolean", False),
         ("2026-10-26 08:00:00.50+00:00", "text", "date", "2026-10-26T08:00:00.5Z"),
         (KEY.upper(), "text", "uuid", KEY),
+        ("YQ==", "text", "blob", "YQ=="),
         (3.0, "number", "int", 3),
         (0.1, "number", "text", "0.1"),
         (1, "int", "boolean", True),
@@ -62,6 +63,7 @@ def test_a_value_is_converted_if_that_loses_nothing(value, old, new, expected):
         *((text, "text", "int") for text in ("", "007", "+49", "1,200", "1.5", "9007199254740993", "1_0")),
         *((text, "text", "number") for text in ("nan", "1e999", "0.12345678901234567890")),
         *((text, "text", "date") for text in ("2026-02-30", "2026-10-26T08:00:00", "10/11/2026")),
+        ("no blob!", "text", "blob"),
         (2, "int", "boolean"),
         (2026, "int", "date"),
         (["a", "b"], "text[]", "text"),
@@ -79,6 +81,7 @@ def test_any_other_value_is_listed(value, old, new):
     [
         ({"invertedIndexConfig": {"indexNullState": False, "usingBlockMaxWAND": False}}, []),
         ({"vectorIndexConfig": {"settingOfTomorrow": 1}}, ["nothing"]),
+        ({"invertedIndexConfig": {"stopwords": {"additions": ["the", "tide"]}}}, ["call"]),
         ({"vectorIndexConfig": {"bq": {"enabled": True}}}, ["call"]),
         ({"moduleConfig": {"generative-openai": {}}}, ["call"]),
         ({"vectorizer": "none", "vectorConfig": {"more": {}}}, ["call"]),

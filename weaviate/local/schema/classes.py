@@ -5,11 +5,11 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
+from weaviate.class_parts import STOPWORDS
 from weaviate.local.errors import Refusal, invalid, lacking
 from weaviate.local.jsonvalues import excerpt, mapping, objects
 from weaviate.local.schema.properties import CLASS, PROPERTY, capitalised, check_tokenizations, complete_all
 from weaviate.local.storage.collection import MODULE, TEXT_MODULES
-from weaviate.local.tokenization import STOPWORDS
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
@@ -77,6 +77,8 @@ def complete(body: Mapping[str, Any], server: Server) -> Document:
     check_name(name)
     if existing := next((other for other in server.store.collections if other.lower() == name.lower()), None):
         raise Refusal(f"class '{existing}' already exists")
+    if name in server.store.aliases:
+        raise Refusal(f"alias '{name}' already exists")
     document: Document = {"class": name}
     document.update({key: body[key] for key in ("description", "moduleConfig") if body.get(key)})
     document["multiTenancyConfig"] = _multi_tenancy(mapping(body.get("multiTenancyConfig")))
