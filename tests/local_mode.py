@@ -8,10 +8,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Self
 
 import weaviate
-from weaviate.local import LocalTransport
-from weaviate.local.http_server import HttpServer
-from weaviate.local.server import Server
-from weaviate.local.server_settings import Settings
+from weaviate.local import LocalTransport, serve
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
@@ -22,7 +19,7 @@ if TYPE_CHECKING:
 VERSION = "1.39"
 """The server version that local mode behaves like."""
 
-BACK_ENDS = ("memory", "file", "reopened", "http")
+BACK_ENDS = ("memory", "file", "reopened", "http", "http_without_graphql")
 IN_PROCESS = BACK_ENDS[:3]
 
 
@@ -65,15 +62,8 @@ def connected(back_end: str, folder: Path) -> partial[weaviate.Client]:
 @contextmanager
 def serving(environ: Mapping[str, str]) -> Iterator[str]:
     """Serve local mode on a free port with the settings of these environment variables, and return the URL."""
-    with HttpServer("127.0.0.1", 0) as front:
-        server = Server(settings=Settings.from_environment(environ, front.url))
-        front.respond = server.respond
-        threading.Thread(target=front.serve_forever, kwargs={"poll_interval": 0.01}, daemon=True).start()
-        try:
-            yield front.url
-        finally:
-            front.shutdown()
-            server.close()
+    with serve(grpc_port=None, env=environ) as server:
+        yield server.url
 
 
 class HttpServers:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import logging
 import sys
+from contextlib import ExitStack
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
@@ -26,7 +27,8 @@ from weaviate.exceptions import (
     WeaviateTimeoutError,
 )
 from weaviate.gql.execute import QueryText
-from weaviate.local.http_server import MAX_BODY_BYTES, HttpServer
+from weaviate.local.grpc_server import GrpcServer
+from weaviate.local.http_server import MAX_BODY_BYTES, HttpServer, wait_for_signal
 from weaviate.search.query_api import answer_by_messages, graphql_refusal, known_names
 from weaviate.types import is_list, is_object
 
@@ -158,7 +160,7 @@ class Gateway:
         return Response(status, {**self._cors_headers, "content-type": "application/json"}, orjson.dumps(body))
 
 
-def serve(upstream: str, host: str, port: int) -> None:
+def serve(upstream: str, host: str, port: int, grpc_port: int | None = None) -> None:
     """Answer requests until SIGTERM or SIGINT."""
     url = ServerUrl.parse(upstream.rstrip("/").removesuffix("/v1"), "the upstream server")
     if url.authorization:
@@ -166,9 +168,13 @@ def serve(upstream: str, host: str, port: int) -> None:
     transport = HttpTransport(
         url, Network(trust_env=True), max_connections=_MAX_CONNECTIONS, max_response_bytes=MAX_BODY_BYTES
     )
-    with HttpServer(host, port) as front:
+    with HttpServer(host, port) as front, ExitStack() as running:
         front.respond = Gateway(str(url), transport).respond
-        front.run(f"The GraphQL gateway for {url} is ready at {front.url}")
+        message = f"The GraphQL gateway for {url} is ready at {front.url}"
+        if grpc_port is not None:
+            message += f" and at gRPC port {running.enter_context(GrpcServer(host, grpc_port, front.respond)).port}"
+        running.enter_context(front.serving())
+        wait_for_signal(message)
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -181,11 +187,12 @@ def main(arguments: Sequence[str] | None = None) -> int:
     )
     parser.add_argument("--upstream", required=True, metavar="URL", help="the Weaviate server")
     parser.add_argument("--port", type=int, default=8080, help="default: 8080; 0 picks a free port")
+    parser.add_argument("--grpc-port", type=int, help="also take the gRPC calls of weaviate-client 4, usually at 50051")
     parser.add_argument("--host", default="127.0.0.1", help="address to listen at, default: 127.0.0.1")
     given = parser.parse_args(arguments)
     try:
-        serve(given.upstream, given.host, given.port)
-    except ValueError as error:
+        serve(given.upstream, given.host, given.port, given.grpc_port)
+    except (ImportError, ValueError) as error:
         sys.stderr.write(f"python -m weaviate.gateway: {error}\n")
         return 1
     return 0

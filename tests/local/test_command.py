@@ -31,11 +31,11 @@ def test_weaviate_client_4_is_told_that_there_is_no_grpc() -> None:
     header = {"X-Weaviate-Client": "weaviate-client-python/4.25.1-sync"}
     with serving() as served, weaviate.Client(served.url) as client:
         with pytest.raises(
-            weaviate.UnexpectedStatusCodeException, match="weaviate-client 4 needs gRPC, which local mode"
+            weaviate.UnexpectedStatusCodeException, match="weaviate-client 4 needs gRPC: .* --grpc-port"
         ):
             client.with_options(headers=header).get_meta()
 
-    assert "weaviate-client 4 does not, it needs gRPC" in " ".join(run("--help").stdout.split())
+    assert "weaviate-client 4 also needs --grpc-port" in " ".join(run("--help").stdout.split())
 
 
 @pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGINT])

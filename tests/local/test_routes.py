@@ -17,9 +17,7 @@ OPERATIONS = [
     for method in item
     if method != "parameters"
 ]
-UNSUPPORTED = re.compile(
-    "/(authz|cluster|export|mcp|namespaces|replication|search|tasks|tokenize|users).*|/schema/.*/(index.*|tokenize)"
-)
+UNSUPPORTED = re.compile("/(authz|cluster|export|mcp|namespaces|replication|search|tasks|users).*|/schema/.*/index.*")
 
 
 @pytest.mark.parametrize(("method", "path"), OPERATIONS)
@@ -28,4 +26,5 @@ def test_every_operation_is_known(method: str, path: str, exchange: Exchange) ->
 
     assert status != 405
     assert "was not found" not in str(answer)
-    assert ("local mode does not have" in str(answer)) == bool(UNSUPPORTED.fullmatch(path))
+    deletes_index = method == "DELETE" and path.endswith("/index/{indexName}")
+    assert ("local mode does not have" in str(answer)) == bool(UNSUPPORTED.fullmatch(path) and not deletes_index)

@@ -68,8 +68,8 @@ class BackEnd:
 
     @property
     def env(self) -> dict[str, str]:
-        """The settings that a real server has on it."""
-        return {"DISABLE_GRAPHQL": "true"} if self.server == WITHOUT_GRAPHQL else {}
+        """The settings that its server has."""
+        return {"DISABLE_GRAPHQL": "true"} if self.server.endswith("_without_graphql") else {}
 
 
 ASYNCIO = ("1.39_asyncio", "file_asyncio")
@@ -114,7 +114,7 @@ def url_with(back_end: BackEnd, server: ServerFactory, local_servers: local_mode
     if back_end.server in local_mode.IN_PROCESS:
         pytest.fail("local mode inside the process has no URL and no environment: take connect", pytrace=False)
     if back_end.is_local:
-        return local_servers.url
+        return lambda env: local_servers.url({**back_end.env, **env})
     return lambda env: server(back_end.version, env={**back_end.env, **env}).url
 
 

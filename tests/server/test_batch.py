@@ -6,7 +6,7 @@ import httpx
 import pytest
 
 import weaviate
-from tests.local_mode import IN_PROCESS
+from tests.local_mode import BACK_ENDS, IN_PROCESS
 from tests.servers import VERSIONS
 from weaviate import Shard, Tenant, WeaviateErrorRetryConf
 from weaviate.connect.protobuf import decode
@@ -100,7 +100,7 @@ def test_an_object_is_only_said_to_be_missing_if_it_is(client, make_class, objec
 
 
 @pytest.mark.only("1.39")
-@pytest.mark.not_on("memory", "file", "reopened", "http", reason="local mode has no limits and modes")
+@pytest.mark.not_on(*BACK_ENDS, reason="local mode has no limits and modes")
 @pytest.mark.parametrize("api", ["search", "graphql"])
 @pytest.mark.parametrize(
     ("setting", "status", "text"),

@@ -70,7 +70,9 @@ def test_classified_objects_have_metadata(client, library):
     assert plain["properties"]["category"][0].keys() == {"beacon", "href"}
 
 
-@pytest.mark.not_on("1.39_without_graphql", reason="search messages have no metadata of classifications")
+@pytest.mark.not_on(
+    "1.39_without_graphql", "http_without_graphql", reason="search messages have no metadata of classifications"
+)
 def test_queries_select_the_metadata_of_classified_objects(client, library):
     article, _, _ = library
     done = described(client, article).with_wait_for_completion().do()

@@ -7,7 +7,7 @@ import math
 import pytest
 
 import weaviate
-from tests.local_mode import BACK_ENDS
+from tests.local_mode import BACK_ENDS, IN_PROCESS
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.get import HybridFusion, LinkTo
 from weaviate.schema import Tenant
@@ -202,7 +202,7 @@ def test_an_unknown_property_is_refused_before_the_query_is_sent(client):
 
 
 class TestWhatOnlySearchMessagesHave:
-    pytestmark = [pytest.mark.only("1.39"), pytest.mark.not_on(*BACK_ENDS, reason="local mode has GraphQL only")]
+    pytestmark = [pytest.mark.only("1.39"), pytest.mark.not_on(*IN_PROCESS, reason="it asks by GraphQL")]
 
     @pytest.mark.parametrize(
         ("condition", "expected"),
@@ -232,6 +232,7 @@ class TestWhatOnlySearchMessagesHave:
 
         assert [row["number"] for row in found] == [0, 5]
 
+    @pytest.mark.not_on(*BACK_ENDS, reason="local mode has no multi-vectors")
     def test_a_hybrid_search_takes_a_multi_vector(self, client, make_class):
         index = {"vectorIndexType": "hnsw", "vectorIndexConfig": {"multivector": {"enabled": True}}}
         config = {"tokens": {"vectorizer": {"none": {}}, **index}}

@@ -15,7 +15,6 @@ from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from tests.local_mode import IN_PROCESS
-from tests.servers import WITHOUT_GRAPHQL
 from weaviate.classes import GeoCoordinates, PhoneNumber
 
 ROOT = Path(__file__).parents[2]
@@ -160,7 +159,7 @@ def test_every_data_type_makes_the_round_trip(client, back_end, library):
         assert abs(row.additional.creation_time - datetime.datetime.now(UTC)) < datetime.timedelta(hours=1)
     assert queried.has_authors[0].name == "Ada 🌊"
     assert queried.has_authors[0].address.city == library.AuthorAddressCity(name="X", zip="1")
-    by_messages = back_end.name == WITHOUT_GRAPHQL
+    by_messages = "DISABLE_GRAPHQL" in back_end.env
     assert queried.in_category[0].rank == (BEYOND_32_BITS if by_messages else None), "GraphQL gives null"
     found = {type(item): item for item in queried.mentions}
     assert found[Author].phone.national_formatted == "020 123 4567"

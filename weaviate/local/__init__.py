@@ -10,9 +10,10 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from weaviate.local.embedding_model import ModelVectorizer
     from weaviate.local.server import LocalTransport
+    from weaviate.local.serving import RunningServer, serve
     from weaviate.local.vectorizer import HashingVectorizer
 
-__all__ = ["HashingVectorizer", "LocalTransport", "ModelVectorizer"]
+__all__ = ["HashingVectorizer", "LocalTransport", "ModelVectorizer", "RunningServer", "serve"]
 
 
 def __getattr__(name: str) -> object:
@@ -28,4 +29,8 @@ def __getattr__(name: str) -> object:
         from weaviate.local.embedding_model import ModelVectorizer
 
         return ModelVectorizer
+    if name in ("RunningServer", "serve"):
+        from weaviate.local.serving import RunningServer, serve
+
+        return serve if name == "serve" else RunningServer
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")

@@ -9,10 +9,10 @@ from typing import TYPE_CHECKING
 
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.embedding_model import DEFAULT_MODEL, ModelVectorizer
-from weaviate.local.http_server import HttpServer
+from weaviate.local.http_server import wait_for_signal
 from weaviate.local.meta import VERSION
-from weaviate.local.server import Server
-from weaviate.local.server_settings import VARIABLES, Settings, data_file
+from weaviate.local.server_settings import VARIABLES, data_file
+from weaviate.local.serving import serve
 from weaviate.local.vectorizer import HashingVectorizer
 
 if TYPE_CHECKING:
@@ -20,23 +20,18 @@ if TYPE_CHECKING:
 
 DESCRIPTION = f"""\
 Run a local server that behaves like Weaviate {VERSION} without modules, for development and tests.
-It has REST and GraphQL: weaviate-typed and weaviate-client 3 work with it. weaviate-client 4 does not, it needs gRPC.
+weaviate-typed and weaviate-client 3 work with it. weaviate-client 4 also needs --grpc-port.
 """
 
 
-def _serve(
-    host: str, port: int, path: str | None, vectorizer: HashingVectorizer | ModelVectorizer | None = None
-) -> None:
+def _serve(given: argparse.Namespace) -> None:
     """Answer requests until SIGTERM or SIGINT."""
-    with HttpServer(host, port) as front:
-        path = path or data_file(os.environ)
-        server = Server(path, Settings.from_environment(os.environ, front.url), vectorizer=vectorizer)
-        front.respond = server.respond
-        try:
-            where = f"in {path}" if path else "in memory"
-            front.run(f"Weaviate {VERSION} in local mode is ready at {front.url} ({where})")
-        finally:
-            server.close()
+    path = given.path or data_file(os.environ)
+    with serve(
+        path, vectorizer=_vectorizer(given), host=given.host, port=given.port, grpc_port=given.grpc_port, env=os.environ
+    ) as server:
+        grpc = "" if server.grpc_port is None else f" and at gRPC port {server.grpc_port}"
+        wait_for_signal(f"Weaviate {VERSION} in local mode is ready at {server.url}{grpc} (in {path or 'memory'})")
 
 
 def _vectorizer(given: argparse.Namespace) -> HashingVectorizer | ModelVectorizer | None:
@@ -54,6 +49,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
     parser.add_argument("--port", type=int, default=8080, help="default: 8080; 0 picks a free port")
+    parser.add_argument("--grpc-port", type=int, help="usually 50051, default: no gRPC; 0 picks a free port")
     parser.add_argument("--host", default="127.0.0.1", help="address to listen at, default: 127.0.0.1")
     parser.add_argument("--path", help="file for the data, default: memory")
     texts = parser.add_mutually_exclusive_group()
@@ -67,7 +63,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     )
     given = parser.parse_args(arguments)
     try:
-        _serve(given.host, given.port, given.path, _vectorizer(given))
+        _serve(given)
     except (ImportError, OSError, ValueError) as error:
         reason = error.message if isinstance(error, WeaviateBaseError) else str(error)
         sys.stderr.write(f"python -m weaviate.local: {reason}\n")

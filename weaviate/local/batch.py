@@ -68,9 +68,14 @@ def add_objects(server: Server, request: LocalRequest) -> LocalResponse:
     request.check_consistency()
     if not bodies:
         raise Refusal("the batch has no objects")
+    now = server.store.now()
+    return LocalResponse(200, [_show_item(server.store, item, now) for item in store_objects(server, bodies)])
+
+
+def store_objects(server: Server, bodies: list[Body]) -> list[BatchEntry]:
+    """Add or replace objects, and return an entry for each."""
     store = server.store
     _create_all_tenants(server, bodies)
-    now = store.now()
     items = [_prepare_item(server, body) for body in bodies]
     _add_all_vectors(server, items)
     for item in items:
@@ -81,7 +86,7 @@ def add_objects(server: Server, request: LocalRequest) -> LocalResponse:
                 store.put(draft.collection, tenant, id, draft.properties, draft.vectors, new_creation_time=True)
             except Refusal as refusal:
                 item.error = refusal.message
-    return LocalResponse(200, [_show_item(store, item, now) for item in items])
+    return items
 
 
 def _create_all_tenants(server: Server, bodies: list[Body]) -> None:
@@ -197,9 +202,7 @@ def _append_reference(store: Store, body: Body, shown: Body) -> None:
     """Add a reference to its object. `shown` gets the beacon that is stored."""
     class_name, id, name = parse_source(body["from"])
     target, tenant = parse(body["to"]), body.get("tenant") or ""
-    collection = store.find(class_name)
-    if collection is None:
-        raise Refusal(f"class '{class_name}' does not exist")
+    collection = store.require(class_name)
     definition = collection.properties.get(uncapitalised(name))
     if definition is not None:
         target = classed(target, definition)
@@ -222,9 +225,7 @@ def _append_reference(store: Store, body: Body, shown: Body) -> None:
 
 def _check_ends(store: Store, source: Collection, id: str, target: BeaconTarget, tenant: str) -> None:
     """Check the classes of a reference. With multi-tenancy, both objects must exist."""
-    goal = store.find(target.class_name)
-    if goal is None:
-        raise Refusal(f"class '{target.class_name}' does not exist")
+    goal = store.require(target.class_name)
     if not source.multi_tenant:
         if goal.multi_tenant:
             raise Refusal("a class without multi-tenancy can't refer to one with it")
@@ -243,10 +244,8 @@ def delete_objects(server: Server, request: LocalRequest) -> LocalResponse:
     request.check_consistency()
     if not match.get("class") or match.get("where") is None:
         raise Refusal("match needs class and where")
-    collection = server.store.find(match["class"])
-    if collection is None:
-        raise Refusal(f"class '{match['class']}' does not exist")
-    ids = _find_ids(server.store, collection, where, request.tenant)
+    collection = server.store.require(match["class"])
+    ids = find_ids(server.store, collection, where, request.tenant)
     output: str = body.get("output") or "minimal"
     if output not in ("minimal", "verbose"):
         raise Refusal(f"output must be minimal or verbose, got '{output}'", 500)
@@ -284,7 +283,7 @@ def _check_operators(where: Mapping[str, Any]) -> None:
         _check_operators(each)
 
 
-def _find_ids(store: Store, collection: Collection, where: Mapping[str, Any], tenant: str) -> list[str]:
+def find_ids(store: Store, collection: Collection, where: Mapping[str, Any], tenant: str) -> list[str]:
     """Return the ids of the objects that match a filter, in the order of their insertion."""
     parsed = parse_filter(where, collection, store)
     partition = collection.partition(tenant)

@@ -34,11 +34,26 @@ def decode(content: bytes, shape: Shape) -> Any:
         body = orjson.loads(content)
     except orjson.JSONDecodeError as error:
         raise router(400, f"the request body is not valid JSON: {error}") from error
+    if shape in ("Class", "Property"):
+        body = _with_known_keys(body, shape)
     try:
         _check(body, shape)
     except WrongType as error:
         raise router(400, f"wrong type in the request body: {error}") from error
     return body
+
+
+def _with_known_keys(value: Any, shape: Shape) -> Any:
+    """Spell keys as the shape does. Servers take them in any case, and langchain-weaviate relies on that."""
+    while isinstance(shape, str) and shape in SCHEMAS:
+        shape = SCHEMAS[shape]
+    if isinstance(shape, list) and is_list(value):
+        return [_with_known_keys(item, shape[0]) for item in value]
+    if not (isinstance(shape, dict) and is_object(value)):
+        return value
+    known = {name.lower(): name for name in shape}
+    members = ((known.get(name.lower(), name), member) for name, member in value.items())
+    return {name: _with_known_keys(member, shape.get(name) or shape.get("*", "any")) for name, member in members}
 
 
 class WrongType(Exception):

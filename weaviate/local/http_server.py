@@ -8,24 +8,40 @@ import socket
 import socketserver
 import sys
 import threading
+import time
+from contextlib import contextmanager, suppress
 from http.server import BaseHTTPRequestHandler
 from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.transport import Request
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Generator
 
     from weaviate.connect.transport import Response
 
 MAX_BODY_BYTES = 2**30
 
 
+def host_and_port(host: str, port: int) -> str:
+    """Return an address as URLs have it."""
+    return f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
+
+
+def wait_for_signal(message: str) -> None:
+    """Print a message, and return at SIGTERM or SIGINT."""
+    received: list[int] = []
+    for number in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(number, lambda number, _frame: received.append(number))
+    print(message, flush=True)  # noqa: T201
+    while not received:
+        time.sleep(0.05)  # a signal does not end the wait for a lock on all systems
+
+
 class HttpServer(socketserver.ThreadingTCPServer):
     """Listens at an address; port 0 picks a free port. `ValueError` if that fails.
 
-    Set `respond` to the function that answers requests, then call `run`, or `serve_forever` in a thread. The names of
-    headers are lower-case.
+    Set `respond` to the function that answers requests, then enter `serving`. The names of headers are lower-case.
     """
 
     daemon_threads = True
@@ -40,18 +56,30 @@ class HttpServer(socketserver.ThreadingTCPServer):
             super().__init__((host, port), Handler)
         except (OSError, OverflowError) as error:
             raise ValueError(f"can't listen at {host}:{port}: {error}") from error
-        self.url = f"http://{f'[{host}]' if ':' in host else host}:{self.server_address[1]}"
+        self.url = f"http://{host_and_port(host, self.server_address[1])}"
+        self._connections: set[socket.socket] = set()
 
-    def run(self, message: str) -> None:
-        """Print a message, and answer requests until SIGTERM or SIGINT."""
+    @contextmanager
+    def serving(self) -> Generator[None]:
+        """Answer requests in other threads. The end of the `with` block also ends the open connections."""
+        threading.Thread(target=self.serve_forever, kwargs={"poll_interval": 0.02}, daemon=True).start()
+        try:
+            yield
+        finally:
+            self.shutdown()
+            for connection in self._connections.copy():
+                with suppress(OSError):
+                    connection.shutdown(socket.SHUT_RDWR)
 
-        def stop(*_: object) -> None:
-            threading.Thread(target=self.shutdown, daemon=True).start()  # it waits for `serve_forever` to return
+    def process_request(self, request: Any, client_address: Any) -> None:
+        """Start the thread of a new connection."""
+        self._connections.add(request)
+        super().process_request(request, client_address)
 
-        signal.signal(signal.SIGINT, stop)
-        signal.signal(signal.SIGTERM, stop)
-        print(message, flush=True)  # noqa: T201
-        self.serve_forever(poll_interval=0.05)
+    def close_request(self, request: Any) -> None:
+        """Close a connection."""
+        self._connections.discard(request)
+        super().close_request(request)
 
     def handle_error(self, request: Any, client_address: Any) -> None:  # noqa: ARG002 - as the base class calls it
         """Log the error of a connection. A client that has gone away is no reason for a warning."""

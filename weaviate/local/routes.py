@@ -46,6 +46,9 @@ ROUTES = (
     Route("DELETE", "/schema/{className}", schema_handlers.delete_class),
     Route("PUT", "/schema/{className}", schema_handlers.update_class),
     Route("POST", "/schema/{className}/properties", schema_handlers.add_property),
+    Route("DELETE", "/schema/{className}/properties/{propertyName}/index/{indexName}", schema_handlers.delete_index),
+    Route("POST", "/schema/{className}/properties/{propertyName}/tokenize", schema_handlers.tokenize_property),
+    Route("POST", "/tokenize", schema_handlers.tokenize),
     Route("GET", "/schema/{className}/shards", schema_handlers.list_shards),
     Route("PUT", "/schema/{className}/shards/{shardName}", schema_handlers.update_shard),
     Route("POST", "/schema/{className}/tenants", schema_handlers.create_tenants),
@@ -101,8 +104,7 @@ UNSUPPORTED = {
     r"/cluster/statistics": "cluster statistics",
     r"/tasks": "distributed tasks",
     r"/mcp": "the Model Context Protocol",
-    r"/search/.*": "searches outside GraphQL",
-    r"/tokenize|/schema/[^/]+/properties/[^/]+/tokenize": "tokenization on request",
+    r"/search/.*": "searches by the REST API",
     r"/schema/[^/]+/(indexes|vectors/.*|properties/[^/]+/index/.*)": "changes of indexes",
 }
 """Operations of a real server that local mode does not have."""
@@ -121,15 +123,20 @@ def find_route(method: str, path: str) -> tuple[Route, Mapping[str, str]]:
     path = path.rstrip("/") or "/"
     match = PATHS.fullmatch(path)
     if match is None or match.lastgroup is None:
-        for pattern, what in UNSUPPORTED.items():
-            if re.fullmatch(pattern, path):
-                raise Refusal(lacking(what))
+        _check_supported(path)
         raise router(404, f"path /v1{path} was not found")
     template = TEMPLATES[int(match.lastgroup[1:])]
     routes = OPERATIONS[template]
     if method not in routes:
+        _check_supported(path)
         raise empty(200) if method == "OPTIONS" else router(405, f"{method} is not allowed, but {', '.join(routes)}")
     names = PARAMETER.findall(template)
     first = PATHS.groupindex[match.lastgroup]
     values = match.groups()[first : first + len(names)]
     return routes[method], {name: unquote(value) for name, value in zip(names, values, strict=True)}
+
+
+def _check_supported(path: str) -> None:
+    for pattern, what in UNSUPPORTED.items():
+        if re.fullmatch(pattern, path):
+            raise Refusal(lacking(what))

@@ -33,11 +33,11 @@ PROBES = ("/v1/.well-known/live", "/v1/.well-known/ready")
 WITHOUT_KEY = ("/", "/.well-known/openid-configuration")
 """Routes that need no API key."""
 
-V4 = "weaviate-client-python/4"
-NO_GRPC = (
-    "weaviate-client 4 needs gRPC, which local mode does not have: use weaviate-typed or weaviate-client 3, or connect"
-    " to a real Weaviate server"
-)
+MESSAGE_PATH = "/v1/grpc-web"
+SERVICE = "/weaviate.v1.Weaviate/"
+HEALTH_CHECK = "/grpc.health.v1.Health/Check"
+SERVING = b"\x08\x01"
+"""The reply to the health check."""
 
 
 def _milliseconds() -> int:
@@ -102,19 +102,16 @@ class Server:
         if self.store.refusal:
             raise WeaviateBaseError(self.store.refusal)
         path, _, query = target.partition("?")
+        if method == "POST" and path.startswith(MESSAGE_PATH) and content_type == "application/proto":
+            return self._answer_message(path.removeprefix(MESSAGE_PATH), content or b"", authorization)
         try:
             answer = self._handle(method, path, query, content or b"", content_type, authorization)
             body = b"" if answer.body is None or method == "HEAD" else orjson.dumps(answer.body)
         except ServerError as error:
             answer = LocalResponse(error.status)
             body = b"" if error.body is None or method == "HEAD" else orjson.dumps(error.body)
-        except Exception as error:
-            refusal: Refusal | None = depth_refused(error)
-            if refusal is None:
-                logging.getLogger("weaviate").exception("local mode failed at %s %s", method, path)
-                refusal = Refusal(
-                    f"this is a bug of local mode, please report it: {type(error).__name__}: {error}", 500
-                )
+        except Exception as error:  # noqa: BLE001 - it is logged
+            refusal = _unexpected(error, f"{method} {path}")
             answer, body = LocalResponse(refusal.status), orjson.dumps(refusal.body)
         headers = {**answer.headers, "content-length": str(len(body))}
         return Response(answer.status, headers | {"content-type": "application/json"} if body else headers, body)
@@ -122,8 +119,6 @@ class Server:
     def respond(self, request: Request) -> Response:
         """Answer a request that came over HTTP, and check its API key."""
         headers = dict(request.headers)
-        if request.target == "/v1/meta" and headers.get("x-weaviate-client", "").startswith(V4):
-            return Response(501, {"content-type": "application/json"}, orjson.dumps({"code": 501, "message": NO_GRPC}))
         content_type, authorization = headers.get("content-type", ""), headers.get("authorization", "")
         return self.answer(request.method, request.target, request.content, content_type, authorization)
 
@@ -146,16 +141,33 @@ class Server:
         from weaviate.local.routes import find_route
 
         route, values = find_route(method, path.removeprefix("/v1"))
-        if authorization is not None:
-            _check_key(authorization, self.settings, route)
+        if problem := _key_problem(authorization, self.settings, needs_key=route.template not in WITHOUT_KEY):
+            raise router(401, problem)
+        if route.template.startswith("/graphql") and not self.settings.has_graphql:
+            raise Refusal("graphql api is disabled")
         body = _decode_body(route, content, content_type)
         request = LocalRequest(values, dict(parse_qsl(query, keep_blank_values=True)), body)
-        with self.store.lock:
-            self.store.recover()
-            try:
-                return route.handler(self, request)
-            finally:
-                self.store.commit()
+        with self.store.transaction():
+            return route.handler(self, request)
+
+    def _answer_message(self, path: str, content: bytes, authorization: str | None) -> Response:
+        """Answer a call of the message API. All its errors have status 500, as on the server."""
+        from weaviate.local.messages.methods import METHODS, answer_message
+
+        if path == HEALTH_CHECK:
+            return Response(200, {"content-type": "application/proto"}, SERVING)
+        method = path.removeprefix(SERVICE)
+        if method not in METHODS:
+            return _message_error(f"{path} is not one of the methods {', '.join(METHODS)}", 404, "unimplemented")
+        if problem := _key_problem(authorization, self.settings):
+            return _message_error(f"extract auth: unauthorized: {problem}")  # clients look for these words
+        try:
+            with self.store.transaction():
+                return Response(200, {"content-type": "application/proto"}, answer_message(self, method, content))
+        except Refusal as refusal:
+            return _message_error(refusal.message)
+        except Exception as error:  # noqa: BLE001 - it is logged
+            return _message_error(_unexpected(error, method).message)
 
 
 class LocalTransport:
@@ -192,13 +204,27 @@ class LocalTransport:
         )
 
 
-def _check_key(authorization: str, settings: Settings, route: Route) -> None:
-    """Raise status 401 for an invalid API key, and for none if anonymous access is off."""
-    if authorization.startswith("Bearer "):
-        if authorization.removeprefix("Bearer ") not in settings.keys:
-            raise router(401, "invalid API key" if settings.keys else "API keys are not enabled: connect without one")
-    elif not settings.anonymous and route.template not in WITHOUT_KEY:
-        raise router(401, "anonymous access is not enabled: send an API key")
+def _key_problem(authorization: str | None, settings: Settings, *, needs_key: bool = True) -> str | None:
+    """Return the error for an invalid API key, and for none if anonymous access is off."""
+    if authorization is None:
+        return None
+    if not authorization.startswith("Bearer "):
+        return "anonymous access is not enabled: send an API key" if needs_key and not settings.anonymous else None
+    if authorization.removeprefix("Bearer ") in settings.keys:
+        return None
+    return "invalid API key" if settings.keys else "API keys are not enabled: connect without one"
+
+
+def _unexpected(error: Exception, place: str) -> Refusal:
+    """Return the answer to an exception that no handler meant to raise."""
+    if refusal := depth_refused(error):
+        return refusal
+    logging.getLogger("weaviate").error("local mode failed at %s", place, exc_info=error)
+    return Refusal(f"this is a bug of local mode, please report it: {type(error).__name__}: {error}", 500)
+
+
+def _message_error(message: str, status: int = 500, code: str = "unknown") -> Response:
+    return Response(status, {"content-type": "application/json"}, orjson.dumps({"code": code, "message": message}))
 
 
 def _decode_body(route: Route, content: bytes, content_type: str) -> Any:

@@ -20,6 +20,7 @@ environment variables:
   AUTHENTICATION_APIKEY_ENABLED            default: false
   AUTHENTICATION_APIKEY_ALLOWED_KEYS       API keys, separated by commas
   AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED  default: true, unless API keys are enabled
+  DISABLE_GRAPHQL                          default: false
   PERSISTENCE_DATA_PATH                    folder for the data, default: memory
 """
 
@@ -40,6 +41,11 @@ class Settings:
     backups: str | None = None
     keys: frozenset[str] = field(default=frozenset(), repr=False)
     anonymous: bool = True
+    has_graphql: bool = True
+    vectorizes_by_default: bool = True
+    """False if the server's vectorizer is only for the classes that name a module."""
+    has_newer_settings: bool = False
+    """True if classes keep `classes.NEWER_SETTINGS`. Released versions ignore them, and their answers must stay."""
 
     @classmethod
     def from_environment(cls, environ: Mapping[str, str], url: str) -> Settings:
@@ -54,6 +60,7 @@ class Settings:
             maximum_results=_number(environ, "QUERY_MAXIMUM_RESULTS", 10000),
             node=environ.get("CLUSTER_HOSTNAME") or socket.gethostname(),
             hostname=url,
+            has_graphql=not _is_enabled(environ, "DISABLE_GRAPHQL"),
             backups=environ.get("BACKUP_FILESYSTEM_PATH") or None,
             keys=keys if with_keys else frozenset(),
             anonymous=not with_keys or _is_enabled(environ, "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED"),

@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import re
+import unicodedata
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from weaviate.class_parts import STOPWORDS
@@ -11,11 +13,56 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
 ASCII_WORD = re.compile(r"[a-z0-9]+")
+DECORATED_LETTER = re.compile(r"LATIN (?:SMALL|CAPITAL) LETTER ([A-Z]) WITH .*(?:STROKE|HOOK)")
+SPELLED_OUT = {"æ": "ae", "œ": "oe", "ß": "ss", "ð": "d", "þ": "th", "\N{LATIN SMALL LETTER DOTLESS I}": "i"}
 
 
-def stopwords_of(class_document: Mapping[str, Any]) -> frozenset[str]:
-    """Return the stopwords of a class."""
-    settings: Mapping[str, Any] = class_document["invertedIndexConfig"]["stopwords"]
+@dataclass(frozen=True, slots=True)
+class Analyzer:
+    """Turns the texts of a property into tokens. If it `folds`, é becomes e, unless it is in `unfolded`."""
+
+    tokenization: str
+    folds: bool
+    unfolded: str
+
+    @classmethod
+    def of(cls, definition: Mapping[str, Any]) -> Analyzer:
+        """Return the analyzer of a text property."""
+        settings: Mapping[str, Any] = definition.get("textAnalyzer", {})
+        unfolded = unicodedata.normalize("NFC", "".join(settings.get("asciiFoldIgnore", ()))).lower()
+        return cls(definition["tokenization"], settings.get("asciiFold", False), unfolded)
+
+    def tokens(self, text: str) -> list[str]:
+        """Split a text."""
+        return TOKENIZERS[self.tokenization](self._folded(text))
+
+    def patterns(self, text: str) -> list[str]:
+        """Split a text with wildcards."""
+        return PATTERN_TOKENIZERS[self.tokenization](self._folded(text))
+
+    def _folded(self, text: str) -> str:
+        if not self.folds or text.isascii():
+            return text
+        letters = unicodedata.normalize("NFC", text)
+        folded = "".join(each if each.isascii() or each.lower() in self.unfolded else _plain(each) for each in letters)
+        return unicodedata.normalize("NFC", folded)
+
+
+def _plain(letter: str) -> str:
+    """Return a letter without accents, strokes and hooks, and a ligature as its letters."""
+    name = unicodedata.name(letter, "")
+    parts = unicodedata.normalize("NFKD" if name.startswith("LATIN") and "LIGATURE" in name else "NFD", letter)
+    bare = "".join(each for each in parts if unicodedata.category(each) != "Mn")
+    decorated = DECORATED_LETTER.match(name)
+    plain = decorated[1].lower() if decorated else SPELLED_OUT.get(bare.lower(), bare)
+    return plain.upper() if letter.isupper() else plain
+
+
+def stopwords_of(definition: Mapping[str, Any], inverted_index: Mapping[str, Any]) -> frozenset[str]:
+    """Return the stopwords of a property: those of its own preset, or of its class."""
+    if preset := definition.get("textAnalyzer", {}).get("stopwordPreset"):
+        return frozenset(inverted_index.get("stopwordPresets", {}).get(preset) or STOPWORDS[preset])
+    settings: Mapping[str, Any] = inverted_index["stopwords"]
     return (STOPWORDS[settings["preset"]] | set(settings["additions"] or ())) - set(settings["removals"] or ())
 
 

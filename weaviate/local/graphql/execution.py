@@ -16,12 +16,12 @@ from weaviate.connect.floats import json_number
 from weaviate.gql.parsing import extract_vectors
 from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 from weaviate.local.errors import Refusal, lacking
-from weaviate.local.graphql.aggregation import aggregate
 from weaviate.local.graphql.explore import explore
-from weaviate.local.graphql.get_query import GetResolver
+from weaviate.local.graphql.get_query import get_results
 from weaviate.local.graphql.query_parser import InvalidQuery, insert_vectors, parse_query
-from weaviate.local.graphql.resolvers import selected_names, selections
+from weaviate.local.graphql.resolvers import AggregateResolver, selected_names, selections
 from weaviate.local.meta import information
+from weaviate.local.search.aggregation import aggregate
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -157,12 +157,11 @@ class Classes:
     def resolve(self, name: str, info: GraphQLResolveInfo[Any], arguments: Mapping[str, Any]) -> Sequence[Any]:
         """Return the results of one class."""
         _check_fragments(list(selections(info.field_nodes)))
-        collection = self.server.store.find(name)
-        if collection is None:
-            raise Refusal(f"class '{name}' does not exist")
+        collection = self.server.store.require(name)
         if self.aggregated:
-            return aggregate(self.server, collection, arguments, selected_names(info, info.field_nodes))
-        return GetResolver(self.server, collection, arguments, info).results()
+            selected = selected_names(info, info.field_nodes)
+            return list(map(AggregateResolver, aggregate(self.server, collection, arguments, selected)))
+        return get_results(self.server, collection, arguments, info)
 
 
 def _check_fragments(selected: Sequence[SelectionNode]) -> None:

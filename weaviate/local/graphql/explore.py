@@ -7,7 +7,10 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.floats import shortest_float
 from weaviate.local.errors import Refusal
-from weaviate.local.graphql.near import (
+from weaviate.local.graphql.resolvers import Members
+from weaviate.local.objects.beacons import BeaconTarget
+from weaviate.local.search.fusion import single
+from weaviate.local.search.near import (
     NoVector,
     VectorSearch,
     check_certainty,
@@ -16,16 +19,13 @@ from weaviate.local.graphql.near import (
     near_argument,
     vector_search,
 )
-from weaviate.local.graphql.resolvers import Members
-from weaviate.local.objects.beacons import BeaconTarget
-from weaviate.local.search.fusion import single
 from weaviate.local.storage.columns import float32s
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
     from collections.abc import Set as AbstractSet
 
-    from weaviate.local.graphql.near import Near
+    from weaviate.local.search.near import Near
     from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
 

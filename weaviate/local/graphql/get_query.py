@@ -1,270 +1,46 @@
-"""`Get`: listings, vector searches, keyword searches and hybrid searches of one class."""
+"""`Get`: runs a search with what the query selects."""
 
 from __future__ import annotations
 
-from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal, lacking
-from weaviate.local.graphql import grouping
-from weaviate.local.graphql.hybrid import DEPTH, hybrid_argument
-from weaviate.local.graphql.near import check_certainty, check_targets, near_argument, vector_search
 from weaviate.local.graphql.resolvers import (
-    DISTANCES,
-    SCORES,
-    STORED_FIELDS,
-    Row,
+    GroupResolver,
+    RowResolver,
     fields,
     fragments,
     selected_names,
     selections,
 )
-from weaviate.local.jsonvalues import objects, sequence
 from weaviate.local.objects.beacons import parse as parse_beacon
-from weaviate.local.search import bm25, fusion
-from weaviate.local.search.filtering import matching, parse_filter
-from weaviate.local.search.sorting import check_cursor, check_page, sort, sort_keys
+from weaviate.local.search.object_search import ObjectSearch
+from weaviate.local.search.result_rows import Row
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Iterator, Mapping, Sequence
+    from collections.abc import Iterator, Mapping, Sequence
 
     from graphql import FieldNode, GraphQLResolveInfo
 
-    from weaviate.local.graphql.near import Near
     from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import StoredObject
-
-Found = list[tuple[int, float]]
-"""Documents with distances or scores."""
 
 
-class GetResolver:
-    """A query of one class with checked arguments."""
+def get_results(
+    server: Server, collection: Collection, arguments: Mapping[str, Any], info: GraphQLResolveInfo[Any]
+) -> list[RowResolver | GroupResolver]:
+    """Return the results of one class."""
+    nodes = fields(info, selections(info.field_nodes))
+    additional = selected_names(info, [node for node in nodes if node.name.value == "_additional"])
+    if "featureProjection" in additional:
+        raise Refusal(lacking("featureProjection"))
 
-    def __init__(
-        self, server: Server, collection: Collection, arguments: Mapping[str, Any], info: GraphQLResolveInfo[Any]
-    ) -> None:
-        self.server = server
-        self.collection = collection
-        self.arguments = arguments
-        self.info = info
-        self.tenant: str = arguments.get("tenant") or ""
-        self.offset: int = arguments.get("offset") or 0
-        if "featureProjection" in self.additional_fields:
-            raise Refusal(lacking("featureProjection"))
-        self.near = near_argument(arguments)
-        self.sort_keys = sort_keys(
-            collection,
-            [(sequence(each.get("path")), each.get("order") or "asc") for each in objects(arguments.get("sort"))],
-        )
-        searches = [name for name in ("bm25", "hybrid") if arguments.get(name) is not None]
-        if self.near is not None and "bm25" in searches:
-            raise Refusal(f"a query takes either bm25 or {self.near.kind}, got both")
-        if self.near is None and searches and arguments.get("sort"):
-            raise Refusal(f"{searches[0]} can't be used with sort: its results are sorted by score")
-        where: Mapping[str, Any] | None = arguments.get("where")
-        alone = self.near is None and where is None and not searches and not arguments.get("sort")
-        self.after = check_cursor(arguments.get("after"), arguments.get("limit"), self.offset, alone=alone)
-        self.partition = collection.partition(self.tenant)
-        self.allowed: set[int] | None = None
-        if where is not None:
-            clause = parse_filter(where, collection, server.store)
-            self.allowed = matching(clause, collection, self.tenant, server.store)
+    def check_references(rows: Sequence[Row]) -> None:
+        if arguments.get("tenant"):
+            _check_tenant(info, rows, list(_selected_below(info, info.field_nodes)))
 
-    def results(self) -> Sequence[Row | grouping.GroupResolver]:
-        """Run the query."""
-        if self.near is not None:
-            return self.near_results(self.near)
-        if self.arguments.get("bm25") is not None:
-            return self.keyword_results(self.arguments["bm25"])
-        if self.arguments.get("hybrid") is not None:
-            return self.hybrid_results(self.arguments["hybrid"])
-        rows = self.listing()
-        self.check_references(rows)
-        return self.merged(rows)
-
-    def listing(self) -> list[Row]:
-        """Return a page of objects without a search."""
-        grouped = self.arguments.get("groupBy") is not None
-        return [self.row(stored, has_additional=grouped) for stored in self.page()]
-
-    def page(self) -> Iterable[StoredObject]:
-        """Return a page of objects: by id, by insertion if there is a filter, or sorted."""
-        limit, offset = self.limit(), self.offset
-        if offset < 0:
-            raise Refusal(f"offset must not be negative, got {offset}")
-        if self.after is not None:
-            return self.partition.after(self.after, limit)
-        if self.sort_keys:
-            every = self.partition.listed() if self.allowed is None else self.partition.inserted(self.allowed)
-            return sort(every, self.sort_keys)[offset : offset + limit]
-        if self.allowed is None:
-            return self.partition.listed(offset, limit)
-        return list(self.partition.inserted(self.allowed))[offset : offset + limit]
-
-    def near_results(self, near: Near) -> Sequence[Row | grouping.GroupResolver]:
-        """Search by vector: cut the page first, then apply the threshold, then sort."""
-        if near.argument.get("certainty") is not None or "certainty" in self.additional_fields:
-            check_certainty(self.collection, near)
-        search = vector_search(near, self.server, self.collection, self.tenant)
-        limit = self.limit()
-        # With a limit, the server applies a threshold to what is left, unless it combines several vectors.
-        late = self.arguments.get("limit") is not None and len(search.names) == 1
-        found = (search.unlimited() if late else search).run(self.partition, self.allowed, self.offset + limit)
-        group_by: Mapping[str, Any] | None = self.arguments.get("groupBy")
-        if group_by is not None:
-            rows = [self.document_row(document, distance=distance) for document, distance in found]
-            self.check_references(rows)
-            groups = grouping.group_by_property(rows, group_by, self.collection)
-            near_groups = [each for each in groups if search.reaches(each.hits[0].distance or 0.0)]
-            return near_groups[self.offset : self.offset + limit]
-        page = found[self.offset :]
-        self.check_references([self.document_row(document) for document, _ in page])
-        rows = [
-            self.document_row(document, distance=distance)
-            for document, distance in self.cut(page)
-            if search.reaches(distance)
-        ]
-        if self.sort_keys:
-            by_document = {row.stored.document: row for row in rows}
-            rows = [by_document[each.document] for each in sort((row.stored for row in rows), self.sort_keys)]
-        return self.merged(rows)
-
-    def keyword_results(self, argument: Mapping[str, Any]) -> Sequence[Row | grouping.GroupResolver]:
-        """Search by keywords."""
-        if not argument.get("query"):
-            raise Refusal("bm25 needs a query")
-        if self.offset < 0:
-            raise Refusal(f"offset must not be negative, got {self.offset}")
-        limit = self.limit()
-        ranking = self.ranking(argument["query"], argument, argument.get("searchOperator"))
-        found = self.cut(self.ranked(ranking, self.offset + limit))[self.offset :]
-        return self.grouped(
-            [
-                self.document_row(document, score=score, explain=partial(ranking.explained, document))
-                for document, score in found
-            ]
-        )
-
-    def hybrid_results(self, argument: Mapping[str, Any]) -> Sequence[Row | grouping.GroupResolver]:
-        """Fuse a vector search and a keyword search. Groups have only objects with the keywords, as on the server."""
-        hybrid = hybrid_argument(argument)
-        limit, offset = self.hybrid_limit(), max(self.offset, 0)
-        check_targets(self.collection, argument.get("targetVectors") or argument.get("targets") or ())
-        depth = max(DEPTH, offset + limit)
-        furthest: float | None = argument.get("maxVectorDistance")
-        every: Found = []
-        near: Found = []
-        if hybrid.near is not None:
-            search = vector_search(hybrid.near, self.server, self.collection, self.tenant)
-            whole = furthest is not None or len(search.names) > 1
-            every = search.unlimited().run(self.partition, self.allowed, None if whole else depth)
-            near = [(document, distance) for document, distance in every if search.reaches(distance)]
-        scored: Found = []
-        if hybrid.alpha < 1:
-            scored = self.ranked(self.ranking(hybrid.text, argument, argument.get("bm25SearchOperator")), depth)
-            if hybrid.near is not None and furthest is not None:
-                within = {document for document, _ in near}
-                scored = [(document, score) for document, score in scored if document in within]
-        self.check_references([self.document_row(document) for document in dict([*every[:depth], *scored])])
-        documents = self.partition.documents
-        fused = hybrid.fuse(near[:depth], scored, lambda document: documents[document].id)[: offset + limit]
-        kept = fused[: self.autocut([each.score for each in fused])][offset:]
-        # If the vector alone decides, the server returns distances, but only if nothing else is selected.
-        selected = self.additional_fields
-        has_distance = (
-            hybrid.alpha == 1 and not selected.isdisjoint(DISTANCES) and selected.isdisjoint(STORED_FIELDS | SCORES)
-        )
-        distances = dict(near) if has_distance and not hybrid.ranked else {}
-        rows = [
-            self.document_row(
-                each.document,
-                distance=distances.get(each.document),
-                score=each.score,
-                explain=partial(fusion.explained, each, documents[each.document].id, ranked=hybrid.ranked),
-                has_additional=has_distance,
-            )
-            for each in kept
-        ]
-        if self.arguments.get("groupBy") is None:
-            return rows
-        having = dict(scored)
-        return self.grouped([row for row in rows if row.stored.document in having])
-
-    def ranking(self, text: str, argument: Mapping[str, Any], operator: Mapping[str, Any] | None) -> bm25.Ranking:
-        """Prepare a keyword search."""
-        wanted = bm25.keywords(self.collection, text, argument.get("properties") or (), operator)
-        return bm25.Ranking(wanted, self.collection, self.partition)
-
-    def ranked(self, ranking: bm25.Ranking, limit: int) -> Found:
-        """Return the best documents. Of equal ones the first inserted are kept, and sorted by id."""
-        found = ranking.best(self.allowed)[:limit]
-        return sorted(found, key=lambda pair: (-pair[1], self.partition.documents[pair[0]].id))
-
-    def row(self, stored: StoredObject, **more: Any) -> Row:
-        """Return a result."""
-        return Row(self.server.store, self.collection, self.partition, self.tenant, stored, **more)
-
-    def document_row(self, document: int, **more: Any) -> Row:
-        """Return a result by its document number."""
-        return self.row(self.partition.documents[document], **more)
-
-    @property
-    def additional_fields(self) -> set[str]:
-        """The fields selected in `_additional`."""
-        nodes = fields(self.info, selections(self.info.field_nodes))
-        return selected_names(self.info, [node for node in nodes if node.name.value == "_additional"])
-
-    @property
-    def default_limit(self) -> int:
-        """The limit if the query has none. With offset or autocut it is smaller."""
-        settings = self.server.settings
-        paged = self.arguments.get("offset") is not None or self.arguments.get("autocut") is not None
-        return settings.default_limit if paged else settings.default_query_limit
-
-    def limit(self) -> int:
-        """Return the largest number of results."""
-        settings, given = self.server.settings, self.arguments.get("limit")
-        if given == 0:
-            raise Refusal("limit must not be 0")
-        limit: int = self.default_limit if given is None else given
-        if limit < 0 or (given is None and self.near is not None and self.near.within is not None):
-            limit = settings.maximum_results - self.offset
-        check_page(self.offset, limit, settings.maximum_results)
-        return limit
-
-    def hybrid_limit(self) -> int:
-        """Return the largest number of results of a hybrid search. A negative limit counts as none."""
-        settings, given = self.server.settings, self.arguments.get("limit")
-        limit: int = self.default_limit if given is None else given
-        limit = settings.default_limit if limit < 0 else limit
-        check_page(self.offset, limit, settings.maximum_results)
-        return limit
-
-    def autocut(self, values: Sequence[float]) -> int:
-        """Return how many results `autocut` keeps."""
-        return fusion.autocut(values, self.arguments.get("autocut") or 0)
-
-    def cut(self, found: Found) -> Found:
-        """Apply `autocut`."""
-        return found[: self.autocut([value for _, value in found])]
-
-    def grouped(self, rows: list[Row]) -> Sequence[Row | grouping.GroupResolver]:
-        """Apply `groupBy` to the results of a keyword search."""
-        self.check_references(rows)
-        group_by: Mapping[str, Any] | None = self.arguments.get("groupBy")
-        return rows if group_by is None else grouping.group_by_words(rows, group_by, self.collection)
-
-    def merged(self, rows: list[Row]) -> list[Row]:
-        """Apply `group`."""
-        group: Mapping[str, Any] | None = self.arguments.get("group")
-        return rows if group is None else grouping.merge_similar(rows, group)
-
-    def check_references(self, rows: Sequence[Row]) -> None:
-        """Refuse results of a tenant with selected references to a class without this tenant, as the server does."""
-        if self.tenant:
-            _check_tenant(self.info, rows, list(_selected_below(self.info, self.info.field_nodes)))
+    results = ObjectSearch(server, collection, arguments, additional, check_references).results()
+    return [RowResolver(each) if isinstance(each, Row) else GroupResolver(each) for each in results]
 
 
 def _selected_below(info: GraphQLResolveInfo[Any], nodes: Sequence[FieldNode]) -> Iterator[FieldNode]:
@@ -276,7 +52,7 @@ def _selected_below(info: GraphQLResolveInfo[Any], nodes: Sequence[FieldNode]) -
 
 
 def _check_tenant(info: GraphQLResolveInfo[Any], rows: Sequence[Row], selected: Sequence[FieldNode]) -> None:
-    """Refuse references to classes without the tenant of the rows, at every level."""
+    """Refuse references to classes without the tenant of the rows, at every level, as the server does."""
     steps = [
         (node.name.value, type_name, list(fields(info, inner.selections)))
         for node in selected

@@ -10,25 +10,19 @@ from graphql import FieldNode, FragmentSpreadNode, GraphQLInt, InlineFragmentNod
 from weaviate.connect.floats import shortest_float
 from weaviate.gql.server_schema import object_name
 from weaviate.local.objects.beacons import is_reference, parse
+from weaviate.local.search.result_rows import DISTANCES, SCORES, STORED_FIELDS, Row
 from weaviate.local.storage.columns import shortest
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Callable, Iterable, Iterator, Mapping
+    from collections.abc import Iterable, Iterator, Mapping
 
     from graphql import GraphQLResolveInfo, SelectionNode, SelectionSetNode
 
-    from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import Partition, StoredObject
-    from weaviate.local.storage.store import Store
+    from weaviate.local.search.aggregation import Aggregated, Statistics
+    from weaviate.local.search.grouping import RowGroup
 
 LARGEST_INT = 2**31 - 1
-
-STORED_FIELDS = frozenset({"creationTimeUnix", "id", "lastUpdateTimeUnix", "vector", "vectors"})
-SCORES = frozenset({"explainScore", "score"})
-DISTANCES = frozenset({"certainty", "distance"})
-"""Fields of `_additional`: those of every object, those of every result, and those of vector searches."""
 
 
 def selections(nodes: Iterable[FieldNode]) -> Iterator[SelectionNode]:
@@ -96,37 +90,25 @@ def _graphql_int(value: Any) -> Any:
 
 
 @dataclass(frozen=True, slots=True)
-class Row:
+class RowResolver:
     """One object of a result."""
 
-    store: Store
-    collection: Collection
-    partition: Partition
-    tenant: str
-    stored: StoredObject
-    distance: float | None = None
-    score: float | None = 0.0
-    """None for the target of a reference."""
-    explain: Callable[[], str] | None = None
-    vector: array[float] | None = None
-    """Returned in place of the object's own vector."""
-    has_additional: bool = False
-    """True if `_additional` is an object even without values."""
+    row: Row
 
     @property
     def type_name(self) -> str:
         """The name of the GraphQL type."""
-        return object_name(self.collection.name, underscore=True)
+        return object_name(self.row.collection.name, underscore=True)
 
     def resolve(self, name: str, info: GraphQLResolveInfo[Any], _arguments: Mapping[str, Any]) -> Any:
         """Return a property, or `_additional`."""
         if name == "_additional":
             names = selected_names(info, info.field_nodes)
-            return AdditionalResolver(self) if self.has_additional or self._has_value(names) else None
-        definition = self.collection.properties[name]
+            return AdditionalResolver(self.row) if self.row.has_additional or self._has_value(names) else None
+        definition = self.row.collection.properties[name]
         if is_reference(definition):
             return self._targets(name, info)
-        value = self.stored.properties.get(name)
+        value = self.row.stored.properties.get(name)
         if value is None:
             return None
         data_type: str = definition["dataType"][0]
@@ -140,29 +122,19 @@ class Row:
         """Return True if one of these fields of `_additional` has a value."""
         return (
             not names.isdisjoint(STORED_FIELDS)
-            or (self.score is not None and not names.isdisjoint(SCORES))
-            or (self.distance is not None and not names.isdisjoint(DISTANCES))
-            or ("classification" in names and self.collection.classification(self.stored) is not None)
+            or (self.row.score is not None and not names.isdisjoint(SCORES))
+            or (self.row.distance is not None and not names.isdisjoint(DISTANCES))
+            or ("classification" in names and self.row.collection.classification(self.row.stored) is not None)
         )
 
-    def _targets(self, name: str, info: GraphQLResolveInfo[Any]) -> list[Row] | None:
+    def _targets(self, name: str, info: GraphQLResolveInfo[Any]) -> list[RowResolver] | None:
         """Return the targets of a reference by type, in the order of the fragments. None if none of them exists."""
-        beacons = self.stored.properties.get(name, ())
+        beacons = self.row.stored.properties.get(name, ())
         if beacons == []:
             return []
         types = dict.fromkeys(type_name for node in info.field_nodes for type_name, _ in fragments(info, node))
         ids = [parse(each["beacon"]).id for each in beacons]
-        return [row for type_name in types for id in ids for row in self.target(type_name, id)] or None
-
-    def target(self, type_name: str, id: str) -> Iterator[Row]:
-        """Yield the object of a type if it exists."""
-        collection = self.store.collections.get(type_name) or self.store.collections.get(type_name.removeprefix("_"))
-        if collection is None:
-            return
-        tenant = self.tenant if collection.multi_tenant else ""
-        partition = collection.partitions.get(tenant)
-        if partition is not None and id in partition.objects:
-            yield Row(self.store, collection, partition, tenant, partition.objects[id], score=None)
+        return [RowResolver(row) for type_name in types for id in ids for row in self.row.target(type_name, id)] or None
 
 
 @dataclass(frozen=True, slots=True)
@@ -208,3 +180,57 @@ class AdditionalResolver:
                 return "" if row.explain is None else row.explain()
             case _:
                 return None
+
+
+@dataclass(frozen=True, slots=True)
+class GroupResolver:
+    """A result that is a group. Its properties are null."""
+
+    group: RowGroup
+
+    @property
+    def type_name(self) -> str:
+        """The name of the GraphQL type."""
+        return RowResolver(self.group.hits[0]).type_name
+
+    def resolve(self, name: str, _info: GraphQLResolveInfo[Any], _arguments: Mapping[str, Any]) -> Any:
+        """Return `_additional`, which has the group."""
+        if name != "_additional":
+            return None
+        group = self.group
+        content = {
+            "id": group.position,
+            "groupedBy": {"path": [group.name], "value": group.value},
+            "count": len(group.hits),
+            "minDistance": min(group.distances),
+            "maxDistance": max(group.distances),
+            "hits": list(map(RowResolver, group.hits)),
+        }
+        return Members({"group": content})
+
+
+@dataclass(frozen=True, slots=True)
+class AggregateResolver:
+    """One result of `Aggregate`."""
+
+    aggregated: Aggregated
+
+    def resolve(self, name: str, _info: GraphQLResolveInfo[Any], _arguments: Mapping[str, Any]) -> Any:
+        """Return `meta`, `groupedBy`, or the statistics of a property."""
+        if name == "meta":
+            return Members({"count": len(self.aggregated.objects)})
+        if name == "groupedBy":
+            return _resolvable(self.aggregated.grouped_by)
+        return StatisticsResolver(self.aggregated.statistics(name))
+
+
+@dataclass(frozen=True, slots=True)
+class StatisticsResolver:
+    """A property in `Aggregate`."""
+
+    statistics: Statistics
+
+    def resolve(self, name: str, _info: GraphQLResolveInfo[Any], arguments: Mapping[str, Any]) -> Any:
+        """Return one statistic."""
+        figure = self.statistics.figure(name, arguments.get("limit"))
+        return _resolvable(figure) if name == "topOccurrences" else figure

@@ -56,6 +56,11 @@ def parse(beacon: str) -> BeaconTarget:
     return BeaconTarget(host, names[0] if len(names) == 2 else "", names[-1].lower())
 
 
+def source_beacon(class_name: str, id: str, name: str) -> str:
+    """Return the beacon of a reference property of an object."""
+    return f"weaviate://localhost/{class_name}/{id}/{name}"
+
+
 def parse_source(beacon: str) -> tuple[str, str, str]:
     """Return class, id and property of the source of a reference."""
     _, names = _split(beacon)

@@ -282,10 +282,7 @@ def _source_class(server: Server, request: LocalRequest) -> Collection:
     check_id(request.path["id"])
     if "className" not in request.path:
         return _find_object(server, request)[0]
-    collection = server.store.find(request.path["className"])
-    if collection is None:
-        raise Refusal(f"class '{request.path['className']}' does not exist")
-    return collection
+    return server.store.require(request.path["className"])
 
 
 def _source_object(collection: Collection, request: LocalRequest) -> StoredObject:

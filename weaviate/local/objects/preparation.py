@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate.local.errors import Refusal, depth_refused, invalid
 from weaviate.local.jsonvalues import UUID, excerpt, mapping
 from weaviate.local.objects import autoschema
-from weaviate.local.objects.beacons import classed, exists, is_reference, missing_property, parse
+from weaviate.local.objects.beacons import classed, exists, is_reference, parse
 from weaviate.local.objects.property_values import convert_value
 from weaviate.local.schema.classes import check_tenant
 from weaviate.local.schema.properties import capitalised, uncapitalised
@@ -84,12 +84,18 @@ def create_tenants(store: Store, collection: Collection, names: Iterable[str]) -
 
 
 def convert_vectors(body: Body, collection: Collection) -> dict[str, array[float]]:
-    """Return the vectors of an object by name. The default vector has the empty name."""
-    given: dict[str, Any] = {name: vector for name, vector in mapping(body.get("vectors")).items() if vector}
+    """Return the vectors of an object by name. The default vector has the empty name.
+
+    As on the server, `vector` also stands for the only named vector, and the name `default` for the default vector.
+    """
+    indexes, named = collection.vector_indexes, dict(mapping(body.get("vectors")))
     if body.get("vector"):
-        given[""] = body["vector"]
-    for name in [*given, *mapping(body.get("vectors"))]:
-        if name not in collection.vector_indexes:
+        named[next(iter(indexes)) if len(indexes) == 1 else ""] = body["vector"]
+    if "default" in named and "default" not in indexes and "" in indexes:
+        named[""] = named.pop("default")
+    given = {name: vector for name, vector in named.items() if vector}
+    for name in named:
+        if name not in indexes:
             raise Refusal(
                 f"class {collection.name} has no vector named '{name}'"
                 if name
@@ -111,9 +117,7 @@ def convert_properties(body: Body, collection: Collection, store: Store) -> dict
         if value is None:
             continue
         name = uncapitalised(key)
-        definition = collection.properties.get(name)
-        if definition is None:
-            raise missing_property(name, collection.name)
+        definition = collection.require_property(name)
         if is_reference(definition):
             converted[name] = _convert_references(value, definition, body.get("tenant") or "", store)
         else:

@@ -5,12 +5,12 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from weaviate.class_parts import STOPWORDS
 from weaviate.local.errors import Refusal, invalid, lacking
 from weaviate.local.jsonvalues import excerpt, mapping, objects
 from weaviate.local.schema.properties import CLASS, PROPERTY, capitalised, check_tokenizations, complete_all
+from weaviate.local.schema.text_analysis import check_presets, stopword_settings
 from weaviate.local.storage.collection import MODULE, TEXT_MODULES
-from weaviate.types import is_object
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -68,6 +68,29 @@ FLAT: Document = {
     "skipDefaultQuantization": False,
     "trackDefaultQuantization": False,
 }
+HFRESH: Document = {
+    "maxPostingSizeKB": 48,
+    "replicas": 4,
+    "searchProbe": 256,
+    "distance": "cosine",
+    "rq": {"enabled": True, "bits": 1, "rescoreLimit": 350},
+}
+INDEX_DEFAULTS = {"hnsw": HNSW, "flat": FLAT, "hfresh": HFRESH}
+NEWER_SETTINGS = frozenset({"asyncConfig", "stopwordPresets", "textAnalyzer"})
+
+
+def without_newer_settings(definition: Any) -> Any:
+    """Return a class, a property or a list of them without `NEWER_SETTINGS`."""
+    if is_list(definition):
+        return list(map(without_newer_settings, definition))
+    places = ("invertedIndexConfig", "nestedProperties", "properties", "replicationConfig")
+    if not is_object(definition):
+        return definition
+    return {
+        key: without_newer_settings(value) if key in places else value
+        for key, value in definition.items()
+        if key not in NEWER_SETTINGS
+    }
 
 
 def complete(body: Mapping[str, Any], server: Server) -> Document:
@@ -85,6 +108,7 @@ def complete(body: Mapping[str, Any], server: Server) -> Document:
     document.update(_vectors(body, server))
     document["invertedIndexConfig"] = _inverted_index(mapping(body.get("invertedIndexConfig")))
     document["properties"] = _properties(body, name, server)
+    check_presets(document["properties"], document["invertedIndexConfig"])
     document["shardingConfig"] = _sharding(body.get("shardingConfig"), document["multiTenancyConfig"])
     document["replicationConfig"] = _replication(mapping(body.get("replicationConfig")))
     return document
@@ -108,6 +132,7 @@ def update(collection: Collection, body: Mapping[str, Any], server: Server) -> D
     new["shardingConfig"] = old["shardingConfig"]
     new["properties"] = _updated_properties(old, body, server)
     new["invertedIndexConfig"] = _inverted_index(mapping(body.get("invertedIndexConfig")))
+    check_presets(new["properties"], new["invertedIndexConfig"])
     copies = body.get("replicationConfig")
     new["replicationConfig"] = {"factor": 1, "asyncEnabled": False} if copies is None else _replication(copies)
     return new
@@ -228,7 +253,7 @@ def _updated_index(old: Mapping[str, Any], body: Mapping[str, Any]) -> Document:
 def _vectorizer(name: str | None, server: Server) -> str:
     """Return the vectorizer of a class. The function that the client was given stands in for all text2vec modules."""
     if not name:
-        return "none" if server.vectorizer is None else MODULE
+        return MODULE if server.vectorizer is not None and server.settings.vectorizes_by_default else "none"
     if name.startswith(TEXT_MODULES):
         if server.vectorizer is None:
             raise Refusal(
@@ -244,21 +269,22 @@ def _vectorizer(name: str | None, server: Server) -> str:
 def _vector_index(config: Mapping[str, Any], *, named: bool) -> Document:
     """Return the type and the settings of a vector index with all defaults."""
     index_type: str = config.get("vectorIndexType") or "hnsw"
-    if index_type not in ("hnsw", "flat"):
-        raise Refusal(f"vectorIndexType must be hnsw or flat in local mode, got '{index_type}'")
+    if index_type not in INDEX_DEFAULTS:
+        raise Refusal(f"vectorIndexType must be hnsw, flat or hfresh in local mode, got '{index_type}'")
     given = config.get("vectorIndexConfig")
     if given is not None and not is_object(given):
         raise Refusal(f"vectorIndexConfig must be an object, got {excerpt(given)}")
-    settings = _merge(HNSW if index_type == "hnsw" else FLAT, mapping(given))
-    if settings["distance"] not in DISTANCES:
-        raise Refusal(f"distance must be one of {', '.join(DISTANCES)}, got '{settings['distance']}'")
+    settings = _merge(INDEX_DEFAULTS[index_type], mapping(given))
+    distances = ("cosine", "l2-squared") if index_type == "hfresh" else DISTANCES
+    if settings["distance"] not in distances:
+        raise Refusal(f"distance must be one of {', '.join(distances)}, got '{settings['distance']}'")
     if index_type == "hnsw":
         if min(settings["maxConnections"], settings["efConstruction"]) < 4:
             raise Refusal("maxConnections and efConstruction must be at least 4")
         if settings["filterStrategy"] not in ("sweeping", "acorn"):
             raise Refusal(f"filterStrategy must be sweeping or acorn, got '{settings['filterStrategy']}'")
         if settings["multivector"]["enabled"]:
-            what = "vectors that are lists of vectors (multivector)"
+            what = "multi-vectors (multivector)"
             raise Refusal(lacking(what) if named else f"{what} must be named vectors")
     return {"vectorIndexType": index_type, "vectorIndexConfig": settings}
 
@@ -293,25 +319,10 @@ def _inverted_index(given: Mapping[str, Any]) -> Document:
     return {
         "bm25": {"b": 0.75, "k1": 1.2} if bm25 is None else {key: bm25[key] for key in ("b", "k1") if bm25.get(key)},
         "cleanupIntervalSeconds": interval,
-        "stopwords": _stopwords(mapping(given.get("stopwords"))),
+        **stopword_settings(given),
         "usingBlockMaxWAND": True,
         **{flag: True for flag in flags if given.get(flag)},
     }
-
-
-def _stopwords(given: Mapping[str, Any]) -> Document:
-    """Return the settings of stop words. Additions that the preset has are dropped."""
-    preset: str = given.get("preset") or "en"
-    if preset not in STOPWORDS:
-        raise Refusal(f"the stopwords preset must be {' or '.join(STOPWORDS)}, got '{preset}'")
-    additions: list[str] | None = given.get("additions")
-    removals: list[str] | None = given.get("removals")
-    if not all((word or "").strip() for word in (additions or []) + (removals or [])):
-        raise Refusal("additions and removals of stopwords can't be empty words")
-    if both := set(additions or []) & set(removals or []):
-        raise Refusal(f"additions and removals of stopwords have the same words: {', '.join(sorted(both))}")
-    kept = None if additions is None else [word for word in additions if word not in STOPWORDS[preset]]
-    return {"preset": preset, "additions": kept, "removals": removals}
 
 
 def _sharding(given: Any, tenancy: Mapping[str, Any]) -> Document:
@@ -349,4 +360,5 @@ def _replication(given: Mapping[str, Any]) -> Document:
     if (given.get("factor") or 1) > 1:
         raise Refusal(f"local mode has one node, so the replication factor can't be {given['factor']}")
     strategy = given.get("deletionStrategy") or "TimeBasedResolution"
-    return {"factor": 1, "asyncEnabled": False, "deletionStrategy": strategy}
+    tuning = {} if given.get("asyncConfig") is None else {"asyncConfig": given["asyncConfig"]}
+    return {"factor": 1, "asyncEnabled": False, "deletionStrategy": strategy, **tuning}

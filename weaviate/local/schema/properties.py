@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal, invalid, lacking
 from weaviate.local.jsonvalues import objects, sequence
+from weaviate.local.schema.text_analysis import analyzer_settings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping
@@ -82,6 +83,11 @@ def _complete(body: Mapping[str, Any], name: str, path: str, class_exists: Calla
     definition: Definition = {"name": name, "dataType": data_type}
     _complete_indexes(definition, body, path)
     _complete_tokenization(definition, body, path)
+    if analyzer := analyzer_settings(body.get("textAnalyzer")):
+        tokenization = definition.get("tokenization")
+        if tokenization is None or ("stopwordPreset" in analyzer and tokenization != "word"):
+            raise Refusal(f"property '{path}': textAnalyzer is for texts, its stopwordPreset for the tokenization word")
+        definition["textAnalyzer"] = analyzer
     nested = objects(body.get("nestedProperties"))
     if bool(nested) != (data_type[0] in NESTED):
         raise Refusal(f"property '{path}': object and object[] need nestedProperties, other data types can't have them")

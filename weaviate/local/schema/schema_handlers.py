@@ -3,14 +3,16 @@
 from __future__ import annotations
 
 from contextlib import contextmanager
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal, empty, invalid, schema_refused
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.schema import classes
-from weaviate.local.schema.properties import capitalised, check_tokenizations, complete_all
+from weaviate.local.schema.properties import FLAGS, capitalised, check_tokenizations, complete_all, uncapitalised
+from weaviate.local.schema.text_analysis import analyzer_settings, check_presets, stopword_settings
 from weaviate.local.storage.partition import CLOSED, OPEN
+from weaviate.local.tokenization import TOKENIZERS, Analyzer, stopwords_of
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Mapping
@@ -41,6 +43,13 @@ def _find_class(server: Server, request: LocalRequest) -> Collection:
     return collection
 
 
+def _definition(server: Server, request: LocalRequest, updated: Collection | None = None) -> dict[str, Any]:
+    """Return the class or property of the body. A class that has newer settings keeps them on any server."""
+    has_them = updated is not None and updated.document != classes.without_newer_settings(updated.document)
+    keeps_them = has_them or server.settings.has_newer_settings
+    return mapping(request.body if keeps_them else classes.without_newer_settings(request.body))
+
+
 def list_classes(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001 - all handlers have the same arguments
     """GET /schema."""
     return LocalResponse(200, {"classes": [each.document for each in server.store.collections.values()]})
@@ -49,7 +58,9 @@ def list_classes(server: Server, request: LocalRequest) -> LocalResponse:  # noq
 def create_class(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema."""
     with _schema_errors():
-        return LocalResponse(200, server.store.create_class(classes.complete(mapping(request.body), server)).document)
+        return LocalResponse(
+            200, server.store.create_class(classes.complete(_definition(server, request), server)).document
+        )
 
 
 def get_class(server: Server, request: LocalRequest) -> LocalResponse:
@@ -61,7 +72,7 @@ def update_class(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}."""
     collection = _find_class(server, request)
     with _schema_errors():
-        collection.document = classes.update(collection, mapping(request.body), server)
+        collection.document = classes.update(collection, _definition(server, request, collection), server)
     server.store.save_class(collection)
     return LocalResponse(200, collection.document)
 
@@ -76,15 +87,62 @@ def delete_class(server: Server, request: LocalRequest) -> LocalResponse:
 
 def add_property(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema/{className}/properties."""
-    body = mapping(request.body)
+    body = _definition(server, request)
     check_tokenizations([body])
     with _schema_errors():
-        collection = server.store.find(request.path["className"])
-        if collection is None:
-            raise Refusal(f"class '{request.path['className']}' does not exist")
+        collection = server.store.require(request.path["className"])
         (added,) = complete_all([body], collection.properties, server.store.collections.__contains__)
+        check_presets([added], collection.document["invertedIndexConfig"])
         server.store.add_properties(collection, [added])
     return LocalResponse(200, added)
+
+
+def delete_index(server: Server, request: LocalRequest) -> LocalResponse:
+    """DELETE /schema/{className}/properties/{propertyName}/index/{indexName}."""
+    flag = f"index{capitalised(request.path['indexName'])}"
+    if flag not in FLAGS:
+        raise invalid(606, f"the index must be filterable, searchable or rangeFilters, got {request.path['indexName']}")
+    collection = server.store.require(request.path["className"])
+    collection.require_property(request.path["propertyName"])[flag] = False
+    server.store.save_class(collection)
+    return LocalResponse(200)
+
+
+def tokenize(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
+    """POST /tokenize: the tokens of a text with the given settings. Words have the English stopwords by default."""
+    body = mapping(request.body)
+    tokenization = body.get("tokenization")
+    if tokenization not in TOKENIZERS:
+        raise Refusal(f"tokenization must be one of {', '.join(TOKENIZERS)} in local mode, got {tokenization}")
+    if body.get("stopwords") is not None and body.get("stopwordPresets"):
+        raise Refusal("give either stopwords or stopwordPresets, got both")
+    analyzer, inverted_index = analyzer_settings(body.get("analyzerConfig")), stopword_settings(body)
+    if body.get("stopwords") is None:
+        analyzer.setdefault("stopwordPreset", "en" if tokenization == "word" else "none")
+    definition = {"tokenization": tokenization, "textAnalyzer": analyzer}
+    check_presets([definition], inverted_index)
+    return _show_tokens(request, definition, inverted_index)
+
+
+def tokenize_property(server: Server, request: LocalRequest) -> LocalResponse:
+    """POST /schema/{className}/properties/{propertyName}/tokenize."""
+    collection = _find_class(server, request)
+    definition = collection.properties.get(uncapitalised(request.path["propertyName"]))
+    if definition is None:
+        raise empty(404)
+    if "tokenization" not in definition:
+        raise Refusal(f"property '{definition['name']}' has no tokens: its data type is {definition['dataType'][0]}")
+    return _show_tokens(request, definition, collection.document["invertedIndexConfig"])
+
+
+def _show_tokens(
+    request: LocalRequest, definition: Mapping[str, Any], inverted_index: Mapping[str, Any]
+) -> LocalResponse:
+    text = mapping(request.body).get("text")
+    if text is None:
+        raise invalid(602, "text is required")
+    tokens, stopwords = Analyzer.of(definition).tokens(text), stopwords_of(definition, inverted_index)
+    return LocalResponse(200, {"indexed": tokens, "query": [each for each in tokens if each not in stopwords]})
 
 
 def list_shards(server: Server, request: LocalRequest) -> LocalResponse:
@@ -118,11 +176,8 @@ def update_shard(server: Server, request: LocalRequest) -> LocalResponse:
 
 def _find_tenants(server: Server, request: LocalRequest) -> Collection:
     """Return the class of the path, which must have multi-tenancy."""
-    collection = server.store.find(request.path["className"])
-    if collection is None:
-        raise Refusal(f"class '{request.path['className']}' does not exist")
-    if not collection.multi_tenant:
-        raise Refusal(f"class {collection.name} has no multi-tenancy: create it with multiTenancyConfig.enabled")
+    collection = server.store.require(request.path["className"])
+    collection.check_multi_tenant()
     return collection
 
 

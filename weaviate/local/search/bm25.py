@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from weaviate.local.errors import Refusal
 from weaviate.local.storage.columns import float32s
-from weaviate.local.tokenization import TOKENIZERS, stopwords_of
+from weaviate.local.tokenization import Analyzer
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -99,19 +99,18 @@ class Ranking:
     @cached_property
     def queries(self) -> list[TokenizedQuery]:
         """The query in each tokenization of the searched properties."""
-        by_tokenization: dict[str, list[TextIndex]] = {}
+        alike: dict[tuple[Analyzer, frozenset[str]], list[TextIndex]] = {}
         for name in self.wanted.weights:
-            tokenization: str = self.collection.searchable[name]["tokenization"]
-            by_tokenization.setdefault(tokenization, []).append(self.partition.text_index(name, tokenization))
-        if self.wanted.operator == "AndCross" and len(by_tokenization) > 1:
+            analyzer = Analyzer.of(self.collection.searchable[name])
+            index = self.partition.text_index(name, analyzer)
+            alike.setdefault((analyzer, self.collection.stopwords(name)), []).append(index)
+        if self.wanted.operator == "AndCross" and len(alike) > 1:
             raise Refusal("the operator AndCross needs properties with the same tokenization")
-        return [TokenizedQuery(indexes, self.words(name)) for name, indexes in by_tokenization.items()]
+        return [TokenizedQuery(indexes, self.words(*key)) for key, indexes in alike.items()]
 
-    def words(self, tokenization: str) -> Counter[str]:
-        """Split the query into words. Stopwords are dropped where the tokens are words."""
-        tokens = TOKENIZERS[tokenization](self.wanted.text)
-        stopwords = stopwords_of(self.collection.document) if tokenization == "word" else frozenset[str]()
-        return Counter(token for token in tokens if token and token not in stopwords)
+    def words(self, analyzer: Analyzer, stopwords: frozenset[str]) -> Counter[str]:
+        """Split the query into words."""
+        return Counter(token for token in analyzer.tokens(self.wanted.text) if token and token not in stopwords)
 
     def rarity(self, query: TokenizedQuery, word: str) -> float:
         """Return the inverse document frequency of a word, from the mean over the properties that have it."""

@@ -13,7 +13,7 @@ from weaviate.local.jsonvalues import excerpt, objects, parse_uuid, sequence
 from weaviate.local.objects.beacons import is_reference, missing_property
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.schema.properties import CLASS, FLAGS, NESTED, PROPERTY
-from weaviate.local.tokenization import PATTERN_TOKENIZERS, TOKENIZERS, stopwords_of
+from weaviate.local.tokenization import Analyzer
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -84,18 +84,18 @@ def parse_path(path: Sequence[str | None]) -> tuple[str, ...]:
     """Check that a path ends with a property and that properties and classes alternate."""
     names = tuple(each or "" for each in path)
     nested = len(names) == 1 and ("." in names[0] or "[" in names[0])
-    properties = all(PROPERTY.fullmatch(_measured_property(name) or name) for name in names[::2])
+    properties = all(PROPERTY.fullmatch(measured_property(name) or name) for name in names[::2])
     if not nested and not (len(names) % 2 and properties and all(map(CLASS.fullmatch, names[1::2]))):
         raise Refusal(f'invalid path {excerpt(path)}: use ["property"] or ["reference", "Class", "property"]')
     return names
 
 
-def _measured_property(element: str) -> str | None:
+def measured_property(element: str) -> str | None:
     """Return the property of a path element like `len(title)`, None for other elements."""
     return element[4:-1] if element.startswith("len(") and element.endswith(")") else None
 
 
-def _value_key(kind: str) -> str:
+def value_key(kind: str) -> str:
     """Return the key for values of a data type."""
     return f"value{kind[0].upper()}{kind[1:]}"
 
@@ -109,13 +109,13 @@ def _check(clause: WhereClause, collection: Collection, store: Store) -> None:
     element = clause.path[-1]
     if element in IDS | TIMES:
         if clause.kind not in ("text", "string") and not (element in TIMES and clause.kind == "date"):
-            raise Refusal(f"'{element}' needs valueText, got {_value_key(clause.kind)}")
+            raise Refusal(f"'{element}' needs valueText, got {value_key(clause.kind)}")
         return
-    measured = _measured_property(element)
-    definition = _definition_at(clause.path, measured or element, collection, store)
+    measured = measured_property(element)
+    definition = definition_at(clause.path, measured or element, collection, store)
     if clause.operator == "IsNull":
         if clause.kind != "boolean":
-            raise Refusal(f"IsNull needs valueBoolean, got {_value_key(clause.kind)}")
+            raise Refusal(f"IsNull needs valueBoolean, got {value_key(clause.kind)}")
     elif measured is not None:
         if clause.kind != "int" or clause.operator not in COMPARISONS or clause.value < 0:
             raise Refusal(f"'{element}' needs a comparison with a valueInt that is not negative")
@@ -123,15 +123,13 @@ def _check(clause: WhereClause, collection: Collection, store: Store) -> None:
         _check_kind(clause, definition)
 
 
-def _definition_at(path: Sequence[str], element: str, collection: Collection, store: Store) -> Mapping[str, Any]:
+def definition_at(path: Sequence[str], element: str, collection: Collection, store: Store) -> Mapping[str, Any]:
     """Return the definition of the property at the end of a path."""
     target = collection if len(path) == 1 else store.collections.get(path[-2])
     if target is None:
         raise Refusal(f"class '{path[-2]}' does not exist")
     name = re.split(r"[.\[]", element, maxsplit=1)[0]
-    definition = target.properties.get(name)
-    if definition is None:
-        raise missing_property(name, target.name)
+    definition = target.require_property(name)
     if definition["dataType"][0] in NESTED:
         raise Refusal(f"'{name}' is an object property: filters can't use it")
     return definition
@@ -152,7 +150,7 @@ def _check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
         raise Refusal(f"'{name}' is of type {data_type}: filters can't use {clause.operator}")
     wanted = "text" if base == "uuid" else base
     if clause.kind != wanted and not (clause.kind == "string" and wanted == "text"):
-        raise Refusal(f"'{name}' is of type {data_type}: use {_value_key(wanted)}, not {_value_key(clause.kind)}")
+        raise Refusal(f"'{name}' is of type {data_type}: use {value_key(wanted)}, not {value_key(clause.kind)}")
 
 
 class OnlyStopwords(Refusal):
@@ -188,7 +186,7 @@ class Evaluation:
             return self.compared(clause, self.partition.index("_id", lambda stored: (stored.id,)), [_single(clause)])
         if name in TIMES:
             return self.compared(clause, self.time_index(name), [_time_term(clause)])
-        measured = _measured_property(name)
+        measured = measured_property(name)
         definition = self.collection.properties.get(measured or name)
         if definition is None:
             raise missing_property(name, self.collection.name)
@@ -247,14 +245,12 @@ class Evaluation:
 
     def text_terms(self, clause: WhereClause, definition: Mapping[str, Any]) -> list[Term]:
         """Split a text into tokens. Stopwords are dropped where the tokens are words."""
-        text, tokenization = _single(clause), definition["tokenization"]
+        text, analyzer = _single(clause), Analyzer.of(definition)
         if clause.operator == "Like":
-            tokens = PATTERN_TOKENIZERS[tokenization](text)
+            tokens = analyzer.patterns(text)
         else:
-            tokens = TOKENIZERS[tokenization](text)
-            if tokenization == "word":
-                stopwords = stopwords_of(self.collection.document)
-                tokens = [token for token in tokens if token not in stopwords]
+            stopwords = self.collection.stopwords(definition["name"])
+            tokens = [token for token in analyzer.tokens(text) if token not in stopwords]
         if not tokens:
             raise OnlyStopwords
         return list(dict.fromkeys(tokens))
@@ -319,7 +315,7 @@ class Evaluation:
         name, base = definition["name"], definition["dataType"][0].removesuffix("[]")
         split: Callable[[Any], Iterable[Term]] = lambda value: (value,)  # noqa: E731 - one of four
         if base == "text":
-            split = TOKENIZERS[definition["tokenization"]]
+            split = Analyzer.of(definition).tokens
         elif base == "date":
             split = lambda value: (nanoseconds(value),)  # noqa: E731
         elif base in ("int", "number"):

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, parse_uuid
-from weaviate.local.objects.beacons import is_reference, missing_property
+from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.types import is_list
 
@@ -46,9 +46,7 @@ def _key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObje
     name = path[0]
     if name in METADATA:
         return METADATA[name]
-    definition = collection.properties.get(name)
-    if definition is None:
-        raise missing_property(name, collection.name)
+    definition = collection.require_property(name)
     base = definition["dataType"][0].removesuffix("[]")
     if is_reference(definition) or base == "uuid":
         raise Refusal(f"can't sort by '{name}': its data type is {definition['dataType'][0]}")

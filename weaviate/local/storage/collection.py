@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, Any
 from weaviate.class_parts import has_tenants
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import mapping, objects
-from weaviate.local.objects.beacons import is_reference
+from weaviate.local.objects.beacons import is_reference, missing_property
 from weaviate.local.storage.partition import tokens_of
+from weaviate.local.tokenization import Analyzer, stopwords_of
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -58,10 +59,23 @@ class Collection:
         """The properties by name."""
         return {each["name"]: each for each in objects(self.document.get("properties"))}
 
+    def require_property(self, name: str) -> dict[str, Any]:
+        """Return a property, or refuse the request."""
+        definition = self.properties.get(name)
+        if definition is None:
+            raise missing_property(name, self.name)
+        return definition
+
     @cached_property
     def searchable(self) -> dict[str, dict[str, Any]]:
         """The properties that keyword searches look into, by name."""
         return {name: each for name, each in self.properties.items() if each["indexSearchable"]}
+
+    def stopwords(self, name: str) -> frozenset[str]:
+        """Return the words that searches in a text property ignore. There are none unless its tokens are words."""
+        definition = self.properties[name]
+        has_words = definition["tokenization"] == "word"
+        return stopwords_of(definition, self.document["invertedIndexConfig"]) if has_words else frozenset()
 
     @cached_property
     def geo_properties(self) -> list[str]:
@@ -120,6 +134,11 @@ class Collection:
         """True if each tenant has its own objects."""
         return has_tenants(self.document)
 
+    def check_multi_tenant(self) -> None:
+        """Refuse a request about the tenants of a class that can't have any."""
+        if not self.multi_tenant:
+            raise Refusal(f"class {self.name} has no multi-tenancy: create it with multiTenancyConfig.enabled")
+
     @property
     def makes_tenants(self) -> bool:
         """True if tenants are created with their first object."""
@@ -160,7 +179,7 @@ class Collection:
             text = old.properties.get(name)
             if not text or (same_place and new is not None and new.properties.get(name) == text):
                 continue
-            if tokens := len(tokens_of(text, definition["tokenization"])):
+            if tokens := len(tokens_of(text, Analyzer.of(definition))):
                 texts, total = partition.left.get(name, (0, 0))
                 partition.left[name] = texts + 1, total + tokens
                 lost = True

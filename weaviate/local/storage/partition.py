@@ -11,12 +11,13 @@ from zlib import crc32
 
 from weaviate.local.errors import Refusal
 from weaviate.local.storage.columns import LooseColumn, VectorColumn
-from weaviate.local.tokenization import TOKENIZERS
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from array import array
     from collections.abc import Callable, Iterable, Iterator, Mapping
+
+    from weaviate.local.tokenization import Analyzer
 
 OPEN, CLOSED = "READY", "READONLY"
 """The statuses of a shard."""
@@ -175,10 +176,10 @@ class Partition:
                 self.indexes[name].add(stored)
         return self.indexes[name]
 
-    def text_index(self, name: str, tokenization: str) -> TextIndex:
+    def text_index(self, name: str, analyzer: Analyzer) -> TextIndex:
         """Return the index for keyword searches in a property. The first call creates it."""
         if name not in self.texts:
-            self.texts[name] = TextIndex(name, tokenization)
+            self.texts[name] = TextIndex(name, analyzer)
             for stored in self.documents.values():
                 self.texts[name].add(stored)
         return self.texts[name]
@@ -240,16 +241,16 @@ class TermIndex:
 class TextIndex:
     """The inverted index of one text property: token counts and lengths of all documents."""
 
-    def __init__(self, name: str, tokenization: str) -> None:
+    def __init__(self, name: str, analyzer: Analyzer) -> None:
         self.name = name
-        self.tokenization = tokenization
+        self.analyzer = analyzer
         self.postings: dict[str, dict[int, int]] = {}
         self.lengths: dict[int, int] = {}
         self.total = 0
 
     def add(self, stored: StoredObject) -> None:
         """Add an object."""
-        tokens = tokens_of(stored.properties.get(self.name), self.tokenization)
+        tokens = tokens_of(stored.properties.get(self.name), self.analyzer)
         if not tokens:
             return
         document, postings = stored.document, self.postings
@@ -265,7 +266,7 @@ class TextIndex:
     def remove(self, stored: StoredObject) -> None:
         """Remove an object."""
         self.total -= self.lengths.pop(stored.document, 0)
-        for token in set(tokens_of(stored.properties.get(self.name), self.tokenization)):
+        for token in set(tokens_of(stored.properties.get(self.name), self.analyzer)):
             frequencies = self.postings.get(token)
             if frequencies is not None:
                 frequencies.pop(stored.document, None)
@@ -273,9 +274,9 @@ class TextIndex:
                     del self.postings[token]
 
 
-def tokens_of(value: Any, tokenization: str) -> list[str]:
+def tokens_of(value: Any, analyzer: Analyzer) -> list[str]:
     """Return the tokens of a text, or of all texts of a list."""
-    split = TOKENIZERS[tokenization]
+    split = analyzer.tokens
     if is_list(value):
         return [token for each in value for token in split(each)]
     return split(value) if value else []

@@ -3,15 +3,16 @@
 from __future__ import annotations
 
 import threading
+from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import ServerError
+from weaviate.local.errors import Refusal, ServerError
 from weaviate.local.storage.collection import ONLY, Collection
 from weaviate.local.storage.partition import Partition, StoredObject
 
 if TYPE_CHECKING:
     from array import array
-    from collections.abc import Callable, Iterable, Mapping
+    from collections.abc import Callable, Generator, Iterable, Mapping
 
 
 class Journal:
@@ -73,6 +74,16 @@ class Store:
         self.refusal = ""
         """Why this store can't be used any more."""
 
+    @contextmanager
+    def transaction(self) -> Generator[None]:
+        """Hold the lock for one request. Its changes last also if it fails halfway, as on the server."""
+        with self.lock:
+            self.recover()
+            try:
+                yield
+            finally:
+                self.commit()
+
     def recover(self) -> None:
         """Undo the changes of a failed commit in memory. Raises status 500 if the file can't be read."""
         if self.ahead:
@@ -94,6 +105,13 @@ class Store:
         """Return a class by its name or alias. The first letter can be lower-case."""
         name = name[:1].upper() + name[1:]
         return self.collections.get(self.aliases.get(name, name))
+
+    def require(self, name: str) -> Collection:
+        """Return a class as `find` does, or refuse the request."""
+        collection = self.find(name)
+        if collection is None:
+            raise Refusal(f"class '{name}' does not exist")
+        return collection
 
     def create_class(self, document: dict[str, Any]) -> Collection:
         """Add a class with a complete definition."""

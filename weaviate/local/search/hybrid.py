@@ -6,9 +6,9 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal
-from weaviate.local.graphql.near import Near
 from weaviate.local.jsonvalues import objects
 from weaviate.local.search import fusion
+from weaviate.local.search.near import Near
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence

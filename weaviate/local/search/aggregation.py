@@ -7,21 +7,18 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal
-from weaviate.local.graphql.grouping import value_text
-from weaviate.local.graphql.hybrid import DEPTH, hybrid_argument
-from weaviate.local.graphql.near import Near, check_targets, near_argument, vector_search
-from weaviate.local.graphql.resolvers import Members
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import date_text, nanoseconds
 from weaviate.local.search import bm25
 from weaviate.local.search.filtering import matching, parse_filter, parse_path
+from weaviate.local.search.grouping import value_text
+from weaviate.local.search.hybrid import DEPTH, hybrid_argument
+from weaviate.local.search.near import Near, check_targets, near_argument, vector_search
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence, ValuesView
     from collections.abc import Set as AbstractSet
-
-    from graphql import GraphQLResolveInfo
 
     from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
@@ -33,7 +30,7 @@ DEFAULT_OCCURRENCES = 5
 
 def aggregate(
     server: Server, collection: Collection, arguments: Mapping[str, Any], selected: Iterable[str]
-) -> list[AggregateResolver]:
+) -> list[Aggregated]:
     """Aggregate all objects as one, or by group. `selected` are the fields that the query asks for."""
     tenant: str = arguments.get("tenant") or ""
     partition = collection.partition(tenant)
@@ -43,12 +40,12 @@ def aggregate(
     for name in selected:
         _check_property(collection, name, indexed=everything)
     if everything:
-        return [AggregateResolver(collection, partition.documents.values(), None, exact=False)]
+        return [Aggregated(collection, partition.documents.values(), None, exact=False)]
     objects = list(partition.inserted(partition.documents if documents is None else documents))
     if path is None:
-        return [AggregateResolver(collection, objects, None, exact=True)]
+        return [Aggregated(collection, objects, None, exact=True)]
     return [
-        AggregateResolver(collection, members, {"path": list(path), "value": value}, exact=True)
+        Aggregated(collection, members, {"path": list(path), "value": value}, exact=True)
         for value, members in _grouped(collection, objects, path, arguments.get("limit"))
     ]
 
@@ -153,7 +150,7 @@ def _grouped(
 
 
 @dataclass(frozen=True, slots=True)
-class AggregateResolver:
+class Aggregated:
     """The aggregate of some objects. `exact` returns dates as they were written, not in UTC."""
 
     collection: Collection
@@ -161,15 +158,11 @@ class AggregateResolver:
     grouped_by: Mapping[str, Any] | None
     exact: bool
 
-    def resolve(self, name: str, _info: GraphQLResolveInfo[Any], _arguments: Mapping[str, Any]) -> Any:
-        """Return `meta`, `groupedBy`, or the statistics of a property."""
-        if name == "meta":
-            return Members({"count": len(self.objects)})
-        if name == "groupedBy":
-            return None if self.grouped_by is None else Members(self.grouped_by)
+    def statistics(self, name: str) -> Statistics:
+        """Return the statistics of a property."""
         found = [stored.properties.get(name) for stored in self.objects]
         values = [each for value in found if value is not None for each in (value if is_list(value) else (value,))]
-        return Statistics(self.collection.properties[name], values, exact=self.exact)
+        return Statistics(self.collection.require_property(name), values, exact=self.exact)
 
 
 @dataclass(frozen=True, slots=True)
@@ -180,8 +173,8 @@ class Statistics:
     values: Sequence[Any]
     exact: bool
 
-    def resolve(self, name: str, _info: GraphQLResolveInfo[Any], arguments: Mapping[str, Any]) -> Any:
-        """Return one statistic."""
+    def figure(self, name: str, limit: int | None = None) -> Any:
+        """Return one statistic. `limit` is that of `topOccurrences`."""
         data_type: str = self.definition["dataType"][0]
         if is_reference(self.definition):
             return "cref" if name == "type" else list(self.definition["dataType"])
@@ -191,7 +184,7 @@ class Statistics:
             return data_type
         match data_type.removesuffix("[]"):
             case "text":
-                return self._top_occurrences(arguments.get("limit"))
+                return self._top_occurrences(limit)
             case "boolean":
                 return self._share(name)
             case "date" if self.values:
@@ -199,10 +192,10 @@ class Statistics:
             case _:
                 return NUMBERS[name](list(map(float, self.values))) if self.values else None
 
-    def _top_occurrences(self, limit: int | None) -> list[Members]:
+    def _top_occurrences(self, limit: int | None) -> list[dict[str, Any]]:
         counts = sorted(Counter(self.values).items(), key=lambda pair: (-pair[1], pair[0]))
         most = DEFAULT_OCCURRENCES if limit is None else max(limit, 0)
-        return [Members({"value": value, "occurs": occurs}) for value, occurs in counts[:most]]
+        return [{"value": value, "occurs": occurs} for value, occurs in counts[:most]]
 
     def _share(self, name: str) -> float | None:
         """Return totalTrue, totalFalse, percentageTrue or percentageFalse."""

@@ -11,9 +11,8 @@ from typing import TYPE_CHECKING, Any
 import orjson
 
 from weaviate.local.errors import Refusal
-from weaviate.local.graphql.resolvers import Members
 from weaviate.local.jsonvalues import sequence
-from weaviate.local.objects.beacons import is_reference, missing_property
+from weaviate.local.objects.beacons import is_reference
 from weaviate.local.storage.columns import float32s
 from weaviate.local.storage.partition import StoredObject
 from weaviate.types import is_list, is_object
@@ -21,17 +20,15 @@ from weaviate.types import is_list, is_object
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
-    from graphql import GraphQLResolveInfo
-
-    from weaviate.local.graphql.resolvers import Row
+    from weaviate.local.search.result_rows import Row
     from weaviate.local.storage.collection import Collection
 
 NO_VECTOR: array[float] = array("f")
 
 
 @dataclass(frozen=True, slots=True)
-class GroupResolver:
-    """A result that is a group. Its properties are null."""
+class RowGroup:
+    """The results that have the same value of the property `name`."""
 
     position: int
     name: str
@@ -39,33 +36,16 @@ class GroupResolver:
     hits: Sequence[Row]
 
     @property
-    def type_name(self) -> str:
-        """The name of the GraphQL type."""
-        return self.hits[0].type_name
-
-    def resolve(self, name: str, _info: GraphQLResolveInfo[Any], _arguments: Mapping[str, Any]) -> Any:
-        """Return `_additional`, which has the group."""
-        if name != "_additional":
-            return None
-        distances = [hit.distance or 0.0 for hit in self.hits]
-        content = {
-            "id": self.position,
-            "groupedBy": {"path": [self.name], "value": self.value},
-            "count": len(self.hits),
-            "minDistance": min(distances),
-            "maxDistance": max(distances),
-            "hits": self.hits,
-        }
-        return Members({"group": content})
+    def distances(self) -> list[float]:
+        """The distances of the hits, which are 0 after a keyword search."""
+        return [hit.distance or 0.0 for hit in self.hits]
 
 
-def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[GroupResolver]:
+def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[RowGroup]:
     """Group the results of a vector search. Missing values are the empty text."""
     path = sequence(group_by["path"])
     name: str = path[0] if len(path) == 1 else ""
-    definition = collection.properties.get(name)
-    if definition is None:
-        raise missing_property(name, collection.name)
+    definition = collection.require_property(name)
 
     def values(row: Row) -> list[str]:
         value = row.stored.properties.get(name)
@@ -76,7 +56,7 @@ def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collecti
     return _grouped(rows, name, group_by, values)
 
 
-def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[GroupResolver]:
+def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[RowGroup]:
     """Group the results of a keyword search. The server groups only by texts, and drops missing values."""
     path = sequence(group_by["path"])
     name: str = path[0] if len(path) == 1 else ""
@@ -93,7 +73,7 @@ def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection:
 
 def _grouped(
     rows: Sequence[Row], name: str, group_by: Mapping[str, Any], values: Callable[[Row], Iterable[str]]
-) -> list[GroupResolver]:
+) -> list[RowGroup]:
     """Collect groups in the order of their first hits, up to the limits in `groupBy`.
 
     Once a value of an object would need one group too many, its other values do not count, as on the server.
@@ -107,7 +87,7 @@ def _grouped(
             hits = found.setdefault(value, [])
             if len(hits) < largest:
                 hits.append(replace(row, vector=NO_VECTOR, distance=row.distance or 0.0, has_additional=True))
-    return [GroupResolver(position, name, value, hits) for position, (value, hits) in enumerate(found.items())]
+    return [RowGroup(position, name, value, hits) for position, (value, hits) in enumerate(found.items())]
 
 
 def _json_text(value: Any) -> str:

@@ -106,11 +106,16 @@ def metric_of(collection: Collection, name: str) -> str:
     return metric
 
 
-def check_certainty(collection: Collection, near: Near) -> None:
-    """Refuse `certainty` for several vectors, and for other distances than cosine."""
-    check_targets(collection, near.targets)
+def has_certainty(collection: Collection, near: Near) -> bool:
+    """Return False for several vectors, and for other distances than cosine."""
     names = [name for name in near.targets or collection.searched_vectors if name in collection.vector_indexes]
-    if len(near.targets) > 1 or any(metric_of(collection, name) != "cosine" for name in names):
+    return len(near.targets) <= 1 and all(metric_of(collection, name) == "cosine" for name in names)
+
+
+def check_certainty(collection: Collection, near: Near) -> None:
+    """Refuse `certainty` for a search that has none."""
+    check_targets(collection, near.targets)
+    if not has_certainty(collection, near):
         raise Refusal("certainty needs a single vector with cosine distance: use distance instead")
 
 
@@ -171,7 +176,7 @@ class VectorSearch:
         common = met.intersection(*found)
         found = [{document: each[document] for document in common} for each in found]
         if self.method == "relativeScore":
-            found = list(map(_normalized, found))
+            found = list(map(normalized, found))
         return {document: _weighted_sum(self.weights, [each[document] for each in found]) for document in common}
 
 
@@ -188,7 +193,7 @@ def _weighted_sum(weights: Sequence[float], distances: Sequence[float]) -> float
     return total
 
 
-def _normalized(found: Mapping[int, float]) -> dict[int, float]:
+def normalized(found: Mapping[int, float]) -> dict[int, float]:
     """Scale distances to 0 for the smallest and 1 for the largest. Equal ones are 1."""
     least, greatest = min(found.values(), default=0.0), max(found.values(), default=0.0)
     spread = greatest - least
@@ -218,7 +223,7 @@ def _given_vector(argument: Mapping[str, Any], name: str, occurrence: int) -> ar
         raise Refusal(f"vectorPerTarget has no vector for '{name}'")
     if _is_several(vector):
         if per_target is None:
-            raise Refusal(lacking("vectors that are lists of vectors"))
+            raise Refusal(lacking("multi-vectors"))
         vector = vector[occurrence]
     if not vector:
         raise Refusal("the vector of the search is empty: it needs as many numbers as the vectors of the class")

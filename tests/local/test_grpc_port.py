@@ -1,0 +1,142 @@
+"""The gRPC port of `serve`: keys, errors, and its end. tests/packaging/ tries it with the official client."""
+
+import socket
+import struct
+import sys
+from math import inf, nan
+
+import grpc
+import pytest
+
+import weaviate
+from weaviate.connect.protobuf import decode, encode
+from weaviate.local import HashingVectorizer, serve
+
+from .conftest import exchange_with, prop, uid
+
+KEYS = {"AUTHENTICATION_APIKEY_ENABLED": "true", "AUTHENTICATION_APIKEY_ALLOWED_KEYS": "right"}
+FOLDING = {"class": "Place", "properties": [prop("name", "text", textAnalyzer={"asciiFold": True})]}
+
+
+def send(server, path, content, **metadata):
+    with grpc.insecure_channel(f"{server.host}:{server.grpc_port}", [("grpc.enable_http_proxy", 0)]) as channel:
+        return channel.unary_unary(path)(content, metadata=list(metadata.items()))
+
+
+def call(server, method, message, **metadata):
+    content = encode(f"{method}Request", message)
+    return decode(f"{method}Reply", send(server, f"/weaviate.v1.Weaviate/{method}", content, **metadata))
+
+
+def article(number, **more):
+    return {"collection": "Article", "uuid": uid(number), **more}
+
+
+@pytest.fixture
+def running():
+    with serve() as server:
+        exchange_with(server.url)("POST", "/v1/schema", {"class": "Article", "properties": [prop("year", "int")]})
+        yield server
+
+
+def test_all_calls_but_the_health_check_need_the_key():
+    with serve(env=KEYS) as server:
+        assert send(server, "/grpc.health.v1.Health/Check", b"") == b"\x08\x01"
+        assert call(server, "BatchObjects", {"objects": [article(1)]}, authorization="Bearer right")["errors"] == []
+        for metadata in ({}, {"authorization": "Bearer wrong"}):
+            with pytest.raises(grpc.RpcError, match="unauthorized"):
+                call(server, "Search", {"collection": "Article"}, **metadata)
+
+
+def year(**value):
+    return {"filters": {"operator": "OPERATOR_EQUAL", "target": {"property": "year"}, **value}}
+
+
+@pytest.mark.parametrize(
+    ("message", "error"),
+    [
+        ({"collection": "Ä" * 10_000}, "class 'ÄÄÄ"),
+        ({"limit": 10_001}, "QUERY_MAXIMUM_RESULTS"),
+        (year(), "needs exactly one value"),
+        (year(valueNumber=1.5), "needs an integer"),
+        (year(valueText="soon"), "needs a number"),
+        (year(target={}), "name a property"),
+        ({"nearVector": {}}, "needs vector"),
+        ({"nearVector": {"vector": [1], "selection": {"mmr": {}}}}, "MMR limit"),
+        ({"nearVector": {"vectors": [{"type": "VECTOR_TYPE_MULTI_FP32"}]}}, "does not have multi-vectors"),
+        ({"nearImage": {}}, "does not have searches by images"),
+        ({"nearText": {"query": ["sea"]}}, "has no vectorizer"),
+        ({"boost": {"conditions": [{"timeDecay": {"property": "year"}}]}}, "property of type date"),
+        ({"groupBy": {"path": ["year"]}}, "needs a search"),
+        ({"properties": {"refProperties": [{"referenceProperty": "year"}]}}, "is not a reference"),
+    ],
+)
+def test_a_mistake_in_a_search_is_named(running, message, error):
+    with pytest.raises(grpc.RpcError, match=error):
+        call(running, "Search", {"collection": "Article", **message})
+
+
+@pytest.mark.parametrize(("method", "error"), [("Search", "cut off"), ("Guess", "UNIMPLEMENTED")])
+def test_a_damaged_call_is_refused(running, method, error):
+    with pytest.raises(grpc.RpcError, match=error):
+        send(running, f"/weaviate.v1.Weaviate/{method}", b"\x0a\x20")
+
+
+def test_an_object_that_cannot_be_stored_stops_no_other(running):
+    objects = [
+        article(0, uuid="none"),
+        article(1, vectorBytes=struct.pack("<f", inf)),
+        article(2, properties={"nonRefProperties": {"text": "larger than gRPC allows by default" * 200_000}}),
+        article(3, properties={"nonRefProperties": {"price": [nan]}}),
+        article(4, collection=""),
+    ]
+
+    errors = call(running, "BatchObjects", {"objects": objects})["errors"]
+
+    counted = call(running, "Aggregate", {"collection": "Article", "objectsCount": True})
+    assert ([each["index"] for each in errors], counted["singleResult"]["objectsCount"]) == ([0, 1, 3, 4], 1)
+
+
+@pytest.mark.parametrize(("vectorizer", "module"), [(None, "none"), (HashingVectorizer(), "text2vec-local")])
+def test_only_a_given_vectorizer_is_the_default_of_classes(vectorizer, module):
+    with serve(vectorizer=vectorizer) as server:
+        assert exchange_with(server.url)("POST", "/v1/schema", {"class": "Article"})[1]["vectorizer"] == module
+
+
+def test_without_a_grpc_port_a_text_analyzer_is_ignored_as_in_released_versions(exchange):
+    assert "textAnalyzer" not in exchange("POST", "/v1/schema", FOLDING)[1]["properties"][0]
+
+
+def test_a_class_in_a_file_keeps_its_text_analyzer(tmp_path):
+    with serve(tmp_path / "places.db") as server:
+        exchange_with(server.url)("POST", "/v1/schema", FOLDING)
+
+    with weaviate.Client(path=tmp_path / "places.db") as client:
+        client.schema.update_config("Place", {"description": "towns"})
+        client.data_object.create({"name": "Málaga"}, "Place")
+
+        assert client.query.get("Place", ["name"]).with_bm25("malaga").do()["data"]["Get"]["Place"] != []
+
+
+def test_two_servers_do_not_share_a_port(running):
+    with pytest.raises(ValueError, match=f"can't listen at 127.0.0.1:{running.grpc_port}"):
+        serve(grpc_port=running.grpc_port).__enter__()
+
+
+def test_open_connections_end_with_the_server():
+    with serve() as server:
+        connection = socket.create_connection((server.host, server.port), timeout=30)
+        connection.sendall(b"GET /v1/.well-known/live HTTP/1.1\r\n\r\n")
+        connection.recv(1000)
+
+    with connection:
+        assert connection.recv(1000) == b""
+
+
+def test_missing_packages_are_named(running, monkeypatch):
+    monkeypatch.setitem(sys.modules, "grpc", None)
+
+    with pytest.raises(ImportError, match=r"\[grpc\]"):
+        serve().__enter__()
+    with pytest.raises(ImportError, match=r"pip install \./beside"):
+        running.v4_client()

@@ -1,0 +1,107 @@
+"""The gRPC port of local mode and of the gateway. Each call becomes the request that it is on the HTTP port."""
+
+from __future__ import annotations
+
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from importlib import import_module
+from typing import TYPE_CHECKING, Any, Self
+
+from weaviate.connect.message_api import RefusedCall
+from weaviate.connect.operations import object_or_none
+from weaviate.connect.transport import Request
+from weaviate.local.http_server import MAX_BODY_BYTES, host_and_port
+from weaviate.local.messages.batch_stream import BatchStream
+from weaviate.local.messages.methods import METHODS
+from weaviate.local.server import HEALTH_CHECK, MESSAGE_PATH, SERVICE
+from weaviate.version import install_command
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+
+    from weaviate.connect.transport import Response
+
+MAX_CALLS = 256
+"""Each open stream takes a thread. Further calls are refused, because they might wait forever."""
+OPTIONS = (
+    ("grpc.max_receive_message_length", MAX_BODY_BYTES),
+    ("grpc.so_reuseport", 0),  # or a second server would share the port, and get some of the calls
+)
+CODES = {401: "UNAUTHENTICATED", 403: "PERMISSION_DENIED", 502: "UNAVAILABLE", 503: "UNAVAILABLE"}
+"""The codes for errors that are not from the message API, by status."""
+MAX_ERROR_BYTES = 2000
+"""An error travels in a header, with up to 3 characters for a byte. Clients drop headers of more than 8 kB."""
+
+
+class FailedGrpcCall(RefusedCall):
+    """The error of a call. `code` is the name of its gRPC status."""
+
+    def __init__(self, response: Response) -> None:
+        body = object_or_none(response) or {}
+        if isinstance(body.get("code"), str):
+            self.code, message = body["code"].upper(), body.get("message")
+        elif response.status_code in {200, 404}:
+            self.code = "UNIMPLEMENTED"
+            message = "the server takes no messages over HTTP: it needs version 1.38.3 or later, and grpc_web_enabled"
+        else:
+            self.code = CODES.get(response.status_code, "UNKNOWN")
+            message = f"status {response.status_code}: {response.text}"
+        super().__init__(str(message).encode()[:MAX_ERROR_BYTES].decode(errors="ignore"))
+
+
+class GrpcServer:
+    """Answers calls with `respond` until the `with` block ends. Port 0 picks a free port.
+
+    Raises `ValueError` if it can't listen, and `ImportError` without grpcio.
+    """
+
+    def __init__(self, host: str, port: int, respond: Callable[[Request], Response]) -> None:
+        try:
+            self._grpc: Any = import_module("grpc")
+        except ImportError as error:
+            raise ImportError(f"a gRPC port needs the package grpcio: {install_command('grpc')}") from error
+        if not 0 <= port <= 65535:
+            raise ValueError(f"the gRPC port must be from 0 to 65535, got {port}")
+        self._respond = respond
+        self._threads = ThreadPoolExecutor(MAX_CALLS, "weaviate-grpc")
+        self._server = self._grpc.server(self._threads, [self], options=OPTIONS, maximum_concurrent_rpcs=MAX_CALLS)
+        address = host_and_port(host, port)
+        try:
+            self.port: int = self._server.add_insecure_port(address)
+        except RuntimeError as error:
+            raise ValueError(f"can't listen at {address} for gRPC: choose a port that is free") from error
+
+    def __enter__(self) -> Self:
+        self._server.start()
+        return self
+
+    def __exit__(self, *_: object) -> None:
+        self._server.stop(None).wait()
+        self._threads.shutdown()
+
+    def service(self, details: Any) -> Any:
+        """Return the handler that grpcio calls for a method, None for an unknown one."""
+        path: str = details.method
+        if path == f"{SERVICE}BatchStream":
+            return self._grpc.stream_stream_rpc_method_handler(self._answer_stream)
+        if path == HEALTH_CHECK or path.removeprefix(SERVICE) in METHODS:
+            return self._grpc.unary_unary_rpc_method_handler(partial(self._answer, path))
+        return None
+
+    def _answer(self, path: str, content: bytes, context: Any) -> Any:
+        try:
+            return self._call(path, content, context)
+        except FailedGrpcCall as error:
+            codes = self._grpc.StatusCode
+            return context.abort(codes.__members__.get(error.code, codes.UNKNOWN), str(error))
+
+    def _answer_stream(self, requests: Iterator[bytes], context: Any) -> Iterator[bytes]:
+        return BatchStream(lambda method, content: self._call(SERVICE + method, content, context)).replies(requests)
+
+    def _call(self, path: str, content: bytes, context: Any) -> bytes:
+        headers = {name: value for name, value in context.invocation_metadata() if isinstance(value, str)}
+        headers |= {"connect-protocol-version": "1", "content-type": "application/proto"}
+        response = self._respond(Request("POST", MESSAGE_PATH + path, tuple(headers.items()), content))
+        if response.status_code != 200 or not response.headers.get("content-type", "").startswith("application/proto"):
+            raise FailedGrpcCall(response)
+        return response.content

@@ -1,0 +1,151 @@
+"""The message `Boost`: move results up or down by their properties, without removing any."""
+
+from __future__ import annotations
+
+import operator
+import re
+from dataclasses import replace
+from datetime import UTC, datetime
+from math import log1p, sqrt
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from weaviate.local.errors import Refusal
+from weaviate.local.messages.filter_arguments import where_of
+from weaviate.local.objects.property_values import nanoseconds
+from weaviate.local.search.filtering import parse_filter
+from weaviate.local.search.near import normalized
+from weaviate.local.storage.columns import float32s
+from weaviate.types import is_list
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping, Sequence
+
+    from weaviate.local.search.filtering import WhereClause
+    from weaviate.local.search.result_rows import Row
+    from weaviate.local.storage.collection import Collection
+    from weaviate.local.storage.store import Store
+    from weaviate.types import JsonObject
+
+Scores: TypeAlias = dict[int, float]
+"""Scores from 0 to 1 by the position of a row. Missing ones are 0."""
+
+DEFAULT_DEPTH = 100
+"""How many results of the search are scored again."""
+MAX_CONDITIONS = 20
+COMPARISONS: Mapping[str, Callable[[Any, Any], bool]] = {
+    "Equal": operator.eq,
+    "NotEqual": operator.ne,
+    "GreaterThan": operator.gt,
+    "GreaterThanEqual": operator.ge,
+    "LessThan": operator.lt,
+    "LessThanEqual": operator.le,
+}
+MODIFIERS: Mapping[str, Callable[[float], float]] = {
+    "PROPERTY_VALUE_MODIFIER_LOG1P": lambda value: log1p(max(value, 0)),
+    "PROPERTY_VALUE_MODIFIER_SQRT": lambda value: sqrt(max(value, 0)),
+}
+SECONDS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600, "d": 86400}
+DURATION = rf"(\d+(?:\.\d+)?)({'|'.join(SECONDS)})"
+
+
+class Boosting:
+    """A boost. `weight` is its share in the new score, the search has the rest."""
+
+    def __init__(self, message: JsonObject, collection: Collection, store: Store) -> None:
+        self.collection = collection
+        self.store = store
+        self.conditions: list[JsonObject] = message["conditions"]
+        self.depth: int = message["depth"] or DEFAULT_DEPTH
+        self.weight: float = 0.5 if message["weight"] is None else message["weight"]
+        if not 0 <= self.weight <= 1:
+            raise Refusal(f"the weight of a boost must be between 0 and 1, got {self.weight}")
+        if not 1 <= len(self.conditions) <= MAX_CONDITIONS:
+            raise Refusal(f"a boost needs 1 to {MAX_CONDITIONS} conditions, got {len(self.conditions)}")
+
+    def rescore(self, rows: Sequence[Row], *, by_distance: bool) -> list[Row]:
+        """Return the rows with scores from 1 down to 0. Equal ones are sorted by id."""
+        relevance = [-(row.distance or 0.0) if by_distance else row.score or 0.0 for row in rows]
+        totals = [(1 - self.weight) * score for score in normalized(dict(enumerate(relevance))).values()]
+        weights: list[float] = [condition["weight"] or 1.0 for condition in self.conditions]
+        for condition, weight in zip(self.conditions, weights, strict=True):
+            share = self.weight * weight / sum(map(abs, weights))
+            for position, score in self.scores(condition, rows).items():
+                totals[position] += share * score
+        scores = normalized(dict(enumerate(float32s(totals))))
+        order = sorted(scores, key=lambda position: (-scores[position], rows[position].stored.id))
+        return [replace(rows[position], score=scores[position]) for position in order]
+
+    def scores(self, condition: JsonObject, rows: Sequence[Row]) -> Scores:
+        """Return how well the rows meet one condition."""
+        if "filter" in condition:
+            where = where_of(condition["filter"], self.collection, self.store)
+            return dict.fromkeys(_passing(parse_filter(where, self.collection, self.store), rows), 1.0)
+        if function := condition.get("propertyValue"):
+            modify = MODIFIERS.get(function["modifier"], float)
+            return normalized({at: modify(value) for at, value in self.values(function, rows, "int", "number").items()})
+        if function := condition.get("numericDecay"):
+            return _decayed(self.values(function, rows, "int", "number"), function)
+        if function := condition.get("timeDecay"):
+            times = {at: nanoseconds(value) / 1e9 for at, value in self.values(function, rows, "date").items()}
+            spans = {name: _seconds_of(function[name] or "0") for name in ("scale", "offset")}
+            return _decayed(times, {**function, **spans, "origin": self.origin(function["origin"])})
+        raise Refusal("a condition of a boost needs a filter, a decay or a property value")
+
+    def values(self, function: JsonObject, rows: Sequence[Row], *data_types: str) -> dict[int, Any]:
+        """Return the values of a function's property by the positions of the rows that have one."""
+        name = function["property"]
+        data_type = self.collection.require_property(name)["dataType"][0]
+        if data_type not in data_types:
+            raise Refusal(f"this boost needs a property of type {' or '.join(data_types)}, '{name}' is {data_type}")
+        return _values_of(name, rows)
+
+    def origin(self, text: str) -> float:
+        """Return a time in seconds since 1970. Without a time zone it is in UTC."""
+        if text in ("", "now"):
+            return self.store.now() / 1000
+        try:
+            moment = datetime.fromisoformat(text)
+        except ValueError:
+            raise Refusal(f"the origin of a decay must be now or a date like 2024-01-31, got '{text}'") from None
+        return moment.replace(tzinfo=moment.tzinfo or UTC).timestamp()
+
+
+def _values_of(name: str, rows: Sequence[Row]) -> dict[int, Any]:
+    """Return the values of a property by the positions of the rows that have one."""
+    return {at: row.stored.properties[name] for at, row in enumerate(rows) if name in row.stored.properties}
+
+
+def _passing(clause: WhereClause, rows: Sequence[Row]) -> set[int]:
+    """Return the positions of the rows that pass. Unlike `where`, a boost compares whole values, and no lists."""
+    if clause.operands:
+        first, *others = (_passing(each, rows) for each in clause.operands)
+        if clause.operator == "Not":
+            return set(range(len(rows))) - first
+        return first.intersection(*others) if clause.operator == "And" else first.union(*others)
+    compare = COMPARISONS.get(clause.operator)
+    if compare is None or is_list(clause.value):
+        raise Refusal(f"a boost compares one value by {', '.join(COMPARISONS)}, got {clause.operator}")
+    values = _values_of(clause.path[0], rows)
+    return {at for at, value in values.items() if isinstance(value, str | int | float) and compare(value, clause.value)}
+
+
+def _decayed(values: Mapping[int, float], function: JsonObject) -> Scores:
+    """Score values by their distance from `origin`: 1 up to `offset`, and `decayValue` one `scale` further."""
+    scale, offset, remaining = function["scale"], function["offset"] or 0, function["decayValue"] or 0.5
+    if not (scale > 0 and 0 < remaining <= 1):
+        raise Refusal(f"a decay needs a scale above 0 and a decay value from 0 to 1, got {scale} and {remaining}")
+    steps = {at: max(0, abs(value - function["origin"]) - offset) / scale for at, value in values.items()}
+    match function["curve"]:
+        case "DECAY_CURVE_LINEAR":
+            return {at: max(0, 1 - (1 - remaining) * step) for at, step in steps.items()}
+        case "DECAY_CURVE_GAUSS":
+            return {at: remaining ** (step * step) for at, step in steps.items()}
+        case _:
+            return {at: remaining**step for at, step in steps.items()}
+
+
+def _seconds_of(duration: str) -> float:
+    """Return the length of a duration like 7d or 1h30m."""
+    if not re.fullmatch(f"0|(?:{DURATION})+", duration):
+        raise Refusal(f"'{duration}' is not a duration: use a number and one of {', '.join(SECONDS)}, as in 7d")
+    return sum(float(number) * SECONDS[unit] for number, unit in re.findall(DURATION, duration))

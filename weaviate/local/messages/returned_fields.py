@@ -1,0 +1,171 @@
+"""The properties, references and metadata that a search returns of each object."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from weaviate.local.errors import Refusal
+from weaviate.local.messages.filter_arguments import linked_class
+from weaviate.local.messages.packed_numbers import int64, pack
+from weaviate.local.objects.beacons import is_reference
+from weaviate.local.objects.beacons import parse as parse_beacon
+from weaviate.local.schema.properties import NESTED, uncapitalised
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Mapping
+
+    from weaviate.local.search.result_rows import Row
+    from weaviate.local.storage.collection import Collection
+    from weaviate.local.storage.store import Store
+    from weaviate.types import JsonObject
+
+Chosen: TypeAlias = "dict[str, tuple[str, Chosen]]"
+"""Properties by name, each with its data type and the properties that are chosen inside it."""
+
+VALUE_KINDS = {"boolean": "bool", "geoCoordinates": "geo", "phoneNumber": "phone"}
+"""The data types that have another name in the message `Value`."""
+
+
+class ReturnedFields:
+    """A `PropertiesRequest` and a `MetadataRequest`, checked against a class."""
+
+    def __init__(
+        self, store: Store, collection: Collection, properties: JsonObject | None, metadata: JsonObject | None
+    ) -> None:
+        self.collection = collection
+        self.wanted = metadata or {}
+        self.values = _chosen_values(collection, properties)
+        self.references: list[tuple[str, ReturnedFields]] = []
+        for each in properties["refProperties"] if properties else ():
+            definition = collection.require_property(uncapitalised(each["referenceProperty"]))
+            linked = linked_class(definition, each["targetCollection"], store)
+            inner = ReturnedFields(store, linked, each["properties"], each["metadata"])
+            self.references.append((definition["name"], inner))
+
+    def result(self, row: Row) -> JsonObject:
+        """Return the message `SearchResult`."""
+        return {"properties": self.properties(row), "metadata": self.metadata(row)}
+
+    def properties(self, row: Row) -> JsonObject:
+        """Return the message `PropertiesResult`."""
+        stored = row.stored.properties
+        fields = {name: _value_message(stored.get(name), *chosen) for name, chosen in self.values.items()}
+        references = [(name, inner.referenced(row, name)) for name, inner in self.references]
+        return {
+            "refProps": [
+                {"properties": found, "propName": name} for name, found in references if found or stored.get(name) == []
+            ],
+            "targetCollection": self.collection.name,
+            "nonRefProps": {"fields": fields} if fields else None,
+            "refPropsRequested": bool(references) or None,
+        }
+
+    def referenced(self, source: Row, name: str) -> list[JsonObject]:
+        """Return the objects of this class that a reference property points to."""
+        targets = [parse_beacon(each["beacon"]) for each in source.stored.properties.get(name, ())]
+        return [
+            {**self.properties(row), "metadata": self.metadata(row)}
+            for target in targets
+            for row in source.target(self.collection.name, target.id)
+        ]
+
+    def metadata(self, row: Row) -> JsonObject:
+        """Return the message `MetadataResult`."""
+        stored, wanted = row.stored, self.wanted
+        found = self.vectors(row)
+        if wanted.get("uuid"):
+            found |= {"id": stored.id, "idAsBytes": uuid_bytes(stored.id)}
+        values: JsonObject = {
+            "creationTimeUnix": stored.created,
+            "lastUpdateTimeUnix": stored.updated,
+            "distance": row.distance,
+            "certainty": None if row.distance is None else 1 - row.distance / 2,
+            "score": row.score,
+        }
+        if wanted.get("explainScore") and row.score is not None:
+            values["explainScore"] = "" if row.explain is None else row.explain()
+        for name, value in values.items():
+            if wanted.get(name) and value is not None:
+                found |= {name: value, f"{name}Present": True}
+        return found
+
+    def vectors(self, row: Row) -> JsonObject:
+        """Return the vectors of an object. `vector` asks for all of them."""
+        names = self.collection.vector_indexes if self.wanted.get("vector") else self.wanted.get("vectors", ())
+        found = ((name, row.partition.vector(row.stored.document, name)) for name in names)
+        packed = {name: pack("f", vector) for name, vector in found if vector}
+        return {
+            "vectorBytes": packed.pop("", None),
+            "vectors": [
+                {"name": name, "vectorBytes": data, "type": "VECTOR_TYPE_SINGLE_FP32"} for name, data in packed.items()
+            ],
+        }
+
+
+def uuid_bytes(id: str) -> bytes:
+    """Return the 16 bytes of a stored id."""
+    return bytes.fromhex(id.replace("-", ""))
+
+
+def _chosen_values(collection: Collection, request: JsonObject | None) -> Chosen:
+    """Return the properties that a request asks for, without references."""
+    if request is None or request["returnAllNonrefProperties"]:
+        chosen = all_values(collection.properties.values())
+    else:
+        names = map(uncapitalised, request["nonRefProperties"])
+        chosen = {name: _whole_value(collection.require_property(name)) for name in names}
+    for each in request["objectProperties"] if request else ():
+        definition = collection.require_property(uncapitalised(each["propName"]))
+        chosen[definition["name"]] = _part_of_value(definition, each)
+    return chosen
+
+
+def all_values(definitions: Iterable[Mapping[str, Any]]) -> Chosen:
+    """Choose all properties but references and blobs, which are only returned by name."""
+    return {
+        each["name"]: _whole_value(each)
+        for each in definitions
+        if not is_reference(each) and each["dataType"] != ["blob"]
+    }
+
+
+def _whole_value(definition: Mapping[str, Any]) -> tuple[str, Chosen]:
+    """Choose a property with all that is in it."""
+    if is_reference(definition):
+        raise Refusal(f"property '{definition['name']}' is a reference: ask for it among the references")
+    return definition["dataType"][0], all_values(definition.get("nestedProperties", ()))
+
+
+def _part_of_value(definition: Mapping[str, Any], request: JsonObject) -> tuple[str, Chosen]:
+    """Choose some properties of an object property. Unknown ones are left out, as on the server."""
+    data_type: str = definition["dataType"][0]
+    if data_type not in NESTED:
+        raise Refusal(f"property '{definition['name']}' has no nested properties: its data type is {data_type}")
+    whole = set(map(uncapitalised, request["primitiveProperties"]))
+    parts = {uncapitalised(each["propName"]): each for each in request["objectProperties"]}
+    chosen: Chosen = {}
+    for inner in definition["nestedProperties"]:
+        name = uncapitalised(inner["name"])
+        if name in parts or name in whole:
+            chosen[inner["name"]] = _part_of_value(inner, parts[name]) if name in parts else _whole_value(inner)
+    return data_type, chosen
+
+
+def _value_message(value: Any, data_type: str, inside: Chosen) -> JsonObject:
+    """Return the message `Value`."""
+    if value is None:
+        return {"nullValue": 0}
+    base = data_type.removesuffix("[]")
+    kind = VALUE_KINDS.get(base, base)
+    if base == data_type:
+        return {f"{kind}Value": _item_of(value, base, inside)}
+    items = [_item_of(each, base, inside) for each in value]
+    values = pack("q", items) if base == "int" else pack("d", items) if base == "number" else items
+    return {"listValue": {f"{kind}Values": {"values": values or None}}}
+
+
+def _item_of(value: Any, base: str, inside: Chosen) -> Any:
+    """Return a value that is no list."""
+    if base == "object":
+        return {"fields": {name: _value_message(value[name], *inside[name]) for name in inside if name in value}}
+    return int64(value) if base == "int" else value

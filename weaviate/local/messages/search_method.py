@@ -1,0 +1,132 @@
+"""The method `Search`: listings and searches, in groups or not."""
+
+from __future__ import annotations
+
+import time
+from typing import TYPE_CHECKING
+
+from weaviate.local.errors import Refusal
+from weaviate.local.messages.boosting import Boosting
+from weaviate.local.messages.returned_fields import ReturnedFields, all_values
+from weaviate.local.messages.search_arguments import SEARCHES, search_arguments
+from weaviate.local.search.diversity import diversify
+from weaviate.local.search.grouping import RowGroup, group_by_property, group_by_words
+from weaviate.local.search.near import Near, has_certainty
+from weaviate.local.search.object_search import ObjectSearch
+from weaviate.local.search.result_rows import Row
+from weaviate.local.search.sorting import check_page
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from weaviate.local.server import Server
+    from weaviate.types import JsonObject
+
+HIT_METADATA = ("uuid", "vector", "vectors", "distance")
+"""The metadata that the objects of groups have."""
+
+
+def answer_search(server: Server, request: JsonObject) -> JsonObject:
+    """Answer a `SearchRequest`."""
+    return SearchCall(server, request).reply()
+
+
+class SearchCall:
+    """A checked `SearchRequest`."""
+
+    def __init__(self, server: Server, request: JsonObject) -> None:
+        self.server = server
+        self.request = request
+        self.collection = server.store.require(request["collection"])
+        self.offset: int = request["offset"]
+        self.limit: int = request["limit"] or server.settings.default_limit
+        check_page(self.offset, self.limit, server.settings.maximum_results)
+        self.arguments = search_arguments(request, self.collection, server.store)
+        field = next((field for field in SEARCHES if request.get(field) is not None), "")
+        self.kind = field.removesuffix("Search")
+        """The name of the search among the arguments, empty for a listing."""
+        if self.kind and request["sortBy"]:
+            raise Refusal(f"sorting cannot be combined with search: the results of {self.kind} are in its own order")
+        self.near = Near(self.kind, self.arguments.get(self.kind, {}))
+        selection: JsonObject = request.get(field, {}).get("selection") or {}
+        self.mmr: JsonObject | None = selection.get("mmr")
+        self.metadata: JsonObject = dict(request["metadata"] or {})
+        if not has_certainty(self.collection, self.near):
+            self.metadata["certainty"] = False
+
+    def reply(self) -> JsonObject:
+        """Run the search, and return the `SearchReply`."""
+        started = time.perf_counter()
+        if self.request["groupBy"] is None:
+            returned = self.returned_fields(self.metadata)
+            reply: JsonObject = {"results": [returned.result(row) for row in self.rows()]}
+        else:
+            reply = {"groupByResults": self.group_results(self.request["groupBy"])}
+        if self.metadata.get("queryProfile"):
+            reply["queryProfile"] = self.profile(time.perf_counter() - started)
+        return reply
+
+    def returned_fields(self, metadata: JsonObject) -> ReturnedFields:
+        """Return the properties of the request, with some metadata."""
+        return ReturnedFields(self.server.store, self.collection, self.request["properties"], metadata)
+
+    def search(self, offset: int, limit: int, group_by: JsonObject | None = None) -> Sequence[Row | RowGroup]:
+        """Return a page of the results in the order of the search."""
+        request = self.request
+        sort = [{"path": each["path"], "order": "asc" if each["ascending"] else "desc"} for each in request["sortBy"]]
+        page = {"offset": offset, "limit": limit, "after": request["after"] or None, "autocut": request["autocut"]}
+        selected = {"id" if name == "uuid" else name for name, wanted in self.metadata.items() if wanted}
+        arguments = {**self.arguments, **page, "sort": sort, "groupBy": group_by}
+        return ObjectSearch(self.server, self.collection, arguments, selected).results()
+
+    def rows(self) -> list[Row]:
+        """Return the page of the request. A boost decides what is on it, MMR chooses among that."""
+        boost, end = self.request["boost"], self.offset + self.limit
+        boosting = None if boost is None else Boosting(boost, self.collection, self.server.store)
+        by_distance = self.kind.startswith("near")
+        if boosting is not None and boosting.weight:
+            depth = max(end, min(boosting.depth, self.server.settings.maximum_results))
+            candidates = [each for each in self.search(0, depth) if isinstance(each, Row)]
+            rows = boosting.rescore(candidates, by_distance=by_distance)[self.offset : end]
+            by_distance = False
+        else:
+            rows = [each for each in self.search(self.offset, self.limit) if isinstance(each, Row)]
+        if self.mmr is None:
+            return rows
+        limit: int = self.mmr["limit"] or 0
+        if not 1 <= limit <= self.limit:
+            raise Refusal(f"MMR limit must be at least 1 and at most the query limit {self.limit}, got {limit}")
+        target = (self.near.targets or self.collection.searched_vectors)[0]
+        return diversify(rows, target, limit, self.mmr["balance"] or 0.0, by_distance=by_distance)
+
+    def groups(self, group_by: JsonObject) -> list[RowGroup]:
+        """Group the results."""
+        if not self.kind.startswith("near"):
+            return group_by_words(self.rows(), group_by, self.collection)
+        if self.mmr is not None or self.request["boost"] is not None:
+            return group_by_property(self.rows(), group_by, self.collection)
+        return [each for each in self.search(self.offset, self.limit, group_by) if isinstance(each, RowGroup)]
+
+    def group_results(self, message: JsonObject) -> list[JsonObject]:
+        """Return a `GroupByResult` for each group. Its objects always have the property that they are grouped by."""
+        if not self.kind or len(message["path"]) != 1:
+            raise Refusal(f"groupBy needs a search, and a path of one property, got {message['path']}")
+        returned = self.returned_fields({name: self.metadata[name] for name in HIT_METADATA if name in self.metadata})
+        returned.values = all_values([self.collection.require_property(message["path"][0])]) | returned.values
+        return [
+            {
+                "name": group.value,
+                "minDistance": min(group.distances),
+                "maxDistance": max(group.distances),
+                "numberOfObjects": len(group.hits),
+                "objects": [returned.result(row) for row in group.hits],
+            }
+            for group in self.groups({**message, "groups": message["numberOfGroups"]})
+        ]
+
+    def profile(self, seconds: float) -> JsonObject:
+        """Return the `QueryProfile`. It has only the time of the whole search: the server's steps don't exist here."""
+        parts = {"": ["object"], "bm25": ["keyword"], "hybrid": ["vector", "keyword"]}.get(self.kind, ["vector"])
+        searches = {part: {"details": {"total_took": f"{seconds * 1000:.3f}ms"}} for part in parts}
+        shards = self.collection.partition(self.request["tenant"]).shards
+        return {"shards": [{"name": name, "node": self.server.settings.node, "searches": searches} for name in shards]}

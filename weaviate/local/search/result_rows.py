@@ -1,0 +1,48 @@
+"""An object as a search has found it."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from array import array
+    from collections.abc import Callable, Iterator
+
+    from weaviate.local.storage.collection import Collection
+    from weaviate.local.storage.partition import Partition, StoredObject
+    from weaviate.local.storage.store import Store
+
+STORED_FIELDS = frozenset({"creationTimeUnix", "id", "lastUpdateTimeUnix", "vector", "vectors"})
+SCORES = frozenset({"explainScore", "score"})
+DISTANCES = frozenset({"certainty", "distance"})
+"""Fields of `_additional`: those of every object, those of every result, and those of vector searches."""
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """One object of a result."""
+
+    store: Store
+    collection: Collection
+    partition: Partition
+    tenant: str
+    stored: StoredObject
+    distance: float | None = None
+    score: float | None = 0.0
+    """None for the target of a reference."""
+    explain: Callable[[], str] | None = None
+    vector: array[float] | None = None
+    """Returned in place of the object's own vector."""
+    has_additional: bool = False
+    """True if `_additional` is an object even without values."""
+
+    def target(self, type_name: str, id: str) -> Iterator[Row]:
+        """Yield the object of a type if it exists."""
+        collection = self.store.collections.get(type_name) or self.store.collections.get(type_name.removeprefix("_"))
+        if collection is None:
+            return
+        tenant = self.tenant if collection.multi_tenant else ""
+        partition = collection.partitions.get(tenant)
+        if partition is not None and id in partition.objects:
+            yield Row(self.store, collection, partition, tenant, partition.objects[id], score=None)

@@ -1,0 +1,112 @@
+"""Local mode behind an HTTP port and a gRPC port, for weaviate-client 4 and for other processes."""
+
+from __future__ import annotations
+
+import os
+from contextlib import ExitStack, closing, contextmanager
+from dataclasses import dataclass, replace
+from functools import partial
+from importlib import import_module
+from importlib.util import find_spec
+from typing import TYPE_CHECKING, Any
+
+import orjson
+
+from weaviate.connect.transport import Response
+from weaviate.local.grpc_server import GrpcServer
+from weaviate.local.http_server import HttpServer
+from weaviate.local.server import Server
+from weaviate.local.server_settings import Settings
+from weaviate.local.vectorizer import HashingVectorizer
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Generator, Mapping
+
+    from weaviate.connect.transport import Request
+
+
+@dataclass(frozen=True, slots=True)
+class RunningServer:
+    """The addresses of a local server. `weaviate.Client(server.url)` connects this client to it."""
+
+    url: str
+    host: str
+    port: int
+    grpc_port: int | None
+
+    def v4_client(self, **options: Any) -> Any:
+        """Return a connected client of weaviate-client 4. `options` are those of its `connect_to_local`."""
+        return _official_package().connect_to_local(**self._v4_options() | options)
+
+    def v4_async_client(self, **options: Any) -> Any:
+        """Return a client of weaviate-client 4 for asyncio. `async with` connects it."""
+        return _official_package().use_async_with_local(**self._v4_options() | options)
+
+    def _v4_options(self) -> dict[str, Any]:
+        if self.grpc_port is None:
+            raise ValueError("weaviate-client 4 needs a gRPC port: call serve() without grpc_port=None")
+        # Its checks ask an outside host for its newest version.
+        return {"host": self.host, "port": self.port, "grpc_port": self.grpc_port, "skip_init_checks": True}
+
+
+def _official_package() -> Any:
+    """Import weaviate-client 4."""
+    name = "weaviate"  # the official client
+    if __name__.startswith(f"{name}.") or find_spec(name) is None or find_spec(f"{name}.collections") is None:
+        raise ImportError(
+            "weaviate-client 4 can't be imported. Install this package next to it, under the name weaviate_typed:"
+            ' `pip uninstall weaviate-typed`, then `pip install ./beside "weaviate-client>=4"` in its repository'
+        )
+    return import_module(name)
+
+
+@contextmanager
+def serve(
+    path: str | os.PathLike[str] | None = None,
+    *,
+    vectorizer: Callable[[list[str]], Any] | None = None,
+    host: str = "127.0.0.1",
+    port: int = 0,
+    grpc_port: int | None = 0,
+    env: Mapping[str, str] | None = None,
+) -> Generator[RunningServer]:
+    """Run a local server in threads of this process, until the `with` block ends.
+
+    Args:
+        path: The file for the data. By default they are in memory.
+        vectorizer: Turns a list of texts into a list of vectors, as for `Client`. Without it, `HashingVectorizer` makes
+            the vectors of the classes that name a text2vec module, if there is a gRPC port.
+        port: The HTTP port. 0 picks a free one.
+        grpc_port: The gRPC port, which needs grpcio. 0 picks a free one, None opens none.
+        env: Settings by the names of the server's environment variables: see `python -m weaviate.local --help`.
+
+    >>> import weaviate
+    >>> from weaviate.local import serve
+    >>> with serve() as server, weaviate.Client(server.url) as client:
+    ...     client.is_ready()
+    True
+    """
+    with ExitStack() as running:
+        http = running.enter_context(HttpServer(host, port))
+        settings = replace(Settings.from_environment(env or {}, http.url), has_newer_settings=grpc_port is not None)
+        if vectorizer is None and grpc_port is not None:
+            # Classes that bring their own vectors must not get vectors that nobody asked for.
+            vectorizer, settings = HashingVectorizer(), replace(settings, vectorizes_by_default=False)
+        server = Server(None if path is None else os.fspath(path), settings, vectorizer=vectorizer)
+        running.enter_context(closing(server))
+        if grpc_port is None:
+            http.respond = partial(_respond_without_grpc, server)
+        else:
+            http.respond = server.respond
+            grpc_port = running.enter_context(GrpcServer(host, grpc_port, server.respond)).port
+        running.enter_context(http.serving())
+        yield RunningServer(http.url, host, http.server_address[1], grpc_port)
+
+
+def _respond_without_grpc(server: Server, request: Request) -> Response:
+    """Tell weaviate-client 4 at its first request what is missing. It would retry its calls for a long time."""
+    client = dict(request.headers).get("x-weaviate-client", "")
+    if request.target != "/v1/meta" or not client.startswith("weaviate-client-python/4"):
+        return server.respond(request)
+    message = "weaviate-client 4 needs gRPC: start the local server with --grpc-port 50051"
+    return Response(501, {"content-type": "application/json"}, orjson.dumps({"code": 501, "message": message}))
