@@ -53,9 +53,11 @@ class ModelVectorizer:
                 f"the model {self.model!r} must have the files tokenizer.json and onnx/model.onnx: "
                 f"use a model in the format ONNX, such as {DEFAULT_MODEL!r}"
             )
+        options = runtime.SessionOptions()
+        options.add_session_config_entry("session.intra_op.allow_spinning", "0")  # idle threads would use the CPU
         try:
             self._tokenizer = _tokenizer(tokenizers, folder)
-            self._session = runtime.InferenceSession(str(weights), providers=["CPUExecutionProvider"])
+            self._session = runtime.InferenceSession(str(weights), options, providers=["CPUExecutionProvider"])
         except Exception as error:  # the errors of both libraries have no other base class
             raise ValueError(f"can't read the model in {folder}: {error}") from error
         outputs = [each.name for each in self._session.get_outputs()]
