@@ -40,7 +40,7 @@ class AsyncClient(AsyncClientMembers["AsyncioTransport", AsyncRestT_co]):
     """`weaviate.Client` for asyncio: the same arguments and methods, and every method that sends requests is awaited.
 
     Connect it by `async with`, or by `connect` and `close`. `transport` is an asynchronous transport of httpx2 or
-    httpx, or a `weaviate.connect.AsyncTransport`.
+    httpx, or a `weaviate.connect.AsyncTransport`. For example::
 
         async with weaviate.AsyncClient("http://localhost:8080") as client:
             article = await client.data_object.get_by_id(uuid, class_name="Article")
