@@ -5,7 +5,6 @@ from __future__ import annotations
 from base64 import b64encode
 from datetime import UTC, datetime
 from decimal import Decimal
-from importlib import import_module
 from itertools import pairwise
 from os import fspath
 from pathlib import Path
@@ -15,6 +14,7 @@ from uuid import UUID
 
 import orjson
 
+from weaviate.imports import optional_package
 from weaviate.version import install_command
 
 if TYPE_CHECKING:
@@ -188,12 +188,9 @@ class _UnreadableValue:
 
 def _import(name: str) -> Any:
     """Import pyarrow or one of its modules. Raises `ImportError` if it is missing or too old."""
-    needed = f"tables and Parquet files need pyarrow 20 or newer: {install_command('arrow')}"
-    try:
-        module, version = import_module(name), import_module("pyarrow").__version__
-    except ImportError as error:
-        raise ImportError(needed) from error
+    module, version = optional_package(name, "a table or Parquet file"), optional_package("pyarrow").__version__
     if int(version.partition(".")[0]) < 20:
+        needed = f"tables and Parquet files need pyarrow 20 or newer: {install_command('arrow')}"
         raise ImportError(f"{needed}. Version {version} is installed")
     return module
 
