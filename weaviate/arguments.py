@@ -16,6 +16,8 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 
+# The server's grammars of names. It gives a class a capital first letter before it checks the name:
+# https://github.com/weaviate/weaviate/blob/v1.39.0/entities/schema/validation.go#L80-L96
 CLASS_NAME = re.compile(r"[A-Za-z_][_0-9A-Za-z]{0,254}")
 PROPERTY_NAME = re.compile(r"[A-Za-z_][_0-9A-Za-z]{0,230}")
 
@@ -87,6 +89,8 @@ def class_name_of(value: object, argument: str = "class_name") -> str:
         return name if isinstance(name, str) else check_type(value, str, argument)
     if not value:
         raise ValueError(f"{argument} is empty")
+    # The server changes the first letters of a new class and its properties, and answers have those names:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go#L118-L119
     return value[0].capitalize() + value[1:]
 
 

@@ -270,6 +270,8 @@ class ListProperty(MutableProperty, Generic[V, I]):
     def decode(self, raw: Any, *, complete: bool) -> Any:  # noqa: ARG002 - only nested objects use it
         """Return a list of Python values."""
         if None in raw:
+            # The server stores 64 bits, but declares the Int of GraphQL, which has 32:
+            # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/get/class_builder_fields.go#L49-L53
             raise ValueError(
                 f"{self.owner}.{self.attribute} has an int of more than 32 bits, which queries return as null: "
                 "read the object with get_by_id"

@@ -65,6 +65,8 @@ class ClientAuth:
 
 def cluster_headers(url: ServerUrl) -> tuple[tuple[str, str], ...]:
     """Return the header that tells a cluster of Weaviate Cloud its own URL. text2vec-weaviate needs it."""
+    # The module takes the URL from each request, and fails without it:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modulecomponents/clients/weaviateembed/weaviate_embed.go#L149-L154
     return (("x-weaviate-cluster-url", f"https://{url.host}"),) if is_weaviate_domain(url.host) else ()
 
 

@@ -47,6 +47,8 @@ _REDIRECTS = frozenset({307, 308})
 _UNKNOWN_ENDPOINT = re.compile(r'"message": ?"(path /v1/\S+ was not found|method [A-Z]+ is not allowed)')
 _REST_STATUSES = {
     429: ((b'"max buffer size ', 413), (b" larger than max", 413)),
+    # Refused credentials are a plain error of Go, without the code for them:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/grpc/v1/service.go#L290
     500: ((b'"extract auth: ', 401),),
 }
 """For the statuses of the message API: texts of errors for which the REST API has another status."""

@@ -34,6 +34,8 @@ _PLACEHOLDER = re.compile(r"\{([^{}]+)\}")
 _PATH_VALUES = {
     "className": (CLASS_NAME, "a letter or _, then letters, digits and _"),
     "propertyName": (PROPERTY_NAME, "a letter or _, then letters, digits and _"),
+    # A tenant is a shard, and has its grammar:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/schema/validation.go#L84
     "tenantName": (re.compile(r"[A-Za-z0-9_-]{1,64}"), "1 to 64 letters, digits, - and _"),
     "id": (re.compile(r"[0-9A-Za-z_-]{1,255}"), "letters, digits, - and _"),
     "backend": (re.compile(r"[a-z0-9_-]{1,64}"), "lower-case letters, digits, - and _"),

@@ -151,6 +151,8 @@ def _in_rest_form(response: Response) -> Response:
 
 def decode(response: Response, context: str) -> Any:
     """Return the JSON value of a successful response. An empty body is an error: servers send one after a panic."""
+    # The server logs a panic and writes nothing, which Go sends as status 200:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/panics_middleware.go#L36-L57
     try:
         return expect_success(response, context).json()
     except ValueError as error:

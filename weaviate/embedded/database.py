@@ -36,6 +36,8 @@ LOG = logging.getLogger("weaviate")
 LOOPBACK = "127.0.0.1"
 WILDCARDS = {"", "0.0.0.0", "::", "localhost"}  # noqa: S104 - compared with, never bound
 SECONDS_TO_START = 60.0
+# These timeouts are options of the command:
+# https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/server.go#L93-L94
 LIMITS = ("--read-timeout=600s", "--write-timeout=600s")
 """The server drops requests that take longer. Its default of 60 s is too short for slow vectorizers."""
 
@@ -319,6 +321,8 @@ def is_free(port: int) -> bool:
 
 def free_ports(count: int) -> list[int]:
     """Return free ports in a row: the server needs its data port right after its gossip port."""
+    # A node that was not told the data port of a member adds one to its gossip port:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/cluster/state.go#L311
     while True:
         with ExitStack() as held:
             first = held.enter_context(socket.create_server((LOOPBACK, 0))).getsockname()[1]
