@@ -7,6 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from weaviate.imports import lazy_name
+
 if TYPE_CHECKING:
     from weaviate.local.embedding_model import ModelVectorizer
     from weaviate.local.server import LocalTransport
@@ -15,22 +17,13 @@ if TYPE_CHECKING:
 
 __all__ = ["HashingVectorizer", "LocalTransport", "ModelVectorizer", "RunningServer", "serve"]
 
+_MODULES = {
+    "embedding_model": ("ModelVectorizer",),
+    "server": ("LocalTransport",),
+    "serving": ("RunningServer", "serve"),
+    "vectorizer": ("HashingVectorizer",),
+}
+
 
 def __getattr__(name: str) -> object:
-    if name == "LocalTransport":
-        from weaviate.local.server import LocalTransport
-
-        return LocalTransport
-    if name == "HashingVectorizer":
-        from weaviate.local.vectorizer import HashingVectorizer
-
-        return HashingVectorizer
-    if name == "ModelVectorizer":
-        from weaviate.local.embedding_model import ModelVectorizer
-
-        return ModelVectorizer
-    if name in ("RunningServer", "serve"):
-        from weaviate.local.serving import RunningServer, serve
-
-        return serve if name == "serve" else RunningServer
-    raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
+    return lazy_name(__name__, _MODULES, name)

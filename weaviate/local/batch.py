@@ -11,15 +11,7 @@ from weaviate.local.errors import DepthRefusal, Refusal, invalid
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.objects import autoschema
-from weaviate.local.objects.beacons import (
-    BeaconTarget,
-    classed,
-    is_reference,
-    is_uri,
-    missing_property,
-    parse,
-    parse_source,
-)
+from weaviate.local.objects.beacons import BeaconTarget, check_uri, classed, is_reference, parse, parse_source
 from weaviate.local.objects.object_handlers import show_given_vectors, show_vectors
 from weaviate.local.objects.preparation import check_id, class_of, create_tenants, prepare
 from weaviate.local.schema.properties import uncapitalised
@@ -172,8 +164,7 @@ def add_references(server: Server, request: LocalRequest) -> LocalResponse:
     bodies = objects(request.body)
     for body in bodies:
         for end in ("from", "to"):
-            if body.get(end) and not is_uri(body[end]):
-                raise invalid(601, f"'{end}' must be a URI, got '{body[end]}'")
+            check_uri(body.get(end), f"'{end}'")
     request.check_consistency()
     if not bodies:
         raise Refusal("the batch has no references")
@@ -209,18 +200,13 @@ def _append_reference(store: Store, body: Body, shown: Body) -> None:
         shown["to"] = target.beacon
     if target.class_name:
         _check_ends(store, collection, id, target, tenant)
-    if definition is None:
-        raise missing_property(name, collection.name)
-    if not is_reference(definition):
-        raise Refusal(f"property '{name}' is not a reference")
+    name = collection.require_reference(uncapitalised(name))["name"]
     partition = collection.partition(tenant)
     partition.check_writable(id)
     stored = partition.objects.get(id)
     if stored is None:
         raise Refusal(f"{collection.name}/{id} does not exist")
-    references = [*stored.properties.get(definition["name"], []), target.stored]
-    properties = {**stored.properties, definition["name"]: references}
-    store.put(collection, tenant, id, properties, partition.vectors(stored.document))
+    store.set_properties(collection, tenant, stored, {name: [*stored.properties.get(name, []), target.stored]})
 
 
 def _check_ends(store: Store, source: Collection, id: str, target: BeaconTarget, tenant: str) -> None:

@@ -10,7 +10,9 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, TypeVar
+
+T = TypeVar("T")
 
 
 class ServerError(Exception):
@@ -48,6 +50,13 @@ def schema_refused(message: str) -> ServerError:
 def empty(status: int) -> ServerError:
     """Return an error without a body."""
     return ServerError(status)
+
+
+def or_404(value: T | None) -> T:
+    """Return what a path names. If it does not exist, the answer has status 404 and no body."""
+    if value is None:
+        raise empty(404)
+    return value
 
 
 class DepthRefusal(Refusal):

@@ -12,10 +12,10 @@ from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.batch import show_filter
-from weaviate.local.errors import Refusal, empty, lacking
+from weaviate.local.errors import Refusal, lacking, or_404
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import excerpt, mapping, sequence
-from weaviate.local.objects.beacons import is_reference, missing_property, parse
+from weaviate.local.objects.beacons import is_reference, parse
 from weaviate.local.search.filtering import matching, parse_filter
 from weaviate.local.search.vectors import nearest
 from weaviate.types import is_object
@@ -55,10 +55,7 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
 
 def get(server: Server, request: LocalRequest) -> LocalResponse:
     """Answer GET /v1/classifications/{id}."""
-    known = server.store.classifications.get(request.path["id"])
-    if known is None:
-        raise empty(404)
-    return LocalResponse(200, known)
+    return LocalResponse(200, or_404(server.store.classifications.get(request.path["id"])))
 
 
 def _outcome(classifier: Classifier, meta: dict[str, Any]) -> dict[str, Any]:
@@ -153,8 +150,7 @@ class Classifier:
             name: [{**parse(_most_frequent(name, neighbors)).stored, "classification": classification}]
             for name in self.properties
         }
-        vectors = self.partition.vectors(stored.document)
-        self.store.put(self.collection, "", stored.id, {**stored.properties, **found}, vectors)
+        self.store.set_properties(self.collection, "", stored, found)
 
     def _neighbors(self, vector: array[float], training: set[int]) -> list[StoredObject]:
         if self.neighbors < 1:
@@ -179,14 +175,10 @@ def _checked_collection(store: Store, body: Mapping[str, Any]) -> Collection:
     """Return the class to classify, if the properties in the request fit it."""
     if (body.get("type") or KNN) == KNN and mapping(body.get("filters")).get("targetWhere"):
         raise Refusal("knn takes no targetWhere: limit the training data with trainingSetWhere")
-    name: str = body.get("class") or ""
-    collection = store.find(name) if name else None
-    if collection is None:
-        raise Refusal(f"class '{name}' does not exist")
+    collection = store.require(body.get("class") or "")
     based_on, classified = sequence(body.get("basedOnProperties")), sequence(body.get("classifyProperties"))
     for each in (*based_on, *classified):
-        if each not in collection.properties:
-            raise missing_property(each, collection.name)
+        collection.require_property(each)
     if len(based_on) != 1 or collection.properties[based_on[0]]["dataType"] != ["text"]:
         raise Refusal(f"basedOnProperties must be one property of type text, got {excerpt(based_on)}")
     if not classified or not all(is_reference(collection.properties[each]) for each in classified):

@@ -84,14 +84,10 @@ def nodes(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /v1/nodes and /v1/nodes/{className}."""
     output = request.query.get("output") or "minimal"
     if output not in ("minimal", "verbose"):
-        raise Refusal(f"output must be minimal or verbose, not {output!r}")
+        raise Refusal(f"output must be minimal or verbose, got {output!r}")
     collections = list(server.store.collections.values())
     if "className" in request.path:
-        name = request.path["className"]
-        collection = server.store.find(name)
-        if collection is None:
-            raise Refusal(f"class {name} does not exist", 404)
-        collections = [collection]
+        collections = [server.store.require(request.path["className"], 404)]
     node: dict[str, Any] = {
         "batchStats": {"queueLength": 0, "ratePerSecond": 0},
         "name": server.settings.node,

@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote, urlsplit
 
-from weaviate.local.errors import Refusal
+from weaviate.local.errors import Refusal, invalid
 from weaviate.local.jsonvalues import UUID
 
 if TYPE_CHECKING:
@@ -39,7 +39,14 @@ class BeaconTarget:
         return f"/{self.class_name}/{self.id}" if self.class_name else f"/{self.id}"
 
 
-def is_uri(text: str) -> bool:
+def check_uri(text: str | None, name: str) -> str:
+    """Return a beacon of a request, "" for None. The server checks its format before a handler sees it."""
+    if text and not _is_uri(text):
+        raise invalid(601, f"{name} must be a URI, got '{text}'")
+    return text or ""
+
+
+def _is_uri(text: str) -> bool:
     """Return True for a URI."""
     try:
         parts = urlsplit(text)
@@ -86,7 +93,17 @@ def classed(target: BeaconTarget, definition: Mapping[str, Any]) -> BeaconTarget
     return BeaconTarget(target.host, definition["dataType"][0], target.id)
 
 
-def exists(store: Store, target: BeaconTarget, tenant: str) -> bool:
+def require_target(store: Store, beacon: str, definition: Mapping[str, Any], tenant: str) -> dict[str, str]:
+    """Return the reference to store in a property. Refuses the request unless its target is on this server."""
+    target = classed(parse(beacon), definition)
+    if target.host != "localhost":
+        raise Refusal(f"the host of a beacon must be localhost, got '{target.host}'")
+    if not _exists(store, target, tenant):
+        raise Refusal(f"reference '{definition['name']}' points to {target.beacon}, which does not exist")
+    return target.stored
+
+
+def _exists(store: Store, target: BeaconTarget, tenant: str) -> bool:
     """Return True if a target exists. Without a class name, it can be in any class."""
     if not target.class_name:
         return any(holds(each, target.id, tenant) for each in store.collections.values())
@@ -105,8 +122,3 @@ def holds(collection: Collection, id: str, tenant: str) -> bool:
 def is_reference(definition: Mapping[str, Any]) -> bool:
     """Return True if a property is a reference."""
     return str(definition["dataType"][0])[0].isupper()
-
-
-def missing_property(name: str, class_name: str) -> Refusal:
-    """Return the error for a property that a class does not have."""
-    return Refusal(f"class '{class_name}' has no property '{name}'")

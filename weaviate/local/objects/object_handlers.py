@@ -6,10 +6,10 @@ import uuid
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import Refusal, ServerError, empty, invalid
+from weaviate.local.errors import Refusal, ServerError, empty, or_404
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects, parse_uuid
-from weaviate.local.objects.beacons import BeaconTarget, classed, exists, is_reference, is_uri, missing_property, parse
+from weaviate.local.objects.beacons import check_uri, classed, is_reference, parse, require_target
 from weaviate.local.objects.preparation import check_id, class_of, convert_properties, convert_vectors, prepare
 from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.storage.columns import shortest
@@ -32,12 +32,10 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
     request.check_consistency()
     id, tenant = given or str(uuid.uuid4()), body.get("tenant") or ""
     collection = server.store.collections.get(class_of(body, server.store))
-    if (
-        given
-        and collection is not None
-        and not (tenant and collection.multi_tenant and tenant not in collection.tenants)
-    ):
-        _check_new(collection, tenant, id)
+    if given and collection is not None:
+        is_new_tenant = tenant and collection.multi_tenant and tenant not in collection.tenants
+        if not is_new_tenant and id in collection.partition(tenant).objects:
+            raise Refusal(f"id '{id}' already exists")
     draft = prepare(server, body)
     add_vectors(server.vectorizer, [draft])
     stored = server.store.put(draft.collection, tenant, id, draft.properties, draft.vectors)
@@ -48,21 +46,12 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, shown)
 
 
-def _check_new(collection: Collection, tenant: str, id: str) -> None:
-    """Check that no object has the id."""
-    if id in collection.partition(tenant).objects:
-        raise Refusal(f"id '{id}' already exists")
-
-
 def validate(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /objects/validate: check an object without storing it."""
     body = mapping(request.body)
     check_id(body.get("id"))
     parse_uuid(body.get("id") or "")
-    name = class_of(body, server.store)
-    collection = server.store.collections.get(name)
-    if collection is None:
-        raise Refusal(f"class '{name}' does not exist")
+    collection = server.store.require(body.get("class") or "")
     convert_vectors(body, collection)
     convert_properties(body, collection, server.store)
     return LocalResponse(200)
@@ -78,9 +67,7 @@ def list_objects(server: Server, request: LocalRequest) -> LocalResponse:
         raise empty(200)
     name = request.query.get("class")
     if name:
-        collection = server.store.find(name)
-        if collection is None:
-            raise empty(404)
+        collection = or_404(server.store.find(name))
         page = [(collection, stored) for stored in _page_of(server, collection, request, offset, limit)]
     elif request.query.get("after"):
         raise Refusal("after needs a class: set the query parameter class", 500)
@@ -175,10 +162,9 @@ def replace(server: Server, request: LocalRequest) -> LocalResponse:
         raise empty(404)
     tenant: str = body.get("tenant") or ""
     partition = collection.partition(tenant)
-    if id not in partition.objects:
-        raise empty(404)
+    previous = or_404(partition.objects.get(id))
     draft = prepare(server, body, may_create=False)
-    draft.keep_vectors(partition, partition.objects[id])
+    draft.keep_vectors(partition, previous)
     add_vectors(server.vectorizer, [draft])
     stored = server.store.put(collection, tenant, id, draft.properties, draft.vectors)
     return LocalResponse(200, {**_show(collection, stored, tenant), **show_given_vectors(draft.vectors, body)})
@@ -193,15 +179,11 @@ def update(server: Server, request: LocalRequest) -> LocalResponse:
     body: dict[str, Any] = {**request.body, "class": request.path.get("className") or request.body.get("class")}
     if not body["class"]:
         raise Refusal("the object has no class")
-    collection = server.store.find(body["class"])
-    if collection is None:
-        raise empty(404)
+    collection = or_404(server.store.find(body["class"]))
     body["class"] = collection.name
     tenant: str = body.get("tenant") or ""
     partition = collection.partition(tenant)
-    stored = partition.objects.get(id)
-    if stored is None:
-        raise empty(404)
+    stored = or_404(partition.objects.get(id))
     draft = prepare(server, body, may_create=False)
     properties = dict(stored.properties)
     for name, value in draft.properties.items():
@@ -222,9 +204,7 @@ def delete(server: Server, request: LocalRequest) -> LocalResponse:
     id = check_id(request.path["id"])
     request.check_consistency()
     if "className" in request.path:
-        collection = server.store.find(request.path["className"])
-        if collection is None:
-            raise Refusal(f"class '{request.path['className']}' does not exist", 500)
+        collection = server.store.require(request.path["className"], 500)
     else:
         collection, _ = _find_object(server, request)
     server.store.remove(collection, _tenant_of(request), id)
@@ -235,9 +215,10 @@ def add_reference(server: Server, request: LocalRequest) -> LocalResponse:
     """POST .../references/{propertyName}. A reference can be there twice."""
     (given,) = _check_beacons(request, [mapping(request.body)])
     collection = _source_class(server, request)
-    name, target = _check_target(server, request, collection, given)
-    stored = _source_object(collection, request)
-    _write_references(server, request, collection, stored, name, [*stored.properties.get(name, []), target.stored])
+    definition, tenant = _reference_property(collection, request), _tenant_of(request)
+    added = require_target(server.store, given, definition, tenant)
+    stored, name = _source_object(collection, request), definition["name"]
+    server.store.set_properties(collection, tenant, stored, {name: [*stored.properties.get(name, []), added]})
     return LocalResponse(200)
 
 
@@ -246,9 +227,9 @@ def replace_references(server: Server, request: LocalRequest) -> LocalResponse:
     given = _check_beacons(request, objects(request.body))
     collection = _source_class(server, request)
     stored = _source_object(collection, request)
-    name = _reference_property(collection, request)["name"]
-    targets = [_check_target(server, request, collection, each)[1] for each in given]
-    _write_references(server, request, collection, stored, name, [target.stored for target in targets])
+    definition, tenant = _reference_property(collection, request), _tenant_of(request)
+    references = [require_target(server.store, each, definition, tenant) for each in given]
+    server.store.set_properties(collection, tenant, stored, {definition["name"]: references})
     return LocalResponse(200)
 
 
@@ -263,16 +244,13 @@ def delete_reference(server: Server, request: LocalRequest) -> LocalResponse:
     before: list[dict[str, str]] = stored.properties.get(definition["name"], [])
     after = [each for each in before if each["beacon"] != deleted]
     if len(after) != len(before):
-        _write_references(server, request, collection, stored, definition["name"], after)
+        server.store.set_properties(collection, _tenant_of(request), stored, {definition["name"]: after})
     return LocalResponse(204)
 
 
 def _check_beacons(request: LocalRequest, bodies: list[dict[str, Any]]) -> list[str]:
     """Return the beacons of the request, which must be URIs."""
-    beacons: list[str] = [body.get("beacon") or "" for body in bodies]
-    for beacon in beacons:
-        if beacon and not is_uri(beacon):
-            raise invalid(601, f"beacon must be a URI, got '{beacon}'")
+    beacons = [check_uri(body.get("beacon"), "beacon") for body in bodies]
     request.check_consistency()
     return beacons
 
@@ -287,48 +265,12 @@ def _source_class(server: Server, request: LocalRequest) -> Collection:
 
 def _source_object(collection: Collection, request: LocalRequest) -> StoredObject:
     """Return the object of the path."""
-    stored = collection.partition(_tenant_of(request)).objects.get(check_id(request.path["id"]))
-    if stored is None:
-        raise empty(404)
-    return stored
+    return or_404(collection.partition(_tenant_of(request)).objects.get(check_id(request.path["id"])))
 
 
 def _reference_property(collection: Collection, request: LocalRequest) -> Mapping[str, Any]:
     """Return the definition of the property of the path, which must be a reference."""
-    name = request.path["propertyName"]
-    definition = collection.properties.get(uncapitalised(name))
-    if definition is None:
-        raise missing_property(name, collection.name)
-    if not is_reference(definition):
-        raise Refusal(f"property '{name}' is not a reference")
-    return definition
-
-
-def _check_target(
-    server: Server, request: LocalRequest, collection: Collection, beacon: str
-) -> tuple[str, BeaconTarget]:
-    """Return the name of the reference property, and the target of a beacon, which must exist."""
-    definition = _reference_property(collection, request)
-    target = parse(beacon)
-    if target.host != "localhost":
-        raise Refusal(f"the host of a beacon must be localhost, got '{target.host}'")
-    target = classed(target, definition)
-    if not exists(server.store, target, _tenant_of(request)):
-        raise Refusal(f"the reference points to {target.beacon}, which does not exist")
-    return definition["name"], target
-
-
-def _write_references(
-    server: Server,
-    request: LocalRequest,
-    collection: Collection,
-    stored: StoredObject,
-    name: str,
-    references: list[Any],
-) -> None:
-    """Store an object with other references."""
-    vectors = collection.partition(_tenant_of(request)).vectors(stored.document)
-    server.store.put(collection, _tenant_of(request), stored.id, {**stored.properties, name: references}, vectors)
+    return collection.require_reference(uncapitalised(request.path["propertyName"]))
 
 
 def _included(request: LocalRequest) -> Sequence[str]:

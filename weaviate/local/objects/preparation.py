@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate.local.errors import Refusal, depth_refused, invalid
 from weaviate.local.jsonvalues import UUID, excerpt, mapping
 from weaviate.local.objects import autoschema
-from weaviate.local.objects.beacons import classed, exists, is_reference, parse
+from weaviate.local.objects.beacons import is_reference, require_target
 from weaviate.local.objects.property_values import convert_value
 from weaviate.local.schema.classes import check_tenant
 from weaviate.local.schema.properties import capitalised, uncapitalised
@@ -132,10 +132,4 @@ def _convert_references(value: Any, definition: Mapping[str, Any], tenant: str, 
     for each in value:
         if not is_object(each) or not isinstance(each.get("beacon"), str) or each.keys() - {"beacon", "href"}:
             raise Refusal(f"a reference must be an object with a beacon and nothing else, got {excerpt(each)}")
-    targets = [classed(parse(each["beacon"]), definition) for each in value]
-    for target in targets:
-        if target.host != "localhost":
-            raise Refusal(f"the host of a beacon must be localhost, got '{target.host}'")
-        if not exists(store, target, tenant):
-            raise Refusal(f"reference '{definition['name']}' points to {target.beacon}, which does not exist")
-    return [target.stored for target in targets]
+    return [require_target(store, each["beacon"], definition, tenant) for each in value]

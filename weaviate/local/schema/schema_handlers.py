@@ -5,7 +5,7 @@ from __future__ import annotations
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import Refusal, empty, invalid, schema_refused
+from weaviate.local.errors import Refusal, empty, invalid, or_404, schema_refused
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.schema import classes
@@ -37,10 +37,7 @@ def _schema_errors() -> Generator[None]:
 
 def _find_class(server: Server, request: LocalRequest) -> Collection:
     """Return the class of the path. Raises status 404 without a body."""
-    collection = server.store.find(request.path["className"])
-    if collection is None:
-        raise empty(404)
-    return collection
+    return or_404(server.store.find(request.path["className"]))
 
 
 def _definition(server: Server, request: LocalRequest, updated: Collection | None = None) -> dict[str, Any]:
@@ -127,9 +124,7 @@ def tokenize(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: A
 def tokenize_property(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema/{className}/properties/{propertyName}/tokenize."""
     collection = _find_class(server, request)
-    definition = collection.properties.get(uncapitalised(request.path["propertyName"]))
-    if definition is None:
-        raise empty(404)
+    definition = or_404(collection.properties.get(uncapitalised(request.path["propertyName"])))
     if "tokenization" not in definition:
         raise Refusal(f"property '{definition['name']}' has no tokens: its data type is {definition['dataType'][0]}")
     return _show_tokens(request, definition, collection.document["invertedIndexConfig"])
@@ -147,9 +142,7 @@ def _show_tokens(
 
 def list_shards(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /schema/{className}/shards."""
-    collection = server.store.find(request.path["className"])
-    if collection is None:
-        raise Refusal(f"class '{request.path['className']}' does not exist", 404)
+    collection = server.store.require(request.path["className"], 404)
     return LocalResponse(
         200,
         [
@@ -162,9 +155,7 @@ def list_shards(server: Server, request: LocalRequest) -> LocalResponse:
 
 def update_shard(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}/shards/{shardName}. A shard that does not exist is no error."""
-    collection = server.store.find(request.path["className"])
-    if collection is None:
-        raise Refusal(f"class '{request.path['className']}' does not exist", 404)
+    collection = server.store.require(request.path["className"], 404)
     status: str = mapping(request.body).get("status") or ""
     if status not in (OPEN, CLOSED):
         raise Refusal(f"the status of a shard must be {OPEN} or {CLOSED}, got '{status}'", 500)
@@ -244,9 +235,7 @@ def get_tenant(server: Server, request: LocalRequest) -> LocalResponse:
     """GET and HEAD /schema/{className}/tenants/{tenantName}."""
     collection = _find_tenants(server, request)
     name = request.path["tenantName"]
-    if name not in collection.tenants:
-        raise empty(404)
-    return LocalResponse(200, {"name": name, "activityStatus": collection.tenants[name]})
+    return LocalResponse(200, {"name": name, "activityStatus": or_404(collection.tenants.get(name))})
 
 
 def _alias_target(server: Server, request: LocalRequest) -> str:

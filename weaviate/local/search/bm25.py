@@ -46,8 +46,7 @@ def keywords(
     if not weights:
         raise Refusal(f"class '{collection.name}' has no property with indexSearchable")
     for name in weights:
-        if name not in collection.properties:
-            raise Refusal(f"class '{collection.name}' has no property '{name}'")
+        collection.require_property(name)
         if name not in collection.searchable:
             raise Refusal(f"keyword search in '{name}' needs an index: set indexSearchable of the property to true")
     if operator is None:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, objects, parse_uuid, sequence
-from weaviate.local.objects.beacons import is_reference, missing_property
+from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.schema.properties import CLASS, FLAGS, NESTED, PROPERTY
 from weaviate.local.tokenization import Analyzer
@@ -187,9 +187,7 @@ class Evaluation:
         if name in TIMES:
             return self.compared(clause, self.time_index(name), [_time_term(clause)])
         measured = measured_property(name)
-        definition = self.collection.properties.get(measured or name)
-        if definition is None:
-            raise missing_property(name, self.collection.name)
+        definition = self.collection.require_property(measured or name)
         if measured is not None:
             return self.compared(clause, self.length_index(definition), [clause.value])
         if is_reference(definition) and len(clause.path) > 1:

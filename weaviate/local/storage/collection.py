@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate.class_parts import has_tenants
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import mapping, objects
-from weaviate.local.objects.beacons import is_reference, missing_property
+from weaviate.local.objects.beacons import is_reference
 from weaviate.local.storage.partition import tokens_of
 from weaviate.local.tokenization import Analyzer, stopwords_of
 
@@ -61,10 +61,15 @@ class Collection:
 
     def require_property(self, name: str) -> dict[str, Any]:
         """Return a property, or refuse the request."""
-        definition = self.properties.get(name)
-        if definition is None:
-            raise missing_property(name, self.name)
-        return definition
+        if name not in self.properties:
+            raise Refusal(f"class '{self.name}' has no property '{name}'")
+        return self.properties[name]
+
+    def require_reference(self, name: str) -> dict[str, Any]:
+        """Return a property that is a reference, or refuse the request."""
+        if not is_reference(self.require_property(name)):
+            raise Refusal(f"property '{name}' is not a reference")
+        return self.properties[name]
 
     @cached_property
     def searchable(self) -> dict[str, dict[str, Any]]:

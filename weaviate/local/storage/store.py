@@ -106,11 +106,11 @@ class Store:
         name = name[:1].upper() + name[1:]
         return self.collections.get(self.aliases.get(name, name))
 
-    def require(self, name: str) -> Collection:
+    def require(self, name: str, status: int = 422) -> Collection:
         """Return a class as `find` does, or refuse the request."""
         collection = self.find(name)
         if collection is None:
-            raise Refusal(f"class '{name}' does not exist")
+            raise Refusal(f"class '{name}' does not exist", status)
         return collection
 
     def create_class(self, document: dict[str, Any]) -> Collection:
@@ -195,6 +195,11 @@ class Store:
         self.journal.save_object(collection.name, tenant, stored, vectors)
         partition.put(stored, vectors, collection.unindexed_vectors)
         return stored
+
+    def set_properties(self, collection: Collection, tenant: str, stored: StoredObject, new: Mapping[str, Any]) -> None:
+        """Change some properties of an object. Its other ones and its vectors stay."""
+        vectors = collection.partition(tenant).vectors(stored.document)
+        self.put(collection, tenant, stored.id, {**stored.properties, **new}, vectors)
 
     def remove(self, collection: Collection, tenant: str, id: str) -> None:
         """Delete an object, if it exists."""
