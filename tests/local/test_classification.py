@@ -50,7 +50,7 @@ def test_an_object_gets_what_its_neighbour_has(client: weaviate.Client) -> None:
     ("kind", "k", "error"),
     [
         ("zeroshot", 1, "local mode does not have classification of the type zeroshot: connect"),
-        ("knn", 0, f"Article/{uid(3)}: k must be at least 1, got 0"),
+        ("knn", 0, f"Article/{uid(3)}: k must be at least 1, 0 was given"),
     ],
 )
 def test_one_that_fails_changes_nothing(kind: str, k: int, error: str, client: weaviate.Client) -> None:

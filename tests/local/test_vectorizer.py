@@ -241,7 +241,7 @@ def test_what_modules_add_is_lacking(client: weaviate.Client) -> None:
     [
         (
             'nearText:{concepts:["cat"] moveTo:{concepts:["dog"] force:2}}',
-            "force of moveTo must be between 0 and 1, got 2.0",
+            "force of moveTo must be between 0 and 1, 2.0 was given",
         ),
         ('nearText:{concepts:["cat"]} nearVector:{vector:[1]}', "only one of nearVector, nearObject, nearText"),
         ('nearText:{concepts:["cat"] certainty:0.5 distance:0.5}', "either certainty or distance"),
@@ -392,5 +392,5 @@ def test_hashing_takes_any_text(text: str) -> None:
 
 
 def test_hashing_needs_a_dimension() -> None:
-    with pytest.raises(ValueError, match="dimensions must be at least 1, got 0"):
+    with pytest.raises(ValueError, match="dimensions must be at least 1, 0 was given"):
         HashingVectorizer(0)

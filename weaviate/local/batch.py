@@ -234,7 +234,7 @@ def delete_objects(server: Server, request: LocalRequest) -> LocalResponse:
     ids = find_ids(server.store, collection, where, request.tenant)
     output: str = body.get("output") or "minimal"
     if output not in ("minimal", "verbose"):
-        raise Refusal(f"output must be minimal or verbose, got '{output}'", 500)
+        raise Refusal(f"output must be minimal or verbose, '{output}' was given", 500)
     dry_run, limit = bool(body.get("dryRun")), server.settings.maximum_results
     partition = collection.partition(request.tenant)
     writable = [id for id in ids[:limit] if partition.is_writable(id)]
@@ -264,7 +264,7 @@ def _check_operators(where: Mapping[str, Any]) -> None:
     from weaviate.gql.argument_checker import WHERE_OPERATORS  # it loads graphql-core, which other requests don't need
 
     if where.get("operator") and where["operator"] not in WHERE_OPERATORS:
-        raise invalid(606, f"operator must be one of {', '.join(WHERE_OPERATORS)}, got '{where['operator']}'")
+        raise invalid(606, f"operator must be one of {', '.join(WHERE_OPERATORS)}, '{where['operator']}' was given")
     for each in objects(where.get("operands")):
         _check_operators(each)
 

@@ -66,7 +66,7 @@ class WrongType(Exception):
         self.path = ""
 
     def __str__(self) -> str:
-        return f"{self.path.lstrip('.') or 'the body'} must be {self.wanted}, got {excerpt(self.value)}"
+        return f"{self.path.lstrip('.') or 'the body'} must be {self.wanted}, {excerpt(self.value)} was given"
 
 
 def _check(value: Any, shape: Shape) -> None:

@@ -37,7 +37,7 @@ class LocalRequest:
             return None
         digits = text.removeprefix("-").removeprefix("+")
         if not (digits.isascii() and digits.isdigit() and -(2**63) <= int(text) < 2**63):
-            raise invalid(601, f"{name} must be an integer, got '{text}'")
+            raise invalid(601, f"{name} must be an integer, '{text}' was given")
         return int(text)
 
     def listed(self, name: str) -> list[str]:
@@ -54,4 +54,4 @@ class LocalRequest:
         """Check that the consistency level exists. With one node, all levels are equal."""
         level = self.query.get("consistency_level")
         if level and level not in CONSISTENCY_LEVELS:
-            raise Refusal(f"consistency_level must be one of {', '.join(CONSISTENCY_LEVELS)}, got '{level}'", 400)
+            raise Refusal(f"consistency_level must be one of {', '.join(CONSISTENCY_LEVELS)}, '{level}' was given", 400)

@@ -61,7 +61,7 @@ class GrpcServer:
         except ImportError as error:
             raise ImportError(f"a gRPC port needs the package grpcio: {install_command('grpc')}") from error
         if not 0 <= port <= 65535:
-            raise ValueError(f"the gRPC port must be from 0 to 65535, got {port}")
+            raise ValueError(f"the gRPC port must be from 0 to 65535, {port} was given")
         self._respond = respond
         self._threads = ThreadPoolExecutor(MAX_CALLS, "weaviate-grpc")
         self._server = self._grpc.server(self._threads, [self], options=OPTIONS, maximum_concurrent_rpcs=MAX_CALLS)

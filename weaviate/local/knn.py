@@ -154,7 +154,7 @@ class Classifier:
 
     def _neighbors(self, vector: array[float], training: set[int]) -> list[StoredObject]:
         if self.neighbors < 1:
-            raise Refusal(f"k must be at least 1, got {self.neighbors}")
+            raise Refusal(f"k must be at least 1, {self.neighbors} was given")
         metric: str = self.collection.vector_indexes[""]["vectorIndexConfig"]["distance"]
         found = nearest(self.partition, "", metric, vector, training, limit=self.neighbors)
         return [self.partition.documents[document] for document, _ in found]
@@ -180,19 +180,19 @@ def _checked_collection(store: Store, body: Mapping[str, Any]) -> Collection:
     for each in (*based_on, *classified):
         collection.require_property(each)
     if len(based_on) != 1 or collection.properties[based_on[0]]["dataType"] != ["text"]:
-        raise Refusal(f"basedOnProperties must be one property of type text, got {excerpt(based_on)}")
+        raise Refusal(f"basedOnProperties must be one property of type text, {excerpt(based_on)} was given")
     if not classified or not all(is_reference(collection.properties[each]) for each in classified):
-        raise Refusal(f"classifyProperties must be one or more references, got {excerpt(classified)}")
+        raise Refusal(f"classifyProperties must be one or more references, {excerpt(classified)} was given")
     return collection
 
 
 def _neighbors_of(settings: Any) -> int:
     """Return the setting `k`."""
     if settings is not None and not is_object(settings):
-        raise Refusal(f"settings must be an object, got {excerpt(settings)}")
+        raise Refusal(f"settings must be an object, {excerpt(settings)} was given")
     k = mapping(settings).get("k")
     if k is None:
         return DEFAULT_NEIGHBORS
     if isinstance(k, bool) or not isinstance(k, int | float):
-        raise Refusal(f"settings.k must be a number, got {excerpt(k)}")
+        raise Refusal(f"settings.k must be a number, {excerpt(k)} was given")
     return int(k)

@@ -84,7 +84,7 @@ def nodes(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /v1/nodes and /v1/nodes/{className}."""
     output = request.query.get("output") or "minimal"
     if output not in ("minimal", "verbose"):
-        raise Refusal(f"output must be minimal or verbose, got {output!r}")
+        raise Refusal(f"output must be minimal or verbose, {output!r} was given")
     collections = list(server.store.collections.values())
     if "className" in request.path:
         collections = [server.store.require(request.path["className"], 404)]

@@ -39,7 +39,7 @@ class HashingVectorizer:
 
     def __init__(self, dimensions: int = 256) -> None:
         if dimensions < 1:
-            raise ValueError(f"dimensions must be at least 1, got {dimensions}")
+            raise ValueError(f"dimensions must be at least 1, {dimensions} was given")
         self.dimensions = dimensions
 
     def __call__(self, texts: Sequence[str]) -> list[list[float]]:

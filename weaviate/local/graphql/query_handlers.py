@@ -42,5 +42,5 @@ def _result(server: Server, body: dict[str, Any]) -> dict[str, Any]:
     if not server.store.collections:
         raise Refusal("there is no GraphQL without classes: create a class first")
     if variables is not None and not is_object(variables):
-        raise Refusal(f"variables must be an object, got {excerpt(variables)}")
+        raise Refusal(f"variables must be an object, {excerpt(variables)} was given")
     return server.queries.run(body["query"], mapping(variables), body.get("operationName") or None)

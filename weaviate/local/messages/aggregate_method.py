@@ -38,7 +38,7 @@ def answer_aggregate(server: Server, request: JsonObject) -> JsonObject:
     arguments = {**search_arguments(request, collection, server.store), "limit": request["limit"]}
     for name in arguments.keys() & SEARCHES:
         if len(Near(name, arguments[name]).targets) > 1:
-            raise Refusal(f"aggregates with {name} search a single vector, got several target vectors")
+            raise Refusal(f"aggregates with {name} search a single vector, several target vectors was given")
         arguments["objectLimit"] = request["objectLimit"]
     wanted: dict[str, JsonObject] = {
         uncapitalised(each["property"]): each[kind]

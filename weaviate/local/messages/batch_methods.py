@@ -42,7 +42,7 @@ def _object_body(message: JsonObject, store: Store) -> JsonObject:
     properties = _property_values(message["properties"])
     for name, value in properties.items():
         if not _has_finite_numbers(value):
-            raise Refusal(f"property '{name}' must have finite numbers, got NaN or infinity")
+            raise Refusal(f"property '{name}' must have finite numbers, NaN or infinity was given")
     return {
         "class": message["collection"],
         "id": parse_uuid(message["uuid"]),

@@ -58,9 +58,9 @@ class Boosting:
         self.depth: int = message["depth"] or DEFAULT_DEPTH
         self.weight: float = 0.5 if message["weight"] is None else message["weight"]
         if not 0 <= self.weight <= 1:
-            raise Refusal(f"the weight of a boost must be between 0 and 1, got {self.weight}")
+            raise Refusal(f"the weight of a boost must be between 0 and 1, {self.weight} was given")
         if not 1 <= len(self.conditions) <= MAX_CONDITIONS:
-            raise Refusal(f"a boost needs 1 to {MAX_CONDITIONS} conditions, got {len(self.conditions)}")
+            raise Refusal(f"a boost needs 1 to {MAX_CONDITIONS} conditions, {len(self.conditions)} were given")
 
     def rescore(self, rows: Sequence[Row], *, by_distance: bool) -> list[Row]:
         """Return the rows with scores from 1 down to 0. Equal ones are sorted by id."""
@@ -106,7 +106,7 @@ class Boosting:
         try:
             moment = datetime.fromisoformat(text)
         except ValueError:
-            raise Refusal(f"the origin of a decay must be now or a date like 2024-01-31, got '{text}'") from None
+            raise Refusal(f"the origin of a decay must be now or a date like 2024-01-31, '{text}' was given") from None
         return moment.replace(tzinfo=moment.tzinfo or UTC).timestamp()
 
 
@@ -124,7 +124,7 @@ def _passing(clause: WhereClause, rows: Sequence[Row]) -> set[int]:
         return first.intersection(*others) if clause.operator == "And" else first.union(*others)
     compare = COMPARISONS.get(clause.operator)
     if compare is None or is_list(clause.value):
-        raise Refusal(f"a boost compares one value by {', '.join(COMPARISONS)}, got {clause.operator}")
+        raise Refusal(f"a boost compares one value by {', '.join(COMPARISONS)}, {clause.operator} was given")
     values = _values_of(clause.path[0], rows)
     return {at for at, value in values.items() if isinstance(value, str | int | float) and compare(value, clause.value)}
 
@@ -133,7 +133,9 @@ def _decayed(values: Mapping[int, float], function: JsonObject) -> Scores:
     """Score values by their distance from `origin`: 1 up to `offset`, and `decayValue` one `scale` further."""
     scale, offset, remaining = function["scale"], function["offset"] or 0, function["decayValue"] or 0.5
     if not (scale > 0 and 0 < remaining <= 1):
-        raise Refusal(f"a decay needs a scale above 0 and a decay value from 0 to 1, got {scale} and {remaining}")
+        raise Refusal(
+            f"a decay needs a scale above 0 and a decay value from 0 to 1, {scale} and {remaining} were given"
+        )
     steps = {at: max(0, abs(value - function["origin"]) - offset) / scale for at, value in values.items()}
     match function["curve"]:
         case "DECAY_CURVE_LINEAR":

@@ -90,7 +90,7 @@ def _number_of(value: float | str, data_type: str) -> float:
     try:
         number = float(value)
     except ValueError:
-        raise Refusal(f"the filter needs a number, got {excerpt(value)}") from None
+        raise Refusal(f"the filter needs a number, {excerpt(value)} was given") from None
     if data_type == "int" and not number.is_integer():
-        raise Refusal(f"the filter needs an integer, got the floating point number {value}")
+        raise Refusal(f"the filter needs an integer, the floating point number {value} was given")
     return number

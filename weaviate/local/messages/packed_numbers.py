@@ -37,7 +37,7 @@ def single_vector(message: JsonObject) -> list[float]:
         raise Refusal(lacking("multi-vectors"))
     numbers: list[Any] = unpack("f", message["vectorBytes"]) or message.get("vector", [])
     if not isfinite(sum(numbers)):
-        raise Refusal("a vector must have finite numbers, got NaN or infinity")
+        raise Refusal("a vector must have finite numbers, NaN or infinity was given")
     return numbers
 
 

@@ -110,7 +110,7 @@ def _thresholds(message: JsonObject) -> JsonObject:
 def _only_vector(message: JsonObject) -> list[float] | None:
     """Return the vector that a search has for all its targets."""
     if len(message["vectors"]) > 1:
-        raise Refusal(f"a search takes one vector, got {len(message['vectors'])}: give each one a target vector")
+        raise Refusal(f"a search takes one vector, {len(message['vectors'])} were given: give each one a target vector")
     return single_vector(message["vectors"][0] if message["vectors"] else message) or None
 
 

@@ -95,7 +95,7 @@ class SearchCall:
             return rows
         limit: int = self.mmr["limit"] or 0
         if not 1 <= limit <= self.limit:
-            raise Refusal(f"MMR limit must be at least 1 and at most the query limit {self.limit}, got {limit}")
+            raise Refusal(f"MMR limit must be at least 1 and at most the query limit {self.limit}, {limit} was given")
         target = (self.near.targets or self.collection.searched_vectors)[0]
         return diversify(rows, target, limit, self.mmr["balance"] or 0.0, by_distance=by_distance)
 
@@ -110,7 +110,7 @@ class SearchCall:
     def group_results(self, message: JsonObject) -> list[JsonObject]:
         """Return a `GroupByResult` for each group. Its objects always have the property that they are grouped by."""
         if not self.kind or len(message["path"]) != 1:
-            raise Refusal(f"groupBy needs a search, and a path of one property, got {message['path']}")
+            raise Refusal(f"groupBy needs a search, and a path of one property, {message['path']} was given")
         returned = self.returned_fields({name: self.metadata[name] for name in HIT_METADATA if name in self.metadata})
         returned.values = all_values([self.collection.require_property(message["path"][0])]) | returned.values
         return [

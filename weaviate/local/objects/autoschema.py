@@ -126,7 +126,7 @@ def _list_type(items: list[Any], store: Store, *, nested: bool) -> list[str]:
     if references == len(items):
         return list(found)
     if references or (len(found) > 1 and not found.keys() <= STRINGS):
-        raise Refusal(f"a list must have values of one type, got {' and '.join(found)}")
+        raise Refusal(f"a list must have values of one type, {' and '.join(found)} were given")
     return ["text[]" if len(found) > 1 else f"{next(iter(found))}[]"]
 
 

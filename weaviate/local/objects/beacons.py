@@ -42,7 +42,7 @@ class BeaconTarget:
 def check_uri(text: str | None, name: str) -> str:
     """Return a beacon of a request, "" for None. The server checks its format before a handler sees it."""
     if text and not _is_uri(text):
-        raise invalid(601, f"{name} must be a URI, got '{text}'")
+        raise invalid(601, f"{name} must be a URI, '{text}' was given")
     return text or ""
 
 
@@ -97,7 +97,7 @@ def require_target(store: Store, beacon: str, definition: Mapping[str, Any], ten
     """Return the reference to store in a property. Refuses the request unless its target is on this server."""
     target = classed(parse(beacon), definition)
     if target.host != "localhost":
-        raise Refusal(f"the host of a beacon must be localhost, got '{target.host}'")
+        raise Refusal(f"the host of a beacon must be localhost, '{target.host}' was given")
     if not _exists(store, target, tenant):
         raise Refusal(f"reference '{definition['name']}' points to {target.beacon}, which does not exist")
     return target.stored

@@ -31,7 +31,7 @@ def check_id(id: str | None) -> str:
     if not id:
         return ""
     if not UUID.fullmatch(id):
-        raise invalid(601, f"the id must be a UUID, got '{id}'")
+        raise invalid(601, f"the id must be a UUID, '{id}' was given")
     digits = id.replace("-", "").lower()
     return f"{digits[:8]}-{digits[8:12]}-{digits[12:16]}-{digits[16:20]}-{digits[20:]}"
 
@@ -111,7 +111,7 @@ def convert_properties(body: Body, collection: Collection, store: Store) -> dict
     """Return the properties of an object without nulls."""
     given = body.get("properties")
     if given is not None and not is_object(given):
-        raise Refusal(f"properties must be an object, got {excerpt(given)}")
+        raise Refusal(f"properties must be an object, {excerpt(given)} was given")
     converted: dict[str, Any] = {}
     for key, value in mapping(given).items():
         if value is None:
@@ -128,8 +128,8 @@ def convert_properties(body: Body, collection: Collection, store: Store) -> dict
 def _convert_references(value: Any, definition: Mapping[str, Any], tenant: str, store: Store) -> list[dict[str, str]]:
     """Return references, whose targets must exist."""
     if not is_list(value):
-        raise Refusal(f"a reference property must be a list of beacons, got {excerpt(value)}")
+        raise Refusal(f"a reference property must be a list of beacons, {excerpt(value)} was given")
     for each in value:
         if not is_object(each) or not isinstance(each.get("beacon"), str) or each.keys() - {"beacon", "href"}:
-            raise Refusal(f"a reference must be an object with a beacon and nothing else, got {excerpt(each)}")
+            raise Refusal(f"a reference must be an object with a beacon and nothing else, {excerpt(each)} was given")
     return [require_target(store, each["beacon"], definition, tenant) for each in value]

@@ -30,7 +30,7 @@ EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 def _wrong_type(place: str, wanted: str, value: Any) -> Refusal:
     """Return the error for a value that a property can't hold."""
-    return Refusal(f"{place} must be {wanted}, got {excerpt(value)}")
+    return Refusal(f"{place} must be {wanted}, {excerpt(value)} was given")
 
 
 def _text(value: Any, place: str) -> str:

@@ -143,7 +143,7 @@ def _check_enums(body: Mapping[str, Any]) -> None:
     check_tokenizations(objects(body.get("properties")))
     strategy = mapping(body.get("replicationConfig")).get("deletionStrategy")
     if strategy and strategy not in STRATEGIES:
-        raise invalid(606, f"deletionStrategy must be one of {', '.join(STRATEGIES)}, got '{strategy}'")
+        raise invalid(606, f"deletionStrategy must be one of {', '.join(STRATEGIES)}, '{strategy}' was given")
 
 
 def check_name(name: str) -> None:
@@ -212,7 +212,7 @@ def _named_vector(name: str, config: Mapping[str, Any], server: Server) -> Docum
         raise Refusal(f"'{name}' is not a valid name for a vector: use up to 230 letters, digits and _")
     given = config.get("vectorizer")
     if not is_object(given) or len(given) != 1:
-        raise Refusal(f"vectorizer of vector '{name}' must be an object with one key, got {excerpt(given)}")
+        raise Refusal(f"vectorizer of vector '{name}' must be an object with one key, {excerpt(given)} was given")
     _vectorizer(next(iter(given)), server)
     return {"vectorizer": given, **_vector_index(config, named=True)}
 
@@ -270,19 +270,19 @@ def _vector_index(config: Mapping[str, Any], *, named: bool) -> Document:
     """Return the type and the settings of a vector index with all defaults."""
     index_type: str = config.get("vectorIndexType") or "hnsw"
     if index_type not in INDEX_DEFAULTS:
-        raise Refusal(f"vectorIndexType must be hnsw, flat or hfresh in local mode, got '{index_type}'")
+        raise Refusal(f"vectorIndexType must be hnsw, flat or hfresh in local mode, '{index_type}' was given")
     given = config.get("vectorIndexConfig")
     if given is not None and not is_object(given):
-        raise Refusal(f"vectorIndexConfig must be an object, got {excerpt(given)}")
+        raise Refusal(f"vectorIndexConfig must be an object, {excerpt(given)} was given")
     settings = _merge(INDEX_DEFAULTS[index_type], mapping(given))
     distances = ("cosine", "l2-squared") if index_type == "hfresh" else DISTANCES
     if settings["distance"] not in distances:
-        raise Refusal(f"distance must be one of {', '.join(distances)}, got '{settings['distance']}'")
+        raise Refusal(f"distance must be one of {', '.join(distances)}, '{settings['distance']}' was given")
     if index_type == "hnsw":
         if min(settings["maxConnections"], settings["efConstruction"]) < 4:
             raise Refusal("maxConnections and efConstruction must be at least 4")
         if settings["filterStrategy"] not in ("sweeping", "acorn"):
-            raise Refusal(f"filterStrategy must be sweeping or acorn, got '{settings['filterStrategy']}'")
+            raise Refusal(f"filterStrategy must be sweeping or acorn, '{settings['filterStrategy']}' was given")
         if settings["multivector"]["enabled"]:
             what = "multi-vectors (multivector)"
             raise Refusal(lacking(what) if named else f"{what} must be named vectors")
@@ -303,7 +303,7 @@ def _merge_value(key: str, default: Any, given: Any) -> Any:
     if type(default) is not int:
         return default
     if isinstance(given, float):
-        raise Refusal(f"{key} must be an integer, got {given}")
+        raise Refusal(f"{key} must be an integer, {given} was given")
     return 0  # as on the server
 
 
@@ -311,10 +311,10 @@ def _inverted_index(given: Mapping[str, Any]) -> Document:
     """Return the settings of the inverted index with all defaults."""
     bm25: Mapping[str, Any] | None = given.get("bm25")
     if bm25 is not None and not (0 <= (bm25.get("b") or 0) <= 1 and (bm25.get("k1") or 0) >= 0):
-        raise Refusal(f"bm25 needs b between 0 and 1 and k1 of at least 0, got {excerpt(bm25)}")
+        raise Refusal(f"bm25 needs b between 0 and 1 and k1 of at least 0, {excerpt(bm25)} was given")
     interval = given.get("cleanupIntervalSeconds") or 60
     if interval < 0:
-        raise Refusal(f"cleanupIntervalSeconds must be greater than 0, got {interval}")
+        raise Refusal(f"cleanupIntervalSeconds must be greater than 0, {interval} was given")
     flags = ("indexNullState", "indexPropertyLength", "indexTimestamps")
     return {
         "bm25": {"b": 0.75, "k1": 1.2} if bm25 is None else {key: bm25[key] for key in ("b", "k1") if bm25.get(key)},
@@ -335,10 +335,10 @@ def _sharding(given: Any, tenancy: Mapping[str, Any]) -> Document:
     fixed = {"key": "_id", "strategy": "hash", "function": "murmur3"}
     for name, value in fixed.items():
         if settings.get(name, value) != value:
-            raise Refusal(f"{name} of shardingConfig must be {value}, got {excerpt(settings[name])}")
+            raise Refusal(f"{name} of shardingConfig must be {value}, {excerpt(settings[name])} was given")
     desired = settings.get("desiredCount", 1)
     if type(desired) is not int or not 1 <= desired <= MAX_SHARDS:
-        raise Refusal(f"desiredCount must be an integer from 1 to {MAX_SHARDS}, got {excerpt(desired)}")
+        raise Refusal(f"desiredCount must be an integer from 1 to {MAX_SHARDS}, {excerpt(desired)} was given")
     return {**_sharding_counts(VIRTUAL_PER_PHYSICAL, desired), **fixed}
 
 
@@ -351,7 +351,7 @@ def _sharding_counts(per_physical: int, desired: int) -> dict[str, int]:
 def _sharding_settings(given: Any) -> Mapping[str, Any]:
     """Return the given settings of sharding."""
     if given is not None and not is_object(given):
-        raise Refusal(f"shardingConfig must be an object, got {excerpt(given)}")
+        raise Refusal(f"shardingConfig must be an object, {excerpt(given)} was given")
     return mapping(given)
 
 

@@ -45,7 +45,9 @@ def check_tokenizations(bodies: Iterable[Mapping[str, Any]]) -> None:
     """Check that all properties have tokenizations that exist."""
     for body in bodies:
         if body.get("tokenization") and body["tokenization"] not in TOKENIZATIONS + ASIAN_TOKENIZATIONS:
-            raise invalid(606, f"tokenization must be one of {', '.join(TOKENIZATIONS)}, got '{body['tokenization']}'")
+            raise invalid(
+                606, f"tokenization must be one of {', '.join(TOKENIZATIONS)}, '{body['tokenization']}' was given"
+            )
         check_tokenizations(objects(body.get("nestedProperties")))
 
 

@@ -98,7 +98,9 @@ def delete_index(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /schema/{className}/properties/{propertyName}/index/{indexName}."""
     flag = f"index{capitalised(request.path['indexName'])}"
     if flag not in FLAGS:
-        raise invalid(606, f"the index must be filterable, searchable or rangeFilters, got {request.path['indexName']}")
+        raise invalid(
+            606, f"the index must be filterable, searchable or rangeFilters, {request.path['indexName']} was given"
+        )
     collection = server.store.require(request.path["className"])
     collection.require_property(request.path["propertyName"])[flag] = False
     server.store.save_class(collection)
@@ -110,9 +112,9 @@ def tokenize(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: A
     body = mapping(request.body)
     tokenization = body.get("tokenization")
     if tokenization not in TOKENIZERS:
-        raise Refusal(f"tokenization must be one of {', '.join(TOKENIZERS)} in local mode, got {tokenization}")
+        raise Refusal(f"tokenization must be one of {', '.join(TOKENIZERS)} in local mode, {tokenization} was given")
     if body.get("stopwords") is not None and body.get("stopwordPresets"):
-        raise Refusal("give either stopwords or stopwordPresets, got both")
+        raise Refusal("give either stopwords or stopwordPresets, both were given")
     analyzer, inverted_index = analyzer_settings(body.get("analyzerConfig")), stopword_settings(body)
     if body.get("stopwords") is None:
         analyzer.setdefault("stopwordPreset", "en" if tokenization == "word" else "none")
@@ -158,7 +160,7 @@ def update_shard(server: Server, request: LocalRequest) -> LocalResponse:
     collection = server.store.require(request.path["className"], 404)
     status: str = mapping(request.body).get("status") or ""
     if status not in (OPEN, CLOSED):
-        raise Refusal(f"the status of a shard must be {OPEN} or {CLOSED}, got '{status}'", 500)
+        raise Refusal(f"the status of a shard must be {OPEN} or {CLOSED}, '{status}' was given", 500)
     for partition in collection.partitions.values():
         if request.path["shardName"] in partition.shards:
             partition.shards[request.path["shardName"]] = status
@@ -178,7 +180,7 @@ def _parse_tenants(request: LocalRequest) -> dict[str, str | None]:
     for each in bodies:
         status = each.get("activityStatus")
         if status and status not in STATUSES.keys() | OTHER_STATUSES:
-            raise invalid(606, f"activityStatus must be one of {', '.join(STATUSES)}, got '{status}'")
+            raise invalid(606, f"activityStatus must be one of {', '.join(STATUSES)}, '{status}' was given")
     tenants: dict[str, str | None] = {}
     for each in bodies:
         name, status = each.get("name") or "", each.get("activityStatus")

@@ -30,7 +30,7 @@ def _stopwords(given: Mapping[str, Any]) -> JsonObject:
     """Return the settings of stop words. Additions that the preset has are dropped."""
     preset: str = given.get("preset") or "en"
     if preset not in STOPWORDS:
-        raise Refusal(f"the stopwords preset must be {' or '.join(STOPWORDS)}, got '{preset}'")
+        raise Refusal(f"the stopwords preset must be {' or '.join(STOPWORDS)}, '{preset}' was given")
     additions: list[str] | None = given.get("additions")
     removals: list[str] | None = given.get("removals")
     if not all((word or "").strip() for word in (additions or []) + (removals or [])):
@@ -48,7 +48,9 @@ def analyzer_settings(given: Any) -> JsonObject:
     }
     for letter in sequence(settings.get("asciiFoldIgnore")):
         if "asciiFold" not in settings or len(unicodedata.normalize("NFC", letter or "")) != 1:
-            raise Refusal(f"asciiFoldIgnore needs asciiFold, and takes single characters, got {excerpt(settings)}")
+            raise Refusal(
+                f"asciiFoldIgnore needs asciiFold, and takes single characters, {excerpt(settings)} was given"
+            )
     return settings
 
 

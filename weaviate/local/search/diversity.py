@@ -22,7 +22,7 @@ def diversify(rows: Sequence[Row], target: str, limit: int, balance: float, *, b
     Rows without the vector `target` keep their places.
     """
     if not 0 <= balance <= 1:
-        raise Refusal(f"MMR balance must be between 0 and 1, got {balance}")
+        raise Refusal(f"MMR balance must be between 0 and 1, {balance} was given")
     by_document = {row.stored.document: row for row in rows}
     found = ((document, row.partition.vector(document, target)) for document, row in by_document.items())
     vectors = {document: vector for document, vector in found if vector}

@@ -73,7 +73,7 @@ def _parse(where: Mapping[str, Any]) -> WhereClause:
             raise Refusal(f"operator {operator} needs operands, and takes no path and no value")
         return WhereClause(operator, tuple(map(_parse, operands)))
     if len(given) != 1:
-        raise Refusal(f"operator {operator} needs exactly one value, got {', '.join(given) or 'none'}")
+        raise Refusal(f"operator {operator} needs exactly one value, {', '.join(given) or 'none'} was given")
     value = where[given[0]]
     if given[0] == "valueGeoRange" and value["distance"]["max"] < 0:
         raise Refusal("distance.max of valueGeoRange must not be negative")
@@ -109,13 +109,13 @@ def _check(clause: WhereClause, collection: Collection, store: Store) -> None:
     element = clause.path[-1]
     if element in IDS | TIMES:
         if clause.kind not in ("text", "string") and not (element in TIMES and clause.kind == "date"):
-            raise Refusal(f"'{element}' needs valueText, got {value_key(clause.kind)}")
+            raise Refusal(f"'{element}' needs valueText, {value_key(clause.kind)} was given")
         return
     measured = measured_property(element)
     definition = definition_at(clause.path, measured or element, collection, store)
     if clause.operator == "IsNull":
         if clause.kind != "boolean":
-            raise Refusal(f"IsNull needs valueBoolean, got {value_key(clause.kind)}")
+            raise Refusal(f"IsNull needs valueBoolean, {value_key(clause.kind)} was given")
     elif measured is not None:
         if clause.kind != "int" or clause.operator not in COMPARISONS or clause.value < 0:
             raise Refusal(f"'{element}' needs a comparison with a valueInt that is not negative")
@@ -204,14 +204,14 @@ class Evaluation:
         if operator in ("And", "ContainsAll"):
             return reduce(set[int].intersection, sorted(results, key=len))
         if operator == "Not" and len(results) > 1:
-            raise Refusal(f"Not takes one operand, got {len(results)}")
+            raise Refusal(f"Not takes one operand, {len(results)} were given")
         union = set[int]().union(*results)
         return union if operator in ("Or", "ContainsAny") else self.partition.documents.keys() - union
 
     def contained(self, clause: WhereClause) -> set[int]:
         """Match any, all or none of a list of values. ContainsAny skips stopwords."""
         if not is_list(clause.value):
-            raise Refusal(f"{clause.operator} needs a list of values, got {excerpt(clause.value)}")
+            raise Refusal(f"{clause.operator} needs a list of values, {excerpt(clause.value)} was given")
         results: list[set[int]] = []
         for value in clause.value:
             try:
@@ -267,7 +267,7 @@ class Evaluation:
             case "LessThan" | "LessThanEqual":
                 return index.between(None, term, with_low=True, with_high=operator.endswith("Equal"))
             case "Like" if not isinstance(term, str | bool):
-                raise Refusal(f"Like needs a text, got {term}")
+                raise Refusal(f"Like needs a text, {term} was given")
             case "Like" if isinstance(term, str) and ("*" in term or "?" in term):
                 prefix = re.split(r"[*?]", term, maxsplit=1)[0]
                 if term == f"{prefix}*":
@@ -385,7 +385,9 @@ def _meters(one: Mapping[str, float], other: Mapping[str, float]) -> float:
 def _single(clause: WhereClause) -> Any:
     """Return a value that must not be a list."""
     if is_list(clause.value):
-        raise Refusal(f"{clause.operator} needs a single value, got {excerpt(clause.value)}: use ContainsAny for lists")
+        raise Refusal(
+            f"{clause.operator} needs a single value, {excerpt(clause.value)} was given: use ContainsAny for lists"
+        )
     return clause.value
 
 

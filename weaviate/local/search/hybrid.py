@@ -54,7 +54,7 @@ def hybrid_argument(argument: Mapping[str, Any]) -> HybridSearch:
     given: float | None = argument.get("alpha")
     alpha = DEFAULT_ALPHA if given is None else given
     if not 0 <= alpha <= 1:
-        raise Refusal(f"alpha must be between 0 and 1, got {alpha}")
+        raise Refusal(f"alpha must be between 0 and 1, {alpha} was given")
     if argument.get("searches") == []:
         raise Refusal("searches of hybrid must not be empty")
     search = (objects(argument.get("searches")) or [{}])[0]

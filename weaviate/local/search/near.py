@@ -57,13 +57,13 @@ def near_argument(arguments: Mapping[str, Any]) -> Near | None:
     if not given:
         return None
     if len(given) > 1:
-        raise Refusal(f"a query takes only one of {', '.join(NEAR)}, got {' and '.join(given)}")
+        raise Refusal(f"a query takes only one of {', '.join(NEAR)}, {' and '.join(given)} were given")
     near = Near(given[0], arguments[given[0]])
     argument, per_target = near.argument, mapping(near.argument.get("vectorPerTarget"))
     if near.kind == "nearVector" and argument.get("vector") is None and argument.get("vectorPerTarget") is None:
         raise Refusal("nearVector needs vector or vectorPerTarget")
     if argument.get("certainty") is not None and argument.get("distance") is not None:
-        raise Refusal(f"{near.kind} takes either certainty or distance, got both")
+        raise Refusal(f"{near.kind} takes either certainty or distance, both were given")
     _weights_of(near.targets, mapping(argument.get("targets")))
     for name, vectors in per_target.items():
         if _is_several(vectors) and len(vectors) != list(near.targets).count(name):
@@ -286,6 +286,6 @@ def _moved(vector: array[float], target: array[float], force: float, sign: int) 
     if len(vector) != len(target):
         raise Refusal(f"can't move a vector with {len(vector)} dimensions to one with {len(target)}")
     if sign > 0 and force > 1:
-        raise Refusal(f"force of moveTo must be between 0 and 1, got {force}")
+        raise Refusal(f"force of moveTo must be between 0 and 1, {force} was given")
     weight = force / 2 * sign
     return float32s([value + weight * (other - value) for value, other in zip(vector, target, strict=True)])

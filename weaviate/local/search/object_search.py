@@ -60,7 +60,7 @@ class ObjectSearch:
         )
         searches = [name for name in ("bm25", "hybrid") if arguments.get(name) is not None]
         if self.near is not None and "bm25" in searches:
-            raise Refusal(f"a query takes either bm25 or {self.near.kind}, got both")
+            raise Refusal(f"a query takes either bm25 or {self.near.kind}, both were given")
         if self.near is None and searches and arguments.get("sort"):
             raise Refusal(f"{searches[0]} can't be used with sort: its results are sorted by score")
         where: Mapping[str, Any] | None = arguments.get("where")
@@ -93,7 +93,7 @@ class ObjectSearch:
         """Return a page of objects: by id, by insertion if there is a filter, or sorted."""
         limit, offset = self.limit(), self.offset
         if offset < 0:
-            raise Refusal(f"offset must not be negative, got {offset}")
+            raise Refusal(f"offset must not be negative, {offset} was given")
         if self.after is not None:
             return self.partition.after(self.after, limit)
         if self.sort_keys:
@@ -136,7 +136,7 @@ class ObjectSearch:
         if not argument.get("query"):
             raise Refusal("bm25 needs a query")
         if self.offset < 0:
-            raise Refusal(f"offset must not be negative, got {self.offset}")
+            raise Refusal(f"offset must not be negative, {self.offset} was given")
         limit = self.limit()
         ranking = self.ranking(argument["query"], argument, argument.get("searchOperator"))
         found = self.cut(self.ranked(ranking, self.offset + limit))[self.offset :]

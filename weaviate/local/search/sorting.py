@@ -42,7 +42,7 @@ def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]
 def _key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObject], Any] | None:
     """Return the key for one path, None if its values have no order."""
     if len(path) != 1:
-        raise Refusal(f"the path to sort by must be one property, got {excerpt(path)}")
+        raise Refusal(f"the path to sort by must be one property, {excerpt(path)} was given")
     name = path[0]
     if name in METADATA:
         return METADATA[name]
