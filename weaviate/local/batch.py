@@ -31,6 +31,8 @@ if TYPE_CHECKING:
     from weaviate.local.vectorizer import Draft
 
 Body = dict[str, Any]
+# The zero value of Go's time, the year 1, in milliseconds:
+# https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_batch_objects.go#L237
 ZERO_TIME = -62135596800000
 """The deletion time that the server always shows."""
 
@@ -241,7 +243,8 @@ def delete_objects(server: Server, request: LocalRequest) -> LocalResponse:
     if not dry_run:
         for id in writable:
             server.store.remove(collection, request.tenant, id)
-    # The server shows each read-only shard as a failed object, whatever the filter finds.
+    # The server shows each read-only shard as a failed object, whatever the filter finds:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L34-L38
     shards = [{"status": "DRYRUN"} if dry_run else _result(READ_ONLY)] * [*partition.shards.values()].count(CLOSED)
     status = "DRYRUN" if dry_run else "SUCCESS"
     shown = [] if dry_run and output == "minimal" else shards

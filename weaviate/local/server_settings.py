@@ -69,6 +69,8 @@ class Settings:
 
 def _is_enabled(environ: Mapping[str, str], name: str) -> bool:
     """Return True if a variable is on. The server takes unknown values for off."""
+    # "yes" is not among the words that the server knows:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/config/helpers.go#L16-L23
     return environ.get(name, "").lower() in ("on", "enabled", "1", "true")
 
 

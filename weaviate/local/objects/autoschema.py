@@ -41,6 +41,8 @@ def ensure(server: Server, class_name: str, values: Mapping[str, Any], *, may_cr
         except Refusal as refusal:
             raise Refusal(f"{class_name}.{name}: {refusal.message}") from refusal
     if collection is None:
+        # The server calls a class a property here:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L153
         document = {"class": class_name, "description": _description("property"), "properties": new}
         return store.create_class(classes.complete(document, server))
     _extend_objects(store, collection, values)
@@ -90,6 +92,8 @@ def _type_of(value: Any, store: Store, *, nested: bool) -> list[str]:
     if is_list(value):
         return _list_type(value, store, nested=nested) if value else ["text[]"]
     if is_object(value):
+        # With any third key, the server sees a nested object:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L409-L410
         if not nested and value.keys() == {"latitude", "longitude"} and None not in value.values():
             return ["geoCoordinates"]
         if not nested and value.get("input") is not None and value.keys() <= {"input", "defaultCountry"}:

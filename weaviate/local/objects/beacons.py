@@ -88,6 +88,8 @@ def _split(beacon: str) -> tuple[str, list[str]]:
 
 def classed(target: BeaconTarget, definition: Mapping[str, Any]) -> BeaconTarget:
     """Return a target with its class, if the property refers to only one."""
+    # The server completes such a beacon before it stores it:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/references.go#L29-L35
     if target.class_name or len(definition["dataType"]) > 1:
         return target
     return BeaconTarget(target.host, definition["dataType"][0], target.id)

@@ -70,6 +70,8 @@ def list_objects(server: Server, request: LocalRequest) -> LocalResponse:
         collection = or_404(server.store.find(name))
         page = [(collection, stored) for stored in _page_of(server, collection, request, offset, limit)]
     elif request.query.get("after"):
+        # The server has status 500 for this mistake:
+        # "listing" in tests/local/recordings/objects.json
         raise Refusal("after needs a class: set the query parameter class", 500)
     else:
         every = (
@@ -176,6 +178,8 @@ def update(server: Server, request: LocalRequest) -> LocalResponse:
     if request.body is None:
         raise empty(400)
     request.check_consistency()
+    # The path wins: the server ignores another class and id in the body:
+    # "merging" in tests/local/recordings/objects.json
     body: dict[str, Any] = {**request.body, "class": request.path.get("className") or request.body.get("class")}
     if not body["class"]:
         raise Refusal("the object has no class")
@@ -204,6 +208,8 @@ def delete(server: Server, request: LocalRequest) -> LocalResponse:
     id = check_id(request.path["id"])
     request.check_consistency()
     if "className" in request.path:
+        # The server has status 500 for an unknown class here, and 404 for GET:
+        # "an object's life" in tests/local/recordings/objects.json
         collection = server.store.require(request.path["className"], 500)
     else:
         collection, _ = _find_object(server, request)

@@ -32,6 +32,8 @@ def check_id(id: str | None) -> str:
         return ""
     if not UUID.fullmatch(id):
         raise invalid(601, f"the id must be a UUID, '{id}' was given")
+    # The server also takes ids in upper case and without hyphens:
+    # "an object's life" in tests/local/recordings/objects.json
     digits = id.replace("-", "").lower()
     return f"{digits[:8]}-{digits[8:12]}-{digits[12:16]}-{digits[16:20]}-{digits[20:]}"
 

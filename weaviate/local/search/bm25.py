@@ -59,6 +59,8 @@ def keywords(
 
 def _weighted(given: str) -> tuple[str, float]:
     """Split `title^2` into name and weight. A weight that is no number is 0, as on the server."""
+    # The server drops the error of parsing the number:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/bm25_searcher.go#L302-L303
     name, *weights = given.split("^")
     try:
         return name, float(weights[0]) if weights else 1.0
@@ -114,6 +116,8 @@ class Ranking:
     def rarity(self, query: TokenizedQuery, word: str) -> float:
         """Return the inverse document frequency of a word, from the mean over the properties that have it."""
         counts = [len(index.postings[word]) for index in query.indexes if word in index.postings]
+        # The server divides integers, so the mean is rounded down:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/bm25_searcher_block.go#L202
         frequency = sum(counts) // len(counts) if counts else 0
         return log(1 + (len(self.partition.documents) - frequency + 0.5) / (frequency + 0.5))
 
@@ -136,6 +140,8 @@ class Ranking:
 
     def average_length(self, index: TextIndex) -> float:
         """Return the mean length of a property's texts. Deleted texts count, as on the server."""
+        # The server's scores depend on texts that were replaced or deleted:
+        # "changed texts" in tests/local/recordings/searches.json
         documents, tokens = self.partition.left.get(index.name, (0, 0))
         documents += len(index.lengths)
         return (index.total + tokens) / documents if documents else 0.0

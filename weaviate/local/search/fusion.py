@@ -12,6 +12,8 @@ from weaviate.local.storage.columns import float32s
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
+# The server compares the square of the difference with 1e-14:
+# https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid/hybrid_fusion.go#L70-L75
 CLOSE = 1e-7
 """Scores that differ by less are equal, as on the server."""
 RANK_OFFSET = 60
@@ -46,8 +48,12 @@ def fuse(lists: Sequence[Results], id_of: Callable[[int], str], *, ranked: bool)
         best, worst = results.scores[0][1], results.scores[-1][1]
         for position, (document, score) in enumerate(results.scores):
             if ranked:
+                # Ranks count from 0, and the offset is no setting:
+                # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid/hybrid_fusion.go#L31
                 share = 1 / (RANK_OFFSET + position)
             else:
+                # If all scores are equal, each result gets the whole weight:
+                # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid/hybrid_fusion.go#L133-L134
                 share = (score - worst) / (best - worst) if best != worst else 1.0
             contribution = single(results.weight * share)
             each = found.setdefault(document, Fused(document))
@@ -94,6 +100,8 @@ def autocut(values: Sequence[float], jumps: int) -> int:
     found = 0
     for position in range(1, len(heights)):
         before = heights[position - 1]
+        # The last value has no next one, so the server compares it with the two before it:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/autocut/autocut.go#L34-L35
         after = heights[position + 1] if position < last else heights[position - 2] if position > 1 else before
         if heights[position] > before and heights[position] > after:
             found += 1

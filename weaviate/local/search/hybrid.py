@@ -14,6 +14,8 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
 DEFAULT_ALPHA = 0.75
+# The server has this as a setting. Fused scores depend on it:
+# https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer_hybrid.go#L90-L91
 DEPTH = 100
 """The least number of results of each search that are fused."""
 

@@ -26,8 +26,12 @@ METADATA: Mapping[str, Callable[[StoredObject], Any]] = {
     "_lastUpdateTimeUnix": lambda stored: stored.updated,
 }
 COMPARED: Mapping[str, Callable[[Any], Any]] = {
+    # The server ignores case:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/basic_comparators.go#L76
     "text": str.lower,
     "date": nanoseconds,
+    # It compares these as pairs of numbers, the longitude first:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/comparable_value_extractor.go#L200-L206
     "geoCoordinates": lambda value: (value["longitude"], value["latitude"]),
     "phoneNumber": lambda value: (value["countryCode"], value["national"]),
 }
@@ -35,6 +39,8 @@ COMPARED: Mapping[str, Callable[[Any], Any]] = {
 
 def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]]) -> list[Key]:
     """Return the keys for some paths and orders. Properties without an order have none."""
+    # An unknown order is no error on the server:
+    # "listing" in tests/local/recordings/objects.json
     keys = [(_key_of(collection, path), order == "desc") for path, order in wanted]
     return [(key, descending) for key, descending in keys if key is not None]
 

@@ -187,6 +187,8 @@ class Store:
         if previous is not None:
             if not new_creation_time:
                 stored.created = previous.created
+            # The server keeps the document id only then, and that id orders equal results:
+            # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_put.go#L649-L677
             if partition.vectors(previous.document) == vectors and all(
                 previous.properties.get(name) == properties.get(name) for name in collection.geo_properties
             ):
