@@ -20,7 +20,7 @@ def stopword_settings(given: Mapping[str, Any]) -> JsonObject:
     presets = mapping(given.get("stopwordPresets"))
     for name, words in presets.items():
         if not words or not all((word or "").strip() for word in (name, *words)):
-            raise Refusal(f"a stopword preset needs a name and words that are not empty, got {excerpt({name: words})}")
+            raise Refusal(f"a stopword preset needs a name and no empty words, {excerpt({name: words})} was given")
     return {"stopwords": _stopwords(mapping(given.get("stopwords")))} | (
         {"stopwordPresets": presets} if presets else {}
     )
