@@ -109,7 +109,7 @@ class CheckpointKeeper:
     def create(self, catalog: Catalog) -> Flow[None]:
         """Store the first checkpoint."""
         name = self._class_name
-        if name not in catalog.classes:
+        if name not in catalog.classes or (yield from schema_calls.delete_if_half_created(name, catalog)):
             text = {"dataType": ["text"], "indexFilterable": False, "indexSearchable": False}
             properties = [{"name": "owner", **text}, {"name": "state", **text}]
             yield from schema_calls.create_class(

@@ -86,8 +86,9 @@ class ClassReplacement:
 
     def _create_copy(self, wanted: WantedClass) -> Flow[None]:
         """Create the copy unless it exists. If the server does not take its definition, nothing is left behind."""
-        order = self._order
-        is_new = order.copy not in (yield from schema_calls.read_catalog(self._version)).classes
+        order, catalog = self._order, (yield from schema_calls.read_catalog(self._version))
+        is_deleted = yield from schema_calls.delete_if_half_created(order.copy, catalog)
+        is_new = is_deleted or order.copy not in catalog.classes
         try:
             if is_new:
                 yield from schema_calls.create_class(order.definition)

@@ -32,7 +32,9 @@ _TENANTS_PER_SECOND = 5
 _FIXED_SECONDS = 10
 
 
-def with_effects(plan: ClassPlan, order: CopyOrder, stored: JsonObject, tenants: Mapping[str, str]) -> ClassPlan:
+def with_effects(
+    plan: ClassPlan, order: CopyOrder, stored: JsonObject, tenants: Mapping[str, str], *, is_cluster: bool
+) -> ClassPlan:
     """Return the plan of a copy with its times and effects. `tenants` has the status of each."""
     fixed = _FIXED_SECONDS + len(tenants) // _TENANTS_PER_SECOND
     refill_seconds = fixed + plan.objects // _REFILLED_PER_SECOND
@@ -49,6 +51,12 @@ def with_effects(plan: ClassPlan, order: CopyOrder, stored: JsonObject, tenants:
         *_of_vectors(order),
         *(_of_tenants(order, tenants) if has_tenants(stored) else ()),
     ]
+    if is_cluster and order.name == order.source:
+        unless = "" if order.refills else ", unless auto-schema is off"
+        effects.append(
+            f"With several nodes, pause all programs that write to {order.name}{unless}. Nodes retry refused writes "
+            "among each other. If a class with this name exists again by then, they are acknowledged and lost."
+        )
     if replication_factor(stored) > 1:
         effects.append("Objects are read from one replica: all nodes must be up and in sync. They are written to all.")
     offloaded = [
@@ -84,7 +92,7 @@ def _of_refill(order: CopyOrder, seconds: int) -> Iterator[str]:
     yield (
         "Pause programs that delete or overwrite objects for that time. The server acknowledges the delete of an "
         "object that is not back yet, and it comes back. A write at the instant when its object comes back can be "
-        "lost. New objects are safe."
+        "lost."
     )
 
 

@@ -27,6 +27,9 @@ if TYPE_CHECKING:
 _ATTEMPTS = 50
 _RETRY_SECONDS = 0.002
 
+_SETTLE_SECONDS = 0.05
+"""The time for writes that the server has begun. It is short, because queries find nothing meanwhile."""
+
 
 class NameSwitch:
     """Switches a name from the source to its successor."""
@@ -61,6 +64,8 @@ class NameSwitch:
         order, refusal = self._order, None
         for _ in range(_ATTEMPTS):
             catalog = yield from self._steps(schema_calls.read_catalog(self._version))
+            if (yield from self._steps(schema_calls.delete_if_half_created(order.name, catalog))):
+                continue
             found = catalog.classes.get(order.name)
             if found is not None and found.get("description") != REFILL_MARK:
                 yield from self._remove_stray(found, is_hidden=order.name in catalog.aliases)
@@ -131,10 +136,9 @@ class NameSwitch:
                 f"another program has created {order.name} during the switch. The old objects are safe in "
                 f"{order.copy}: export what {order.name} has, delete it, and apply the schema again"
             )
-        shards = yield from schema_calls.read_shards(stray["class"])
-        yield from schema_calls.set_shards(order.name, shards, "READONLY")
+        shards = yield from self._stop_writes(stray)
         rescued: dict[str, JsonObject] = {}
-        while True:  # writes that the server has begun still arrive
+        while True:
             yield from self._keeper.check()
             stray = (yield from schema_calls.read_class(stray["class"])) | {"class": stray["class"]}
             copy = yield from adopt_properties(stray, order)
@@ -150,6 +154,19 @@ class NameSwitch:
                     {(None, uuid): reason for uuid, reason in failed.items()},
                 )
             rescued = objects
+
+    def _stop_writes(self, stray: JsonObject) -> Flow[list[str]]:
+        """Make a stray class read-only, wait until its node says so, and return its shards."""
+        for _ in range(_ATTEMPTS):
+            shards = yield from schema_calls.read_shards(stray["class"])
+            if set(shards.values()) == {"READONLY"}:
+                return list(shards)
+            yield from schema_calls.set_shards(self._order.name, shards, "READONLY")
+            yield Pause(_SETTLE_SECONDS)
+        raise MigrationError(
+            f"auto-schema has created {self._order.name} during the switch, and it does not become read-only. The old "
+            f"objects are safe in {self._order.copy}: check that all nodes are up, then apply the schema again"
+        )
 
     def _merge(self, objects: dict[str, JsonObject], stray: JsonObject, copy: JsonObject) -> Flow[dict[str, str]]:
         order, target = self._order, ObjectAccess(copy, None)

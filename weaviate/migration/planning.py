@@ -54,7 +54,8 @@ def read_plan(connection: BaseConnection, classes: Sequence[WantedClass]) -> Flo
             tenants = yield from schema_calls.read_tenants(stored)
             active = [name for name, status in tenants.items() if status == "HOT"]
             objects = yield from _count(connection, stored, active)
-            plan = with_effects(replace(plan, objects=objects), plan.order, stored, tenants)
+            is_cluster = yield from schema_calls.may_have_several_nodes()
+            plan = with_effects(replace(plan, objects=objects), plan.order, stored, tenants, is_cluster=is_cluster)
         if plan.changes or plan.obstacles:
             plans.append(plan)
     return MigrationPlan(tuple(plans))

@@ -8,17 +8,21 @@ from typing import TYPE_CHECKING
 from weaviate.arguments import release_numbers
 from weaviate.class_parts import creatable, has_tenants, section, without_named_vectors
 from weaviate.connect import operations
+from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_list, decode_object, expect, expect_success
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
     from weaviate.connect.flow import Flow
+    from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
 FIRST_WITH_ALIASES = (1, 32)
 
 _TENANTS_PER_REQUEST = 100
+_NO_INDEX = "non-existing index"
+_INDEX_PAUSES = (0.02, 0.1, 0.5, 2.0, 5.0)
 
 
 @dataclass(frozen=True)
@@ -94,8 +98,39 @@ def delete_alias(alias: str) -> Flow[None]:
 
 def read_shards(name: str) -> Flow[dict[str, str]]:
     """Return the status of each shard. All tenants must be active."""
-    response = yield operations.schema_objects_shards_get.build(name)
+    response = yield from _ask_for_shards(name)
     return {item["name"]: item["status"] for item in decode_list(response, f"Get shards of class {name}")}
+
+
+def delete_if_half_created(name: str, catalog: Catalog) -> Flow[bool]:
+    """Delete a class that has no index, and return True if there was one. It has no objects, and takes none.
+
+    Servers before 1.25 leave such a class if the client goes away while they create it.
+    """
+    if catalog.version >= (1, 25) or name not in catalog.classes:
+        return False
+    if _NO_INDEX not in (yield from _ask_for_shards(name)).text:
+        return False
+    yield from delete_class(name)
+    return True
+
+
+def _ask_for_shards(name: str) -> Flow[Response]:
+    """Wait for the index of a class, which is listed in the schema before it has one."""
+    request = operations.schema_objects_shards_get.build(name)
+    response = yield request
+    for seconds in _INDEX_PAUSES:
+        if _NO_INDEX not in response.text:
+            break
+        yield Pause(seconds)
+        response = yield request
+    return response
+
+
+def may_have_several_nodes() -> Flow[bool]:
+    """Return False if the server is known to be a single node."""
+    response = yield operations.nodes_get.build(output="minimal")
+    return response.status_code != 200 or len(decode_object(response, "Get nodes").get("nodes") or ()) != 1
 
 
 def set_shards(name: str, shards: Iterable[str], status: str) -> Flow[None]:

@@ -239,3 +239,39 @@ def test_another_schema_can_be_applied_after_a_crash_at_any_write():
         assert scene.objects() == {ONE: ({"words": "1"}, [1.0]), TWO: ({"words": "2"}, [2.0])}, number
         assert len(scene.client.schema.get()["classes"]) == 1, number
         assert scene.put(THREE, 3), number
+
+
+class OldServer(LocalTransport):
+    """Weaviate 1.24, whose client crashes while a class is created: the class is listed, but has no index."""
+
+    name, is_broken, has_crashed = "", False, False
+
+    def send(self, request, deadline):
+        is_named = f'"class":"{self.name}"'.encode() in (request.content or b"")
+        if request.target == "/v1/meta":
+            return Response(200, {}, b'{"version": "1.24.26"}')
+        if self.is_broken and (is_named or request.target == f"/v1/schema/{self.name}/shards"):
+            return Response(500, {}, b'{"error": [{"message": "non-existing index"}]}')
+        response = super().send(request, deadline)
+        if request.method == "DELETE" and request.target == f"/v1/schema/{self.name}" and self.has_crashed:
+            self.is_broken = False
+        if request.target == "/v1/schema" and is_named and response.status_code == 200 and not self.has_crashed:
+            self.is_broken = True
+            raise Crash
+        return response
+
+
+@pytest.mark.parametrize("name", ["Article_migration", "Article_v2", "Article"])
+def test_a_class_that_a_crash_left_without_an_index_is_created_again(name, monkeypatch):
+    monkeypatch.setattr("weaviate.migration.schema_calls._INDEX_PAUSES", [0])
+    server = OldServer()
+    client = weaviate.Client(":memory:", transport=server)
+    client.data_object.create({"words": "1"}, "Article")
+    server.name = name
+    with pytest.raises(Crash):
+        client.schema.apply(WANTED)
+    server.has_crashed = True
+
+    client.schema.apply(WANTED)
+
+    assert [item["properties"] for item in client.data_object.iterate("Article")] == [{"words": 1}]

@@ -3,7 +3,9 @@
 import pytest
 
 import weaviate
+from weaviate.connect.transport import Response
 from weaviate.exceptions import MigrationError
+from weaviate.local import LocalTransport
 
 KEY = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 
@@ -97,6 +99,19 @@ def test_what_a_setting_takes(settings, takes):
 
     assert [change.takes for each in plan.classes for change in each.changes] == takes
     assert not client.schema.diff(article(**settings))
+
+
+@pytest.mark.parametrize(("nodes", "is_warned"), [(b"[{}]", False), (b"[{}, {}]", True)])
+def test_the_plan_for_a_cluster_asks_to_pause_writers(nodes, is_warned):
+    class Cluster(LocalTransport):
+        def send(self, request, deadline):
+            is_nodes = request.target.startswith("/v1/nodes")
+            return Response(200, {}, b'{"nodes": %s}' % nodes) if is_nodes else super().send(request, deadline)
+
+    client = weaviate.Client(":memory:", transport=Cluster())
+    client.schema.create_class(article())
+
+    assert ("pause all programs" in str(client.schema.diff(article(vectorIndexType="flat")))) == is_warned
 
 
 def test_nested_properties_are_renamed_converted_dropped_and_kept():
