@@ -26,7 +26,10 @@ _ADVICE = (
         ),
     ),
     (r"without vectorizer", "Classes without a vectorizer need the vector too: with_hybrid(query, vector=[...])"),
-    (r"Unknown argument .tenant\b|but request was with tenant", "The class has no tenants: leave the tenant out"),
+    (
+        r"Unknown argument .tenant\b|but request was with tenant|but the request has the tenant",
+        "The class has no tenants: leave the tenant out",
+    ),
     (
         r"request was without tenant|the request needs a tenant",
         'Name the tenant: with_tenant("name") in a query, tenant="name" in other calls',
