@@ -2,7 +2,9 @@
 
 import socket
 import struct
+import subprocess
 import sys
+from dataclasses import replace
 from math import inf, nan
 
 import grpc
@@ -13,6 +15,7 @@ from weaviate.connect.protobuf import decode, encode
 from weaviate.local import HashingVectorizer, serve
 
 from .conftest import exchange_with, prop, uid
+from .processes import environment
 
 KEYS = {"AUTHENTICATION_APIKEY_ENABLED": "true", "AUTHENTICATION_APIKEY_ALLOWED_KEYS": "right"}
 FOLDING = {"class": "Place", "properties": [prop("name", "text", textAnalyzer={"asciiFold": True})]}
@@ -46,6 +49,21 @@ def test_all_calls_but_the_health_check_need_the_key():
         for metadata in ({}, {"authorization": "Bearer wrong"}):
             with pytest.raises(grpc.RpcError, match="unauthorized"):
                 call(server, "Search", {"collection": "Article"}, **metadata)
+
+
+def test_the_gateway_passes_on_calls_with_their_key():
+    with serve(grpc_port=None, env=KEYS) as upstream:
+        command = [sys.executable, "-m", "weaviate.gateway", "--upstream", upstream.url, "--port=0", "--grpc-port=0"]
+        with subprocess.Popen(command, stdout=subprocess.PIPE, env=environment(), text=True) as process:
+            try:
+                gateway = replace(upstream, grpc_port=int(process.stdout.readline().split()[-1]))
+                stored = call(gateway, "BatchObjects", {"objects": [article(1)]}, authorization="Bearer right")
+                with pytest.raises(grpc.RpcError, match="unauthorized"):
+                    call(gateway, "Search", {"collection": "Article"})
+            finally:
+                process.kill()
+
+    assert stored["errors"] == []
 
 
 def year(**value):

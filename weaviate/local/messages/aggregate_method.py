@@ -73,7 +73,8 @@ def _figures_of(statistics: Statistics, asked: JsonObject) -> JsonObject:
     if kind not in FIGURES:
         raise Refusal(f"can't aggregate '{definition['name']}': its data type is {definition['dataType'][0]}")
     names = [name for name in FIGURES[kind] if asked.get(name) or kind not in ("int", "number", "date")]
-    figures = {name: statistics.figure(name) for name in ("type", *names)}
+    figures = {name: statistics.figure(name) for name in names}
+    figures["type"] = statistics.figure("type") if asked.get("type") else ""
     if kind == "int":
         whole = ("sum", "mode", "minimum", "maximum")
         figures |= {name: int64(figures[name]) for name in whole if figures.get(name) is not None}
