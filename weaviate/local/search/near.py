@@ -42,9 +42,10 @@ class Near:
 
     @property
     def targets(self) -> Sequence[str]:
-        """The target vectors that the argument names."""
+        """The target vectors that the argument names, or the only one that it has a vector for."""
         combined = mapping(self.argument.get("targets"))
-        return combined.get("targetVectors") or self.argument.get("targetVectors") or ()
+        given = list(mapping(self.argument.get("vectorPerTarget")))
+        return combined.get("targetVectors") or self.argument.get("targetVectors") or (given if len(given) == 1 else ())
 
     def with_first_target(self) -> Near:
         """Search only the first target vector, as aggregates do."""
