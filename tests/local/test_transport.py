@@ -70,7 +70,7 @@ transport.send(Request("POST", "/v1/graphql", (), b'{"query":"{Get{A{_additional
     [
         ("import weaviate.local", {"orjson", "graphql", "numpy", "sqlite3", "weaviate.local.server"}),
         (TRANSPORT, {"graphql", "numpy", "sqlite3", "httpcore2", "weaviate.local.routes"}),
-        (TRANSPORT + OBJECT, {"graphql", "numpy", "sqlite3", "httpcore2", "weaviate.local.search.filtering"}),
+        (TRANSPORT + OBJECT, {"graphql", "numpy", "sqlite3", "httpcore2", "weaviate.local.messages"}),
         (TRANSPORT + OBJECT + QUERY, {"numpy", "sqlite3", "httpcore2"}),
     ],
     ids=["import", "transport", "object", "query"],

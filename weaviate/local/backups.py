@@ -19,13 +19,13 @@ from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, sequence
 from weaviate.local.meta import VERSION
 from weaviate.local.objects.property_values import date_text
-from weaviate.local.storage.sqlite import open_store
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
     from weaviate.local.exchange import LocalRequest
     from weaviate.local.server import Server
+    from weaviate.local.storage.store import Store
 
 BACKUP, RESTORE, CLASSES = "backup_config.json", "restore_config.json", "classes.db"
 GIGABYTE = 2**30
@@ -43,7 +43,7 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
     try:
         shutil.rmtree(folder, ignore_errors=True)  # of a backup that was interrupted
         folder.mkdir(parents=True)
-        copy = open_store(str(folder / CLASSES), server.store.now)
+        copy = _open_copy(server, folder)
         try:
             for name in classes:
                 copy.adopt(server.store.collections[name])
@@ -64,7 +64,7 @@ def restore(server: Server, request: LocalRequest) -> LocalResponse:
     folder = _backup_folder(server, request, request.path["id"])
     classes = _choose_classes(mapping(request.body), _read(folder / BACKUP)["classes"])
     try:
-        copy = open_store(str(folder / CLASSES), server.store.now)
+        copy = _open_copy(server, folder)
         copy.journal.close()
         existing = [name for name in classes if name in server.store.collections]
         error = f"these classes already exist: {', '.join(existing)}" if existing else ""
@@ -75,6 +75,12 @@ def restore(server: Server, request: LocalRequest) -> LocalResponse:
         error = failure.message
     _write(folder / RESTORE, {"status": "FAILED", "error": error} if error else {"status": "SUCCESS"})
     return LocalResponse(200, {**_show(folder), "classes": classes, "status": "STARTED"})
+
+
+def _open_copy(server: Server, folder: Path) -> Store:
+    from weaviate.local.storage.sqlite import open_store  # data in memory need no sqlite3
+
+    return open_store(str(folder / CLASSES), server.store.now)
 
 
 def _choose_classes(body: Mapping[str, Any], existing: Iterable[str]) -> list[str]:

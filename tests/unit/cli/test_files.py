@@ -205,7 +205,7 @@ def test_ctrl_c_while_the_server_does_not_answer(tmp_path: Path) -> None:
     server, is_sent, is_over = Server(), threading.Event(), threading.Event()
 
     def respond(request: Request) -> Response:
-        if request.target.startswith("/v1/batch"):
+        if request.target.endswith("/BatchObjects"):
             is_sent.set()
             is_over.wait()
         return server.respond(request)
