@@ -144,14 +144,14 @@ def wrong_objects(client, load, done):
 
 
 def apply_with_kills(command, client, options):
-    """Run the command until it ends. A third of the kills each wait for the read-only time and for the switch."""
+    """Run the command until it ends. Kills are spread over copy, read-only time, switch, and what follows."""
     random, moments = Random(options.seed), []
     for number in range(options.kills):
-        part = 3 * number // options.kills
+        part = 4 * number // options.kills
         with subprocess.Popen(command, stdout=subprocess.DEVNULL) as process:
             before = checkpoint(client).get("owner")
             while process.poll() is None and not has_reached(checkpoint(client), before, part):
-                time.sleep(0.02 if part == 2 else 0.1)
+                time.sleep(0.02 if part >= 2 else 0.1)
             is_brief = checkpoint(client).get("phase") in {"switch", "clean up"}
             with suppress(subprocess.TimeoutExpired):
                 process.wait(random.uniform(0, 0.02 if is_brief else options.count / (20_000 if part else 10_000)))
@@ -174,16 +174,17 @@ def checkpoint(client):
 
 def has_reached(state, old_owner, part):
     is_running = state.get("owner", old_owner) != old_owner
-    return is_running and [True, state["is_read_only"], state["phase"] != "copy"][part]
+    return is_running and [True, state["is_read_only"], state["phase"] != "copy", state["is_source_gone"]][part]
 
 
 def migrate(client, load, done, folder):
     """Apply the last of the changes under load, print what happened, and return True if all is as promised."""
     name, options, file = done[-1], load.options, folder / "wanted.json"
-    file.write_text(json.dumps({"class": "Article", **CHANGES[name]}))
+    is_combined = options.together and name == "vectorizer" and "properties" in done
+    file.write_text(json.dumps({"class": "Article", "properties": PROPERTIES if is_combined else [], **CHANGES[name]}))
     command = [sys.executable, "-m", "weaviate", "schema", "apply", str(file), "--url", load.url, "--yes"]
     arguments = {}
-    if name == "properties":
+    if name == "properties" or is_combined:
         command += ["--rename", "Article.title=headline", "--drop", "Article.subtitle"]
         arguments = {"rename": {"Article.title": "headline"}, "drop": ["Article.subtitle"]}
     (plan,), started, kills = client.schema.diff(file, **arguments).classes, time.monotonic(), []
@@ -237,6 +238,7 @@ def main():
     parser.add_argument("version", help='a server version such as 1.39, or "local"')
     parser.add_argument("count", type=int, nargs="?", default=100_000, help="the number of objects")
     parser.add_argument("--changes", nargs="+", choices=list(CHANGES), default=list(CHANGES))
+    parser.add_argument("--together", action="store_true", help="change the properties along with the vectorizer")
     parser.add_argument("--kills", type=int, default=0, help="how often the last change gets SIGKILL")
     parser.add_argument("--rate", type=float, default=20, help="the most writes and reads per second")
     parser.add_argument("--referenced", action="store_true", help="let another class refer to it, so it is refilled")
@@ -252,7 +254,11 @@ def main():
     ):
         fill(client, options)
         load = Load(url, options)
-        results = [migrate(client, load, names[: index + 1], Path(folder)) for index in range(len(names))]
+        results = [
+            migrate(client, load, names[: index + 1], Path(folder))
+            for index, name in enumerate(names)
+            if not (options.together and name == "properties" != names[-1])
+        ]
     sys.exit(0 if all(results) else 1)
 
 
