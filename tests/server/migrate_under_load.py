@@ -6,7 +6,7 @@ VERSION is that of a real server, or "local". `weaviate schema apply` runs in it
 changes. Takes some minutes for each.
 
 Servers acknowledge the delete of a missing object, so a plan asks to pause deletes while objects are missing. The writer
-deletes only objects that it finds. With --blind-deletes it does not look, and the objects that come back are counted.
+deletes only objects that are back. With --blind-deletes it deletes any, and those that come back are counted.
 """
 
 from __future__ import annotations
@@ -19,6 +19,7 @@ import sys
 import tempfile
 import threading
 import time
+from collections import defaultdict
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
@@ -63,6 +64,7 @@ class Load:
         self.last_uuid = max(self.states)  # it is refilled last, and never written
         self.uuids = [uuid for uuid in self.states if uuid != self.last_uuid]
         self.number = options.count
+        self.written_early, self.history = set(), defaultdict(list)
         self.random = Random(options.seed)
 
     @contextmanager
@@ -94,9 +96,13 @@ class Load:
         self.number += 1
         kind = self.random.choice(["create", "batch", "update", "delete"])
         uuid = generate_uuid5(self.number) if kind == "create" else self.random.choice(self.uuids)
-        looks = kind == "update" or (kind == "delete" and not self.options.blind_deletes)
-        if looks and not client.data_object.exists(uuid, class_name="Article"):
+        is_missing = kind != "create" and not client.data_object.exists(uuid, class_name="Article")
+        if is_missing and kind == "batch":
+            self.written_early.add(uuid)
+        is_unsafe = kind == "delete" and (is_missing or uuid in self.written_early)
+        if (is_unsafe and not self.options.blind_deletes) or (kind == "update" and is_missing):
             return None
+        self.history[uuid].append(f"{time.strftime('%X')} {kind}{' while missing' * is_missing}")
         state = None if kind == "delete" else self.number
         self.states.setdefault(uuid, {None}).add(state)  # a write that fails may have happened
         properties, vector = {"body": f"text {state}"}, given_vector(self.number) if self.with_vectors else None
@@ -200,6 +206,9 @@ def migrate(client, load, done, folder):
     print("  " + ", ".join(f"{kind} {len(uuids)}" for kind, uuids in wrong.items()))
     print(f"  reads failed for {reads:.2f} s (plan: {plan.unavailable_seconds})", end=", ")
     print(f"writes for {writes:.1f} s (plan: {plan.read_only_seconds}); {len(kills)} kills {kills}", flush=True)
+    for kind, uuids in wrong.items():
+        for uuid in uuids[:20]:
+            print(f"  {kind}: {uuid} after {', '.join(load.history[uuid])}", flush=True)
     is_in_time = kills or reads <= max(plan.unavailable_seconds, 1)
     return is_in_time and not any(wrong.values()) and not client.schema.diff(file, **arguments)
 
