@@ -117,7 +117,7 @@ def test_objects_are_those_of_iterate(client, make_class, where, has_references)
 @pytest.mark.filterwarnings("ignore:The property .* has the integer")
 @pytest.mark.parametrize("where", [None, EVERYTHING], ids=["all", "filter"])
 @pytest.mark.parametrize("inner_type", ["text", "blob"])
-def test_unusual_values_are_those_of_iterate_on_every_page(client, make_class, where, inner_type):
+def test_unusual_values_are_those_of_iterate_on_every_page(client, back_end, make_class, where, inner_type):
     nested = [{"name": "Content", "dataType": [inner_type]}, {"name": "tags", "dataType": ["text[]"]}]
     name = make_class(*properties(), {"name": "file", "dataType": ["object"], "nestedProperties": nested})
     unusual = [
@@ -128,7 +128,8 @@ def test_unusual_values_are_those_of_iterate_on_every_page(client, make_class, w
         {"words": 2**63 - 1},
         {"sizes": [2**62, 2**63 - 1]},
         {"part": {"size": 2**63 - 1}},
-        {"call": {"input": "123", "defaultCountry": "de"}},
+        # The REST API of local mode has `"valid": false` in an invalid number. That of a real server leaves it out.
+        {"call": {"input": "030 123456" if back_end.name.startswith("http") else "123", "defaultCountry": "de"}},
         {"file": {"Content": "aGFsbG8=", "tags": []}},
         {"file": {}},
     ]
