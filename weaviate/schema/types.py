@@ -5,12 +5,18 @@ from typing import TypeAlias
 from weaviate_rest import definitions
 
 ClassDefinition: TypeAlias = definitions.ClassDefinition
+InvertedIndexConfig: TypeAlias = definitions.InvertedIndexConfig
+MultiTenancyConfig: TypeAlias = definitions.MultiTenancyConfig
+NestedPropertyDefinition: TypeAlias = definitions.NestedPropertyDefinition
+PropertyDefinition: TypeAlias = definitions.PropertyDefinition
+ReplicationConfig: TypeAlias = definitions.ReplicationConfig
+VectorConfig: TypeAlias = definitions.VectorConfig
 
-CLASS_KEYS = frozenset(definitions.ClassDefinition.__annotations__)
-PROPERTY_KEYS = frozenset(definitions.PropertyDefinition.__annotations__)
-NESTED_PROPERTY_KEYS = frozenset(definitions.NestedPropertyDefinition.__annotations__)
+CLASS_KEYS = frozenset(ClassDefinition.__annotations__)
+PROPERTY_KEYS = frozenset(PropertyDefinition.__annotations__)
+NESTED_PROPERTY_KEYS = frozenset(NestedPropertyDefinition.__annotations__)
 SETTINGS_KEYS = {
-    "invertedIndexConfig": frozenset(definitions.InvertedIndexConfig.__annotations__),
-    "multiTenancyConfig": frozenset(definitions.MultiTenancyConfig.__annotations__),
-    "replicationConfig": frozenset(definitions.ReplicationConfig.__annotations__),
+    "invertedIndexConfig": frozenset(InvertedIndexConfig.__annotations__),
+    "multiTenancyConfig": frozenset(MultiTenancyConfig.__annotations__),
+    "replicationConfig": frozenset(ReplicationConfig.__annotations__),
 }
