@@ -121,10 +121,6 @@ def test_only_a_given_vectorizer_is_the_default_of_classes(vectorizer, module):
         assert exchange_with(server.url)("POST", "/v1/schema", {"class": "Article"})[1]["vectorizer"] == module
 
 
-def test_without_a_grpc_port_a_text_analyzer_is_ignored_as_in_released_versions(exchange):
-    assert "textAnalyzer" not in exchange("POST", "/v1/schema", FOLDING)[1]["properties"][0]
-
-
 def test_a_class_in_a_file_keeps_its_text_analyzer(tmp_path):
     with serve(tmp_path / "places.db") as server:
         exchange_with(server.url)("POST", "/v1/schema", FOLDING)

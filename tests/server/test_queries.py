@@ -283,3 +283,11 @@ def test_random_strings_are_stored_and_found_unchanged(client):
 
         found = answer["data"]["Get"][CLASS]
         assert {"text": text, "_additional": {"id": identity}} in found
+
+
+@pytest.mark.since("1.39")
+def test_a_text_analyzer_folds_accents(client, make_class):
+    name = make_class({"name": "town", "dataType": ["text"], "textAnalyzer": {"asciiFold": True}})
+    client.data_object.create({"town": "Málaga"}, name)
+
+    assert client.query.get(name, ["town"]).with_bm25("malaga").do()["data"]["Get"][name] == [{"town": "Málaga"}]

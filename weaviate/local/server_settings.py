@@ -44,8 +44,6 @@ class Settings:
     has_graphql: bool = True
     vectorizes_by_default: bool = True
     """False if the server's vectorizer is only for the classes that name a module."""
-    has_newer_settings: bool = False
-    """True if classes keep `classes.NEWER_SETTINGS`. Released versions ignore them, and their answers must stay."""
 
     @classmethod
     def from_environment(cls, environ: Mapping[str, str], url: str) -> Settings:

@@ -88,7 +88,7 @@ def serve(
     """
     with ExitStack() as running:
         http = running.enter_context(HttpServer(host, port))
-        settings = replace(Settings.from_environment(env or {}, http.url), has_newer_settings=grpc_port is not None)
+        settings = Settings.from_environment(env or {}, http.url)
         if vectorizer is None and grpc_port is not None:
             # Classes that bring their own vectors must not get vectors that nobody asked for.
             vectorizer, settings = HashingVectorizer(), replace(settings, vectorizes_by_default=False)

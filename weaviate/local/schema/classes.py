@@ -10,7 +10,7 @@ from weaviate.local.jsonvalues import excerpt, mapping, objects
 from weaviate.local.schema.properties import CLASS, PROPERTY, capitalised, check_tokenizations, complete_all
 from weaviate.local.schema.text_analysis import check_presets, stopword_settings
 from weaviate.local.storage.collection import MODULE, TEXT_MODULES
-from weaviate.types import is_list, is_object
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -76,21 +76,6 @@ HFRESH: Document = {
     "rq": {"enabled": True, "bits": 1, "rescoreLimit": 350},
 }
 INDEX_DEFAULTS = {"hnsw": HNSW, "flat": FLAT, "hfresh": HFRESH}
-NEWER_SETTINGS = frozenset({"asyncConfig", "stopwordPresets", "textAnalyzer"})
-
-
-def without_newer_settings(definition: Any) -> Any:
-    """Return a class, a property or a list of them without `NEWER_SETTINGS`."""
-    if is_list(definition):
-        return list(map(without_newer_settings, definition))
-    places = ("invertedIndexConfig", "nestedProperties", "properties", "replicationConfig")
-    if not is_object(definition):
-        return definition
-    return {
-        key: without_newer_settings(value) if key in places else value
-        for key, value in definition.items()
-        if key not in NEWER_SETTINGS
-    }
 
 
 def complete(body: Mapping[str, Any], server: Server) -> Document:

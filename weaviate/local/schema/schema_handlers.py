@@ -40,13 +40,6 @@ def _find_class(server: Server, request: LocalRequest) -> Collection:
     return or_404(server.store.find(request.path["className"]))
 
 
-def _definition(server: Server, request: LocalRequest, updated: Collection | None = None) -> dict[str, Any]:
-    """Return the class or property of the body. A class that has newer settings keeps them on any server."""
-    has_them = updated is not None and updated.document != classes.without_newer_settings(updated.document)
-    keeps_them = has_them or server.settings.has_newer_settings
-    return mapping(request.body if keeps_them else classes.without_newer_settings(request.body))
-
-
 def list_classes(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001 - all handlers have the same arguments
     """GET /schema."""
     return LocalResponse(200, {"classes": [each.document for each in server.store.collections.values()]})
@@ -55,9 +48,7 @@ def list_classes(server: Server, request: LocalRequest) -> LocalResponse:  # noq
 def create_class(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema."""
     with _schema_errors():
-        return LocalResponse(
-            200, server.store.create_class(classes.complete(_definition(server, request), server)).document
-        )
+        return LocalResponse(200, server.store.create_class(classes.complete(mapping(request.body), server)).document)
 
 
 def get_class(server: Server, request: LocalRequest) -> LocalResponse:
@@ -69,7 +60,7 @@ def update_class(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}."""
     collection = _find_class(server, request)
     with _schema_errors():
-        collection.document = classes.update(collection, _definition(server, request, collection), server)
+        collection.document = classes.update(collection, mapping(request.body), server)
     server.store.save_class(collection)
     return LocalResponse(200, collection.document)
 
@@ -84,7 +75,7 @@ def delete_class(server: Server, request: LocalRequest) -> LocalResponse:
 
 def add_property(server: Server, request: LocalRequest) -> LocalResponse:
     """POST /schema/{className}/properties."""
-    body = _definition(server, request)
+    body = mapping(request.body)
     check_tokenizations([body])
     with _schema_errors():
         collection = server.store.require(request.path["className"])
