@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 import graphql
 from weaviate_graphql.schema import KINDS, MEMBERS, Member
 
-from weaviate.gql.server_schema.scalars import custom_scalar
+from weaviate.gql.server_schema.scalar_types import custom_scalar
 
 if TYPE_CHECKING:
     from weaviate.gql.server_schema.server_features import ServerFeatures

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from graphql import GraphQLResolveInfo, SelectionNode, SelectionSetNode
 
-    from weaviate.local.search.aggregation import Aggregated, Statistics
+    from weaviate.local.search.aggregation import ObjectMetrics, Statistics
     from weaviate.local.search.grouping import RowGroup
 
 LARGEST_INT = 2**31 - 1
@@ -213,7 +213,7 @@ class GroupResolver:
 class AggregateResolver:
     """One result of `Aggregate`."""
 
-    aggregated: Aggregated
+    aggregated: ObjectMetrics
 
     def resolve(self, name: str, _info: GraphQLResolveInfo[Any], _arguments: Mapping[str, Any]) -> Any:
         """Return `meta`, `groupedBy`, or the statistics of a property."""

@@ -16,7 +16,7 @@ from weaviate.local.search.near import Near
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from weaviate.local.search.aggregation import Aggregated, Statistics
+    from weaviate.local.search.aggregation import ObjectMetrics, Statistics
     from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
     from weaviate.types import JsonObject
@@ -57,7 +57,7 @@ def answer_aggregate(server: Server, request: JsonObject) -> JsonObject:
     return {"groupedResults": {"groups": groups}} if groups else {}
 
 
-def _result_of(aggregated: Aggregated, wanted: Mapping[str, JsonObject], *, counted: bool) -> JsonObject:
+def _result_of(aggregated: ObjectMetrics, wanted: Mapping[str, JsonObject], *, counted: bool) -> JsonObject:
     """Return the number of objects, and the statistics of their properties."""
     found = [{"property": name, **_figures_of(aggregated.statistics(name), asked)} for name, asked in wanted.items()]
     return {

@@ -30,7 +30,7 @@ DEFAULT_OCCURRENCES = 5
 
 def aggregate(
     server: Server, collection: Collection, arguments: Mapping[str, Any], selected: Iterable[str]
-) -> list[Aggregated]:
+) -> list[ObjectMetrics]:
     """Aggregate all objects as one, or by group. `selected` are the fields that the query asks for."""
     tenant: str = arguments.get("tenant") or ""
     partition = collection.partition(tenant)
@@ -40,12 +40,12 @@ def aggregate(
     for name in selected:
         _check_property(collection, name, indexed=everything)
     if everything:
-        return [Aggregated(collection, partition.documents.values(), None, exact=False)]
+        return [ObjectMetrics(collection, partition.documents.values(), None, exact=False)]
     objects = list(partition.inserted(partition.documents if documents is None else documents))
     if path is None:
-        return [Aggregated(collection, objects, None, exact=True)]
+        return [ObjectMetrics(collection, objects, None, exact=True)]
     return [
-        Aggregated(collection, members, {"path": list(path), "value": value}, exact=True)
+        ObjectMetrics(collection, members, {"path": list(path), "value": value}, exact=True)
         for value, members in _grouped(collection, objects, path, arguments.get("limit"))
     ]
 
@@ -150,7 +150,7 @@ def _grouped(
 
 
 @dataclass(frozen=True, slots=True)
-class Aggregated:
+class ObjectMetrics:
     """The aggregate of some objects. `exact` returns dates as they were written, not in UTC."""
 
     collection: Collection
