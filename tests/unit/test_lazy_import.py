@@ -75,6 +75,10 @@ def test_a_client_over_http_loads_its_engine_alone():
     )
 
 
+def test_a_batch_in_local_mode_does_not_load_graphql():
+    assert "graphql" not in loaded("import weaviate; weaviate.Client(':memory:').batch.import_objects([{'n': 1}], 'A')")
+
+
 def test_the_import_changes_nothing_in_the_process():
     program = """
         import os, sys, threading, warnings

@@ -10,7 +10,6 @@ from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_list, decode_object, expect
 from weaviate.exceptions import WeaviateConnectionError
-from weaviate.gql.where import rest_where
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
@@ -43,6 +42,8 @@ def delete_objects(
     repeat: bool,
 ) -> Flow[JsonObject]:
     """Delete the objects that match a filter. `repeat` goes on until none is left. Checks the arguments at once."""
+    from weaviate.gql.where import rest_where  # loads graphql-core, which imports of objects don't need
+
     check_type(output, str, "output")
     check_type(dry_run, bool, "dry_run")
     if output not in ("minimal", "verbose"):

@@ -176,7 +176,8 @@ class BaseConnection:
         while True:
             attempt += 1
             outcome = yield from self._attempt(request, deadline, attempt)
-            wait = None if _is_lasting(outcome) else self.retry_policy.wait_after(attempt, request, outcome, deadline)
+            is_lasting = isinstance(outcome, WeaviateConnectionError) and outcome.is_lasting
+            wait = None if is_lasting else self.retry_policy.wait_after(attempt, request, outcome, deadline)
             if wait is not None:
                 yield Pause(wait)
             elif isinstance(outcome, WeaviateConnectionError):
@@ -449,10 +450,6 @@ def is_repeatable(operation: Operation[Any]) -> bool:
 def _is_unknown_endpoint(response: HasStatusAndBody) -> bool:
     """Return True for the server's answer to a path or a method that it does not know."""
     return response.status_code in {404, 405} and bool(_UNKNOWN_ENDPOINT.search(response.text))
-
-
-def _is_lasting(outcome: Outcome) -> bool:
-    return isinstance(outcome, WeaviateConnectionError) and outcome.is_lasting
 
 
 def _with_rest_status(request: Request, response: Response) -> Response:

@@ -35,6 +35,7 @@ from graphql.validation import (
 from weaviate.class_parts import has_tenants
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object
+from weaviate.connect.startup import META
 from weaviate.connect.transport import Request
 from weaviate.gql.document import VectorValueNode
 from weaviate.gql.ranking import MESSAGE_ARGUMENTS
@@ -113,7 +114,7 @@ def fetch_server_schema(*, exact: bool = False) -> Flow[tuple[dict[str, Any], Gr
     from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 
     definitions = decode_object((yield operations.schema_dump.build()), "Get schema")
-    features = ServerFeatures.from_meta(decode_object((yield operations.meta_get.build()), "Get meta"))
+    features = ServerFeatures.from_meta(decode_object((yield META), "Get meta"))
     if not definitions.get("classes"):
         return definitions, None
     aliases: dict[str, str] = {}

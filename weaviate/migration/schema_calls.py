@@ -10,6 +10,7 @@ from weaviate.class_parts import creatable, has_tenants, section, without_named_
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_list, decode_object, expect, expect_success
+from weaviate.connect.startup import META
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -40,7 +41,7 @@ class Catalog:
 
 def read_catalog(version: tuple[int, ...] = ()) -> Flow[Catalog]:
     """Read the classes and aliases, and the version unless it is given."""
-    version = version or release_numbers(decode_object((yield operations.meta_get.build()), "Get meta")["version"])
+    version = version or release_numbers(decode_object((yield META), "Get meta")["version"])
     aliases: list[JsonObject] = []
     if version >= FIRST_WITH_ALIASES:
         aliases = decode_object((yield operations.aliases_get.build()), "Get aliases").get("aliases") or []
