@@ -75,6 +75,14 @@ class Item:
         return self.class_name, self.tenant, self.uuid, self.target
 
 
+class _InterruptSafeCondition(threading.Condition):
+    """`with` calls the lock itself. `Condition` does it from Python functions, where Ctrl-C would leave it locked."""
+
+    if not TYPE_CHECKING:
+        __enter__ = property(lambda self: self._lock.__enter__)
+        __exit__ = property(lambda self: self._lock.__exit__)
+
+
 class ItemQueue:
     """The items of a batch in the order in which they were added. Thread-safe.
 
@@ -86,8 +94,8 @@ class ItemQueue:
     """
 
     def __init__(self) -> None:
-        self._lock = threading.Lock()
-        self.changed = threading.Condition(self._lock)
+        self._lock = threading.RLock()  # unlike a `Lock`, `wait` takes it back in spite of Ctrl-C
+        self.changed = _InterruptSafeCondition(self._lock)
         self.last_sequence = 0
         self._waiting: dict[Kind, deque[Item]] = {"object": deque(), "reference": deque()}
         self._waiting_bytes: dict[Kind, int] = {"object": 0, "reference": 0}

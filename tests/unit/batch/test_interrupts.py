@@ -3,6 +3,7 @@
 import dis
 import itertools
 import sys
+import threading
 from collections import Counter
 
 import pytest
@@ -32,8 +33,8 @@ def signal_offsets(code):
     }
 
 
-def interrupt(action, number):
-    """Run an action with Ctrl-C at one place in the queue's code. Return False if there are fewer places."""
+def interrupt(action, number, module=queue_module):
+    """Run an action with Ctrl-C at one place in a module's code. Return False if there are fewer places."""
     offsets = {}
 
     def step(frame, event, argument):
@@ -45,7 +46,7 @@ def interrupt(action, number):
         return step
 
     def trace(frame, event, argument):
-        if frame.f_code.co_filename != queue_module.__file__:
+        if frame.f_code.co_filename != module.__file__:
             return None
         if frame.f_code not in offsets:
             offsets[frame.f_code] = signal_offsets(frame.f_code)
@@ -111,3 +112,15 @@ def test_no_item_is_lost_or_counted_twice(added, action):
         if not interrupted:
             break
     assert place
+
+
+def test_the_queue_does_not_stay_locked():
+    for place in itertools.count():
+        queue = ItemQueue()
+
+        interrupted = interrupt(lambda queue=queue: queue.release([]), place, threading)
+
+        with pytest.raises(RuntimeError, match="un-acquired lock"):
+            queue.changed.notify()
+        if not interrupted:
+            break

@@ -215,10 +215,13 @@ def test_ctrl_c_while_the_server_does_not_answer(tmp_path: Path) -> None:
     with serving(respond) as url:
         command = [sys.executable, "-m", "weaviate", "import", str(file), "--class", "Article", "--url", url]
         with subprocess.Popen(command, stderr=subprocess.PIPE, text=True) as process:
-            is_sent.wait()
-            process.send_signal(signal.SIGINT)
-            _, error = process.communicate()
-        is_over.set()
+            try:
+                assert is_sent.wait(60)
+                process.send_signal(signal.SIGINT)
+                _, error = process.communicate(timeout=60)
+            finally:
+                process.kill()
+                is_over.set()
 
     assert process.returncode == 130
     assert error.splitlines()[-1].startswith("imported 0 objects in ")
