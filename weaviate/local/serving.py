@@ -72,13 +72,12 @@ def serve(
 ) -> Generator[RunningServer]:
     """Run a local server in threads of this process, until the `with` block ends.
 
-    Args:
-        path: The file for the data. By default they are in memory.
-        vectorizer: Turns a list of texts into a list of vectors, as for `Client`. Without it, `HashingVectorizer` makes
-            the vectors of the classes that name a text2vec module, if there is a gRPC port.
-        port: The HTTP port. 0 picks a free one.
-        grpc_port: The gRPC port, which needs grpcio. 0 picks a free one, None opens none.
-        env: Settings by the names of the server's environment variables: see `python -m weaviate.local --help`.
+    `path`: the file for the data. By default they are in memory.
+    `vectorizer`: turns a list of texts into a list of vectors, as for `Client`. Without it, `HashingVectorizer` makes
+    the vectors of the classes that name a text2vec module, if there is a gRPC port.
+    `port`: the HTTP port. 0 picks a free one.
+    `grpc_port`: the gRPC port, which needs grpcio. 0 picks a free one, None opens none.
+    `env`: settings by the names of the server's environment variables: see `python -m weaviate.local --help`.
 
     >>> import weaviate
     >>> from weaviate.local import serve
