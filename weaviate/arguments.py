@@ -80,6 +80,13 @@ def count_text(count: int, noun: str = "object") -> str:
     return f"{count:,} {noun}" + ("" if count == 1 else "s")
 
 
+def check_count(value: int | None, argument: str, minimum: int) -> int | None:
+    """Return a limit or an offset."""
+    if value is not None and check_type(value, int | None, argument) < minimum:
+        raise ValueError(f"{argument} must be at least {minimum}, {value} was given")
+    return value
+
+
 def class_name_of(value: object, argument: str = "class_name") -> str:
     """Return the name of a class, or of a typed class, with a capital first letter as the server stores it."""
     if not isinstance(value, str):

@@ -1,5 +1,6 @@
 """Imports point one way, in the checkout and in the wheel, and the check would notice if one didn't."""
 
+from graphlib import TopologicalSorter
 from pathlib import Path
 
 import pytest
@@ -24,6 +25,20 @@ def test_the_checkout():
 
 def test_no_modules_import_each_other_in_a_circle():
     assert architecture.import_circle(architecture.read(source_folders())) == []
+
+
+def test_no_further_folders_import_each_other():
+    # v3 has ConsistencyLevel in `data`, exports send queries, and typed classes are part of both.
+    as_one = dict.fromkeys(["classes", "gql", "search"], "data")
+    imported = {}
+    for module in architecture.read({"weaviate": source_folders()["weaviate"]}):
+        own = as_one.get(module.room, module.room)
+        rooms = {name.split(".")[1] for name in module.loads if name.startswith("weaviate.")}
+        imported.setdefault(own, set()).update({as_one.get(room, room) for room in rooms} - {own})
+
+    order = list(TopologicalSorter(imported).static_order())
+
+    assert order.index("connect") < order.index("files") < order.index("batch")
 
 
 def test_a_circle_through_a_lazy_import_is_noticed(tmp_path):

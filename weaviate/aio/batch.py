@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, Self, Unpack, overload
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid
 from weaviate.batch import maintenance
 from weaviate.batch.crud_batch import _NOT_ADDED, _SEE_FAILED, BatchResponse
-from weaviate.batch.item_encoding import encode_object, encode_reference, random_uuid
+from weaviate.batch.item_encoding import encode_object, encode_reference
 from weaviate.batch.maintenance import Shard
 from weaviate.batch.settings import (
     DEFAULT_BATCH_SIZE,
@@ -26,6 +26,7 @@ from weaviate.batch.task_engine import TaskEngine
 from weaviate.data.objects import class_and_properties, mark_stored, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.exceptions import BatchError
+from weaviate.files.identity import random_uuid
 from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
 

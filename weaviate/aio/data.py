@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, overload
 
-from weaviate.arguments import check_type, class_name_of, get_valid_uuid
+from weaviate.arguments import check_count, check_type, class_name_of, get_valid_uuid
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object_async
 from weaviate.data import objects
@@ -302,7 +302,7 @@ class AsyncDataObject:
         """
         include = objects.include_value(additional_properties, "additional_properties", with_vector=with_vector)
         level = consistency_value(consistency_level)
-        limit, offset = objects.check_count(limit, "limit", 1), objects.check_count(offset, "offset", 0)
+        limit, offset = check_count(limit, "limit", 1), check_count(offset, "offset", 0)
         order, cursor = objects.sort_values(sort), None if after is None else get_valid_uuid(after)
         if uuid is None:
             name = None if class_name is None else class_name_of(class_name)
@@ -343,7 +343,7 @@ class AsyncDataObject:
         """
         name, parts = class_name_of(class_name), objects.include_value(include, "include")
         limit = check_type(batch_size, int, "batch_size")
-        objects.check_count(limit, "batch_size", 1)
+        check_count(limit, "batch_size", 1)
         return self._iterate(class_name, name, "" if after is None else get_valid_uuid(after), limit, parts, tenant)
 
     async def _iterate(

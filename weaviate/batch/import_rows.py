@@ -13,10 +13,9 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 from uuid import UUID
 
 from weaviate.arguments import get_valid_uuid
-from weaviate.batch.item_encoding import random_uuid, random_uuids
 from weaviate.data.objects import class_and_properties, typed_object
 from weaviate.files.column_names import KEPT_ID, NAMED_VECTOR, UUID_COLUMN
-from weaviate.files.identity import CONTENT, content_uuid, is_uuid
+from weaviate.files.identity import CONTENT, content_uuid, is_uuid, random_uuid, random_uuids
 from weaviate.files.import_file import BadRow, FileRow, ImportFile
 from weaviate.files.tables import (
     PLAIN_TYPES,

@@ -5,7 +5,6 @@ The bytes are copies of what orjson returns, which takes up to eight times as mu
 
 from __future__ import annotations
 
-import os
 from collections.abc import Mapping
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, cast
@@ -30,7 +29,6 @@ if TYPE_CHECKING:
     from weaviate.connect.operations import Operation
     from weaviate.types import JsonObject, Vector, VectorInput
 
-_VARIANTS = dict(zip("0123456789abcdef", "89ab" * 4, strict=True))
 _RESULT_KEY = b'"result"'
 _FLOAT_BYTES = 4
 _UNNAMED = frozenset({list, tuple, ColumnVector})  # `isinstance` takes longer
@@ -145,21 +143,6 @@ def batch_request(items: Sequence[Item], consistency_level: str | None, *, as_me
     if is_object:
         return operations.batch_objects_create.build(body=body, consistency_level=consistency_level)
     return operations.batch_references_create.build(body=body, consistency_level=consistency_level)
-
-
-def random_uuid() -> str:
-    """Return a random version 4 uuid, in half the time of `str(uuid.uuid4())`."""
-    return _uuid4(os.urandom(16).hex())
-
-
-def random_uuids(number: int) -> list[str]:
-    """Return several random uuids."""
-    digits = os.urandom(16 * number).hex()
-    return [_uuid4(digits[start : start + 32]) for start in range(0, len(digits), 32)]
-
-
-def _uuid4(digits: str) -> str:
-    return f"{digits[:8]}-{digits[8:12]}-4{digits[13:16]}-{_VARIANTS[digits[16]]}{digits[17:20]}-{digits[20:]}"
 
 
 @lru_cache(256)

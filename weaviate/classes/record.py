@@ -144,7 +144,11 @@ class Record(metaclass=RecordType):
     def _repr_html_(self) -> str:
         from weaviate.display.html_tables import record_html
 
-        return record_html(type(self).__name__, values_of(self))
+        return record_html(type(self).__name__, self._repr_row_())
+
+    def _repr_row_(self) -> dict[str, Any]:
+        """Return all that is known of the object, as tables show it."""
+        return _values(self) | {"additional": additional_of(self)}
 
 
 class Nested(Record):
@@ -217,11 +221,6 @@ def from_stored(model: type[A], stored: JsonObject) -> A:
 def additional_of(record: Record) -> JsonObject:
     """Return the `_additional` properties."""
     return record._data.get("_additional") or {}
-
-
-def values_of(record: Record) -> dict[str, Any]:
-    """Return all that is known of an object, to show it."""
-    return _values(record) | {"additional": additional_of(record)}
 
 
 def _values(record: Record) -> dict[str, Any]:

@@ -45,7 +45,7 @@ class ArrowColumns:
             return
         self._is_fixed = True
         for name in self.vectors:
-            vector = next(filter(None, (packed_vector(item, name) for item in objects)), None)
+            vector = next(filter(None, (self.packed_vector(item, name) for item in objects)), None)
             if isinstance(vector, list):
                 self._multi.add(name)
                 vector = vector[0]
@@ -60,21 +60,22 @@ class ArrowColumns:
             name = definition["name"]
             columns[name] = _array(pa, definition, [_inner(item, "properties").get(name) for item in objects])
         for name in self.vectors:
-            vectors: list[Any] = [packed_vector(item, name) for item in objects]
+            vectors: list[Any] = [self.packed_vector(item, name) for item in objects]
             dimensions = self._dimensions.get(name)
             column = _lists(pa, vectors, dimensions) if name in self._multi else _vectors(pa, vectors, dimensions)
             columns["vector" if name == UNNAMED else f"vectors.{name}"] = column
         return pa.table(columns)
 
-
-def packed_vector(item: JsonObject, name: str) -> bytes | list[bytes] | None:
-    """Return a vector of an object as 32-bit floats, or a multi-vector as a list of such vectors."""
-    vector: Any = item.get("vector") if name == UNNAMED else _inner(item, "vectors").get(name)
-    if not vector or isinstance(vector, bytes) or isinstance(vector[0], bytes):
-        return vector or None
-    return (
-        [array("f", row).tobytes() for row in vector] if isinstance(vector[0], list) else array("f", vector).tobytes()
-    )
+    def packed_vector(self, item: JsonObject, name: str) -> bytes | list[bytes] | None:
+        """Return a vector of an object as 32-bit floats, or a multi-vector as a list of such vectors."""
+        vector: Any = item.get("vector") if name == UNNAMED else _inner(item, "vectors").get(name)
+        if not vector or isinstance(vector, bytes) or isinstance(vector[0], bytes):
+            return vector or None
+        return (
+            [array("f", row).tobytes() for row in vector]
+            if isinstance(vector[0], list)
+            else array("f", vector).tobytes()
+        )
 
 
 def unpacked(objects: Sequence[JsonObject]) -> list[JsonObject]:

@@ -6,10 +6,10 @@ import weakref
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast
 
-from weaviate.arguments import check_type, count_text
+from weaviate.arguments import check_count, check_type, count_text
 from weaviate.connect.background import BackgroundTasks, BackgroundThreads
 from weaviate.data.arrow_columns import unpacked
-from weaviate.data.objects import check_count, typed_page
+from weaviate.data.objects import typed_page
 from weaviate.data.uuid_ranges import UuidRanges
 from weaviate.imports import optional_package
 from weaviate.progress import is_shown, progress_bar

@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Unpack, cast
 
 import orjson
 
-from weaviate.arguments import PRIMITIVE_TYPES, check_type, class_name_of
+from weaviate.arguments import PRIMITIVE_TYPES, check_count, check_type, class_name_of
 from weaviate.class_parts import UNNAMED
 from weaviate.connect import operations
 from weaviate.connect.message_api import TOO_MANY_RESULTS, MessagesUnavailableError, RefusedCall, maximum_results
 from weaviate.connect.operations import decode_object
 from weaviate.data.arrow_columns import ArrowColumns
-from weaviate.data.objects import check_count, next_objects, reading_context
+from weaviate.data.objects import next_objects, reading_context
 from weaviate.data.uuid_ranges import END, boundary, prefixes, rounded, uuid_number, uuid_text
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
 from weaviate.search.filters import filter_message, uuid_filter

@@ -172,13 +172,6 @@ def update_body(
     return object_body(data_object, class_name, get_valid_uuid(cast("UUID", uuid)), vector, tenant), {}
 
 
-def check_count(value: int | None, argument: str, minimum: int) -> int | None:
-    """Return a limit or an offset."""
-    if check_type(value, int | None, argument) is not None and cast("int", value) < minimum:
-        raise ValueError(f"{argument} must be at least {minimum}, {value} was given")
-    return value
-
-
 def include_value(names: Any, argument: str, *, with_vector: bool = False) -> str | None:
     """Return the parts of an object that servers leave out by default, as one query parameter."""
     if isinstance(names, (str, type)) and argument == "additional_properties":

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.arguments import check_type, count_text
-from weaviate.classes.record import Record, values_of
 from weaviate.display.html_tables import MOST_ROWS, object_row, rows_html
 
 if TYPE_CHECKING:
@@ -58,8 +57,8 @@ def _parts(answer: object) -> Iterator[tuple[str, Sequence[object]]]:
 
 
 def _row(item: Any) -> Mapping[str, Any]:
-    if isinstance(item, Record):
-        return values_of(item)
+    if hasattr(item, "_repr_row_"):
+        return dict(item._repr_row_())
     row: JsonObject = item.to_dict() if hasattr(item, "to_dict") else item
     check_type(row, dict, "each row")
     return object_row(row) if {"id", "class"} <= row.keys() else row

@@ -5,10 +5,8 @@ from __future__ import annotations
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, TypedDict
 
-from weaviate.arguments import check_type, count_text
+from weaviate.arguments import check_count, check_type, count_text
 from weaviate.class_parts import UNNAMED
-from weaviate.data.arrow_columns import packed_vector
-from weaviate.data.objects import check_count
 from weaviate.display.html_tables import value_html
 from weaviate.version import install_command
 
@@ -63,7 +61,7 @@ class VectorMap:
         self._check_color(columns)
         name = self._vector_name(columns)
         for item in objects:
-            packed = packed_vector(item, name)
+            packed = columns.packed_vector(item, name)
             if packed is None:
                 self._without_vector += 1
             elif len(self._objects) == self._limit:

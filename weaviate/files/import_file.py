@@ -9,12 +9,11 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from weaviate.arguments import PROPERTY_NAME, get_valid_uuid
-from weaviate.batch.item_encoding import random_uuid
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect
 from weaviate.files.column_names import NAMED_VECTOR, UUID_COLUMN, ColumnRoles, property_name
 from weaviate.files.file_survey import ABOUT, is_stored_row
-from weaviate.files.identity import CONTENT, content_uuid
+from weaviate.files.identity import CONTENT, content_uuid, random_uuid
 from weaviate.files.import_plan import ImportPlan
 from weaviate.files.notes import RecordError
 from weaviate.files.records import ParquetRecords, open_records

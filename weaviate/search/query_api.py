@@ -74,7 +74,7 @@ class QueryApi:
         def ask(limited: QueryLike) -> Flow[JsonObject]:
             return decode_object((yield from post_graphql(limited, operation_name)), "Query")
 
-        return (yield from read_whole(query, answer, ask))
+        return (yield from read_whole(query, operation_name, answer, ask))
 
     def _preferred_translation(self, query: QueryLike, operation_name: str | None) -> Translation | None:
         """Translate a query if messages are the first choice for it."""

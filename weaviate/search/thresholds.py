@@ -6,22 +6,16 @@ server's setting QUERY_MAXIMUM_RESULTS.
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any, cast
 
-from graphql.language import (
-    FieldNode,
-    FloatValueNode,
-    IntValueNode,
-    ObjectValueNode,
-    OperationDefinitionNode,
-    SelectionSetNode,
-    Visitor,
-    visit,
-)
+from graphql.language import FieldNode, Visitor, visit
 
 from weaviate.connect.message_api import TOO_MANY_RESULTS, maximum_results
+from weaviate.exceptions import QueryValueError
 from weaviate.gql.document import argument_node, int_node
 from weaviate.gql.execute import QueryDocument
+from weaviate.search.fields import selected_fields
 from weaviate.search.replies import inner
 from weaviate.types import is_object
 from weaviate.warnings import Warnings
@@ -29,7 +23,7 @@ from weaviate.warnings import Warnings
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
 
-    from graphql.language import DocumentNode, ValueNode
+    from graphql.language import DocumentNode
 
     from weaviate.connect.flow import Flow
     from weaviate.gql.execute import QueryLike
@@ -45,13 +39,19 @@ _PARTS = frozenset({"autocut", "groupBy"})
 """Arguments that return a part of the objects found. They need the number of objects within the distance as limit."""
 
 
-def read_whole(query: QueryLike, answer: JsonObject, send: Callable[[QueryLike], Flow[JsonObject]]) -> Flow[JsonObject]:
+def read_whole(
+    query: QueryLike, operation_name: str | None, answer: JsonObject, send: Callable[[QueryLike], Flow[JsonObject]]
+) -> Flow[JsonObject]:
     """Return the answer of the GraphQL API to a query, or ask again with a limit if it may be cut off."""
     data = inner(answer.get("data"), "Get")
     if not any(data.values()):
         return answer
     document = query.ast()
-    found = {key: arguments for key, arguments in _open_queries(document) if _may_be_cut_off(arguments, data.get(key))}
+    found = {
+        key: arguments
+        for key, arguments in _open_queries(document, operation_name)
+        if _may_be_cut_off(arguments, data.get(key))
+    }
     if not found:
         return answer
     offsets = {key: arguments.get("offset") or 0 for key, arguments in found.items()}
@@ -102,39 +102,16 @@ def _has_threshold(content: Any) -> bool:
     return near.get("distance") is not None or bool(near.get("certainty"))  # 0 is no certainty, as servers see it
 
 
-def _open_queries(document: DocumentNode) -> Iterator[tuple[str, JsonObject]]:
+def _open_queries(document: DocumentNode, operation_name: str | None) -> Iterator[tuple[str, JsonObject]]:
     """Return the arguments of the queries for all objects within a distance, by their keys."""
-    for field in _class_fields(document):
-        arguments = {item.name.value: _plain(item.value) for item in field.arguments or ()}
-        if asks_for_all(arguments):
-            yield (field.alias or field.name).value, arguments
+    with suppress(QueryValueError):  # a document that the server answers and that can't be read here
+        for root in selected_fields(document, {}, operation_name).of_any().fields:
+            queries = root.selection.of_any().fields if root.name == "Get" and root.selection else ()
+            yield from ((query.key, {**query.arguments}) for query in queries if asks_for_all(query.arguments))
 
 
 def _may_be_cut_off(arguments: JsonObject, rows: list[JsonObject] | None) -> bool:
     return not _PARTS.isdisjoint(arguments) or len(rows or ()) + (arguments.get("offset") or 0) >= FIRST_STEP
-
-
-def _class_fields(document: DocumentNode) -> Iterator[FieldNode]:
-    for definition in document.definitions:
-        if isinstance(definition, OperationDefinitionNode):
-            for root in _fields(definition.selection_set):
-                if root.name.value == "Get":
-                    yield from _fields(root.selection_set)
-
-
-def _fields(selections: SelectionSetNode | None) -> list[FieldNode]:
-    return [] if selections is None else [item for item in selections.selections if isinstance(item, FieldNode)]
-
-
-def _plain(node: ValueNode) -> Any:
-    """Return a number, or an object with its numbers."""
-    if isinstance(node, IntValueNode):
-        return int(node.value)
-    if isinstance(node, FloatValueNode):
-        return float(node.value)
-    if isinstance(node, ObjectValueNode):
-        return {item.name.value: _plain(item.value) for item in node.fields}
-    return None
 
 
 def _limited(document: DocumentNode, limits: Mapping[str, int], without: frozenset[str] = _PARTS) -> QueryDocument:
