@@ -151,24 +151,20 @@ class ItemQueue:
             self._unfinished |= by_sequence
             self._waiting["object"] += items
 
-    def add_failed(self, item: FailedItem) -> None:
-        """Count an item that can't be sent as added and failed."""
+    def add_failed(self, item: FailedItem) -> int:
+        """Count an item that can't be sent as added and failed. Return the number of the failure."""
         with self._lock:
-            self._add_failed(item)
-
-    def _add_failed(self, item: FailedItem) -> int:
-        number = self.last_failure + 1
-        self.last_failure = number
-        self.last_sequence += 1
-        self._failed |= {number: item}
-        return number
+            self.last_failure += 1
+            self.last_sequence += 1
+            self._failed |= {self.last_failure: item}
+            return self.last_failure
 
     def refuse(self, kind: Kind, class_name: str, uuid: str, tenant: str | None, payload: bytes, reason: str) -> None:
         """Count an item as failed that is not added, until the same item is added."""
         with self._lock:
             index = self.last_sequence - self._start
             failed = FailedItem(kind, class_name, uuid, tenant, payload, reason, None, 0, stored=False, index=index)
-            self._refused[_identity(kind, class_name, uuid, tenant, payload)] = self._add_failed(failed)
+            self._refused[_identity(kind, class_name, uuid, tenant, payload)] = self.add_failed(failed)
             if kind == "object":
                 self._failed_uuids.setdefault(uuid, set()).add(class_name)
 

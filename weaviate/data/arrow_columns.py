@@ -12,6 +12,7 @@ from weaviate.arguments import PRIMITIVE_TYPES
 from weaviate.class_parts import UNNAMED
 from weaviate.connect.floats import read_all_floats
 from weaviate.imports import optional_package
+from weaviate.search.replies import inner
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -58,7 +59,7 @@ class ArrowColumns:
         columns = {"id": pa.array([item["id"] for item in objects], pa.string())}
         for definition in self.properties:
             name = definition["name"]
-            columns[name] = _array(pa, definition, [_inner(item, "properties").get(name) for item in objects])
+            columns[name] = _array(pa, definition, [inner(item, "properties").get(name) for item in objects])
         for name in self.vectors:
             vectors: list[Any] = [self.packed_vector(item, name) for item in objects]
             dimensions = self._dimensions.get(name)
@@ -68,7 +69,7 @@ class ArrowColumns:
 
     def packed_vector(self, item: JsonObject, name: str) -> bytes | list[bytes] | None:
         """Return a vector of an object as 32-bit floats, or a multi-vector as a list of such vectors."""
-        vector: Any = item.get("vector") if name == UNNAMED else _inner(item, "vectors").get(name)
+        vector: Any = item.get("vector") if name == UNNAMED else inner(item, "vectors").get(name)
         if not vector or isinstance(vector, bytes) or isinstance(vector[0], bytes):
             return vector or None
         return (
@@ -93,7 +94,7 @@ def _with_vectors(item: JsonObject, read: Callable[[bytes], Any]) -> JsonObject:
     if isinstance(item.get("vector"), bytes):
         parts["vector"] = read(item["vector"])
     if "vectors" in item:
-        parts["vectors"] = {name: _read_vector(vector, read) for name, vector in _inner(item, "vectors").items()}
+        parts["vectors"] = {name: _read_vector(vector, read) for name, vector in inner(item, "vectors").items()}
     return item | parts if parts else item
 
 
@@ -127,11 +128,6 @@ def _floats(pa: Any, content: bytes) -> Any:
     return pa.Array.from_buffers(pa.float32(), len(content) // 4, [None, pa.py_buffer(content)])
 
 
-def _inner(item: JsonObject, key: str) -> JsonObject:
-    """Return a part of an object, which servers leave out or set to null if it is empty."""
-    return item.get(key) or {}
-
-
 def _array(pa: Any, definition: JsonObject, values: list[Any]) -> Any:
     """Return the values of a property as an array. Dates arrive as texts."""
     if _data_type(definition) not in PRIMITIVE_TYPES:
@@ -161,7 +157,7 @@ def _converted(definition: JsonObject, value: Any) -> Any:
         return {key: float(coordinate) for key, coordinate in value.items()}
     if kind == "object":
         nested: list[JsonObject] = definition.get("nestedProperties") or []
-        return {inner["name"]: _converted(inner, value.get(inner["name"])) for inner in nested}
+        return {field["name"]: _converted(field, value.get(field["name"])) for field in nested}
     return value
 
 
@@ -173,7 +169,7 @@ def _type(pa: Any, definition: JsonObject, date: Any) -> Any:
     kind = name.removesuffix("[]")
     if kind == "object":
         nested: list[JsonObject] = definition.get("nestedProperties") or []
-        result = pa.struct([(inner["name"], _type(pa, inner, date)) for inner in nested])
+        result = pa.struct([(field["name"], _type(pa, field, date)) for field in nested])
     else:
         result = {
             "boolean": pa.bool_(),

@@ -68,7 +68,7 @@ class AdditionalFields:
 
 
 def _reader(field: Field, type_name: str) -> Callable[[AnyDict], Any]:
-    fields = () if field.selection is None else field.selection.of_any().fields
+    fields = field.fields
     match field.name:
         case "vectors":
             return _vectors_reader(fields, f"{type_name}Vectors")

@@ -41,7 +41,7 @@ class AggregateTranslation:
             raise QueryValueError(f"{field.name} needs the figures to select")
         self._class_name = field.name
         self._type = f"Aggregate{field.name}"
-        self._fields = field.selection.of_any().fields
+        self._fields = field.fields
         self._message: messages.AggregateRequest = {"collection": field.name}
         with Content(field.name, field.arguments, is_class=True) as arguments:
             self._translate_search(arguments)
@@ -53,7 +53,7 @@ class AggregateTranslation:
                 example = "value" if item.name == "groupedBy" else "count"
                 raise QueryValueError(f'{item.name} needs a selection of subfields: "{item.name} {{ {example} }}"')
             if item.selection is not None and item.name not in {"groupedBy", "meta"}:
-                properties.setdefault(item.name, []).extend(_selected(item))
+                properties.setdefault(item.name, []).extend(item.fields)
         self._message["aggregations"] = [_aggregation(name, figures) for name, figures in properties.items()]
 
     def _translate_search(self, arguments: Content) -> None:
@@ -97,7 +97,7 @@ class AggregateTranslation:
         return select(self._fields, self._type, lambda field: self._value(field, group, properties))
 
     def _value(self, field: Field, group: JsonObject, properties: dict[str, JsonObject]) -> JsonObject | None:
-        fields = _selected(field)
+        fields = field.fields
         if field.name == "meta":
             return select_from({"count": group["objectsCount"]}, fields, f"{self._type}MetaObject")
         if field.name == "groupedBy":
@@ -111,10 +111,6 @@ class AggregateTranslation:
         (figures,) = (value for key, value in properties[field.name].items() if key != "property")
         type_name = f"{self._type}{field.name}"
         return select(fields, f"{type_name}Obj", lambda item: _figure(item, type_name, figures))
-
-
-def _selected(field: Field) -> tuple[Field, ...]:
-    return () if field.selection is None else field.selection.of_any().fields
 
 
 def _aggregation(name: str, figures: list[Field]) -> Any:
@@ -139,7 +135,7 @@ def _figure(field: Field, type_name: str, figures: JsonObject) -> Any:
     if field.name == "topOccurrences":
         items = inner_list(inner(figures, "topOccurences"), "items")
         type_name = f"{type_name}TopOccurrencesObj"
-        return [select_from(item, _selected(field), type_name) for item in items[: _occurrences(field)]]
+        return [select_from(item, field.fields, type_name) for item in items[: _occurrences(field)]]
     value = figures.get(field.name)
     return None if isinstance(value, float) and isnan(value) else value
 

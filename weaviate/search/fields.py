@@ -70,6 +70,11 @@ class Field:
     arguments: Mapping[str, Any]
     selection: Selection | None
 
+    @property
+    def fields(self) -> tuple[Field, ...]:
+        """The fields that are selected below this one, whatever their type conditions."""
+        return () if self.selection is None else self.selection.of_any().fields
+
 
 def select(fields: Iterable[Field], type_name: str, value_of: Callable[[Field], Any]) -> JsonObject:
     """Return the value of each field by its key. `__typename` is the name of the type with these fields."""

@@ -44,7 +44,7 @@ def rerank_message(field: Field) -> messages.Rerank:
 
 def generate_message(field: Field) -> messages.GenerativeSearch:
     """Return the message for `generate(singleResult: {...}, groupedResult: {...})`."""
-    selected = [] if field.selection is None else [item.name for item in field.selection.of_any().fields]
+    selected = [item.name for item in field.fields]
     metadata = [name for name in selected if name not in _RESULTS]
     for name in metadata:
         if name not in _METADATA:
@@ -132,7 +132,7 @@ def _selected(field: Field, content: Any, type_name: str) -> Any:
     if content is None:
         return None
     return select(
-        field.selection.of_any().fields,
+        field.fields,
         f"{type_name}Fields",
         lambda item: _selected(item, content.get(_camel(item.name)), f"{type_name}{_TYPES.get(item.name, item.name)}"),
     )

@@ -213,7 +213,7 @@ class GroupSelection:
     """The selected fields of `_additional { group }`."""
 
     def __init__(self, field: Field, class_name: str, path: list[str]) -> None:
-        self._fields = () if field.selection is None else field.selection.of_any().fields
+        self._fields = field.fields
         for item in self._fields:
             if item.name not in _GROUP_FIELDS:
                 raise QueryTypeError(f"_additional.group has no field {item.name!r}")

@@ -106,7 +106,7 @@ def _open_queries(document: DocumentNode, operation_name: str | None) -> Iterato
     """Return the arguments of the queries for all objects within a distance, by their keys."""
     with suppress(QueryValueError):  # a document that the server answers and that can't be read here
         for root in selected_fields(document, {}, operation_name).of_any().fields:
-            queries = root.selection.of_any().fields if root.name == "Get" and root.selection else ()
+            queries = root.fields if root.name == "Get" else ()
             yield from ((query.key, {**query.arguments}) for query in queries if asks_for_all(query.arguments))
 
 

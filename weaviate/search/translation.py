@@ -112,12 +112,7 @@ class Translation:
         return {"data": data, "errors": errors} if errors else {"data": data}
 
     def _has_all_values(self, data: JsonObject) -> bool:
-        queries = [
-            (field, data[root.key][field.key])
-            for root in self._roots
-            if root.selection is not None
-            for field in root.selection.of_any().fields
-        ]
+        queries = [(field, data[root.key][field.key]) for root in self._roots for field in root.fields]
         return all(
             field.selection is None or (field.name[0].isupper() and has_all_values(field.selection, found))
             for field, found in queries
@@ -128,7 +123,7 @@ class Translation:
         if root.selection is None:
             return "WeaviateObj"  # __typename
         answers: JsonObject = {}
-        for field in root.selection.of_any().fields:
+        for field in root.fields:
             if field.name == "__typename":
                 answers[field.key] = f"{root.name}ObjectsObj"
                 continue
@@ -152,7 +147,7 @@ def _translate(root: Field) -> dict[str, _Query]:
     if root.selection is None:
         raise QueryTypeError(f"{root.name} needs the classes to ask for")
     queries: dict[str, _Query] = {}
-    for field in root.selection.of_any().fields:
+    for field in root.fields:
         if field.name != "__typename":
             try:
                 queries[field.key] = _ROOTS[root.name](field)
