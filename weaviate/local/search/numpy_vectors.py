@@ -24,7 +24,7 @@ def nearest(
     limit: int,
 ) -> list[tuple[int, float]]:
     """Return the nearest documents with their distances. Equal distances stay in the order of insertion."""
-    found = _distances(column, metric, query)
+    found = distances(column, metric, query)
     documents = np.frombuffer(column.documents, dtype=np.int64)
     if allowed is not None:
         kept = np.isin(documents, np.fromiter(allowed, np.int64, len(allowed)))
@@ -39,7 +39,7 @@ def nearest(
     return list(zip(documents[order].tolist(), found[order].tolist(), strict=True))
 
 
-def _distances(column: VectorColumn, metric: str, query: array[float]) -> NDArray[np.float32]:
+def distances(column: VectorColumn, metric: str, query: array[float]) -> NDArray[np.float32]:
     """Return the distance of every row from a vector."""
     matrix = np.frombuffer(column.values, dtype=np.float32).reshape(-1, column.dimensions)
     wanted = np.array(query, dtype=np.float32)

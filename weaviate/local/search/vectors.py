@@ -45,10 +45,10 @@ def nearest(
             pass
         else:
             return numpy_vectors.nearest(column, metric, query, allowed, within, limit)
-    return _nearest_without_numpy(column, metric, query, allowed, within, limit)
+    return nearest_without_numpy(column, metric, query, allowed, within, limit)
 
 
-def _nearest_without_numpy(
+def nearest_without_numpy(
     column: VectorColumn,
     metric: str,
     query: array[float],
@@ -59,13 +59,13 @@ def _nearest_without_numpy(
     """Do the work of `nearest` in plain Python."""
     pairs = (
         (distance, document)
-        for document, distance in zip(column.documents, _distances(column, metric, query), strict=True)
+        for document, distance in zip(column.documents, distances(column, metric, query), strict=True)
         if (allowed is None or document in allowed) and (within is None or distance <= within)
     )
     return [(document, distance) for distance, document in nsmallest(limit, pairs)]
 
 
-def _distances(column: VectorColumn, metric: str, query: array[float]) -> Iterable[float]:
+def distances(column: VectorColumn, metric: str, query: array[float]) -> Iterable[float]:
     """Return the distance of every row from a vector."""
     size = column.dimensions
     rows = (column.values[row * size : (row + 1) * size] for row in range(len(column.documents)))
