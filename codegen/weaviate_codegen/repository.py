@@ -21,7 +21,6 @@ from weaviate_codegen.graphql.schema_module import schema_module
 from weaviate_codegen.output import Files, compare, read_tree, replace_file, replace_folder
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.generate import TOOLS, generate
-from weaviate_codegen.rest.plain_json import plain_json_modules
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -91,8 +90,7 @@ def _rest(snapshots: Path) -> Files:
     kept = list(snapshots.glob("openapi-*.json"))
     if not kept:
         raise CodegenError("there is no openapi-*.json", snapshots)
-    document = openapi.load(str(max(kept, key=_version)))
-    return generate(document) | plain_json_modules(document)
+    return generate(openapi.load(str(max(kept, key=_version))))
 
 
 def _version(path: Path) -> tuple[int, ...]:

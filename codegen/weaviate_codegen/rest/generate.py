@@ -19,6 +19,7 @@ from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import Files, format_folder, header, read_tree
 from weaviate_codegen.rest.names import check_properties, name_operations, pascal_case
 from weaviate_codegen.rest.openapi import schemas
+from weaviate_codegen.rest.plain_json import plain_json_modules
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -60,7 +61,7 @@ def generate(document: Mapping[str, Any]) -> Files:
         del files[name]
     start = header("rest").encode()
     files = {name: start + (b"\n" + content if content else b"") for name, content in files.items()}
-    files["py.typed"] = b""
+    files |= {"py.typed": b"", **plain_json_modules(document)}
     _verify(files, views.values())
     return files
 

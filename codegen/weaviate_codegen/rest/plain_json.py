@@ -41,12 +41,13 @@ _PYTHON = {"boolean": "bool", "integer": "int", "number": "float", "string": "st
 
 def plain_json_modules(document: Mapping[str, Any]) -> Files:
     """Return `definitions.py` and `shapes.py` for a normalized OpenAPI document."""
+    document = json.loads(json.dumps(document, sort_keys=True))  # a server has another order than its snapshot
     modules = {"definitions.py": _definitions(document["components"]["schemas"]), "shapes.py": _shapes(document)}
     return {name: (header("rest") + text).encode() for name, text in modules.items()}
 
 
 def _definitions(schemas: Json) -> str:
-    parts, names = [_DEFINITIONS_TOP], ["Class"]
+    parts, names = [_DEFINITIONS_TOP], ["Class"] if "properties" in schemas.get("Class", ()) else []
     for name in names:  # grows while it is read
         keys: dict[str, str] = {}
         for key, schema in schemas[name]["properties"].items():
@@ -60,7 +61,7 @@ def _definitions(schemas: Json) -> str:
 def _annotation(schema: Json, schemas: Json, names: list[str]) -> str:
     """Return the Python type of a schema, and add the objects that it refers to to `names`."""
     if name := _reference(schema):
-        if "properties" not in schemas[name]:
+        if "properties" not in schemas[name] or not name.isidentifier():
             return _annotation(schemas[name], schemas, names)
         if name not in names:
             names.append(name)
