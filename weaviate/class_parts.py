@@ -31,8 +31,8 @@ COMPUTED_SETTINGS = frozenset(
 """Settings that the server chooses."""
 
 
-def section(definition: JsonObject, key: str) -> JsonObject:
-    """Return a group of settings, which may be missing or null."""
+def section(definition: Mapping[str, Any], key: str) -> JsonObject:
+    """Return a nested dict, such as a group of settings. It is empty if the key is missing or null."""
     return definition.get(key) or {}
 
 
@@ -52,14 +52,12 @@ def omit_everywhere(keys: Collection[str], value: Any) -> Any:
 
 def has_tenants(definition: Mapping[str, Any]) -> bool:
     """Return True if the class has multi-tenancy."""
-    settings: JsonObject = definition.get("multiTenancyConfig") or {}
-    return bool(settings.get("enabled"))
+    return bool(section(definition, "multiTenancyConfig").get("enabled"))
 
 
 def replication_factor(definition: Mapping[str, Any]) -> int:
     """Return the number of copies of each object."""
-    settings: JsonObject = definition.get("replicationConfig") or {}
-    return settings.get("factor") or 1
+    return section(definition, "replicationConfig").get("factor") or 1
 
 
 def vectorizers(definition: Mapping[str, Any]) -> list[str]:

@@ -9,10 +9,9 @@ from itertools import accumulate
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.arguments import PRIMITIVE_TYPES
-from weaviate.class_parts import UNNAMED
+from weaviate.class_parts import UNNAMED, section
 from weaviate.connect.floats import read_all_floats
 from weaviate.imports import optional_package
-from weaviate.search.replies import inner
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -59,7 +58,7 @@ class ArrowColumns:
         columns = {"id": pa.array([item["id"] for item in objects], pa.string())}
         for definition in self.properties:
             name = definition["name"]
-            columns[name] = _array(pa, definition, [inner(item, "properties").get(name) for item in objects])
+            columns[name] = _array(pa, definition, [section(item, "properties").get(name) for item in objects])
         for name in self.vectors:
             vectors: list[Any] = [self.packed_vector(item, name) for item in objects]
             dimensions = self._dimensions.get(name)
@@ -69,7 +68,7 @@ class ArrowColumns:
 
     def packed_vector(self, item: JsonObject, name: str) -> bytes | list[bytes] | None:
         """Return a vector of an object as 32-bit floats, or a multi-vector as a list of such vectors."""
-        vector: Any = item.get("vector") if name == UNNAMED else inner(item, "vectors").get(name)
+        vector: Any = item.get("vector") if name == UNNAMED else section(item, "vectors").get(name)
         if not vector or isinstance(vector, bytes) or isinstance(vector[0], bytes):
             return vector or None
         return (
@@ -94,7 +93,7 @@ def _with_vectors(item: JsonObject, read: Callable[[bytes], Any]) -> JsonObject:
     if isinstance(item.get("vector"), bytes):
         parts["vector"] = read(item["vector"])
     if "vectors" in item:
-        parts["vectors"] = {name: _read_vector(vector, read) for name, vector in inner(item, "vectors").items()}
+        parts["vectors"] = {name: _read_vector(vector, read) for name, vector in section(item, "vectors").items()}
     return item | parts if parts else item
 
 

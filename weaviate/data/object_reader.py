@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Unpack, cast
 import orjson
 
 from weaviate.arguments import PRIMITIVE_TYPES, check_count, check_type, class_name_of
-from weaviate.class_parts import UNNAMED
+from weaviate.class_parts import UNNAMED, properties_by_name
 from weaviate.connect import operations
 from weaviate.connect.message_api import TOO_MANY_RESULTS, MessagesUnavailableError, RefusedCall, maximum_results
 from weaviate.connect.operations import decode_object
@@ -129,7 +129,7 @@ class ObjectReader:
         """Read the definition of the class. Raises `ValueError` for unknown properties and vectors."""
         response = yield operations.schema_objects_get.build(self.name)
         definition = decode_object(response, (yield from reading_context(self.name, response)))
-        properties: dict[str, JsonObject] = {item["name"]: item for item in definition.get("properties") or ()}
+        properties = properties_by_name(definition)
         vectors: list[str] = [UNNAMED] if definition.get("vectorIndexType") else []
         vectors += definition.get("vectorConfig") or ()
         if self._properties is not None:
@@ -280,7 +280,7 @@ class ObjectReader:
 
 def _is_whole_in_messages(definition: JsonObject) -> bool:
     """Return True if replies have a property as it is stored. They leave out the blobs in nested objects."""
-    nested: list[JsonObject] = definition.get("nestedProperties") or []
+    nested = properties_by_name(definition).values()
     return definition["dataType"][0] in PRIMITIVE_TYPES and all(
         item["dataType"] != ["blob"] and _is_whole_in_messages(item) for item in nested
     )

@@ -6,7 +6,7 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, TypedDict
 
 from weaviate.arguments import check_count, check_type, count_text
-from weaviate.class_parts import UNNAMED
+from weaviate.class_parts import UNNAMED, section
 from weaviate.display.html_tables import value_html
 from weaviate.version import install_command
 
@@ -169,7 +169,7 @@ def _groups(objects: Sequence[JsonObject], color: str | None) -> list[_ColorGrou
     """Give the most frequent values a color each. If there are more numbers than colors, they get a scale."""
     if color is None:
         return [_ColorGroup(name="", rows=list(range(len(objects))), marker={})]
-    values = [_properties(item).get(color) for item in objects]
+    values = [section(item, "properties").get(color) for item in objects]
     known = {row: value for row, value in enumerate(values) if value not in (None, "", [])}
     rows = [row for row in range(len(values)) if row not in known]
     missing = _ColorGroup(name="(no value)", rows=rows, marker={"color": _GRAY, "symbol": "circle-open"})
@@ -187,10 +187,6 @@ def _groups(objects: Sequence[JsonObject], color: str | None) -> list[_ColorGrou
     return [_ColorGroup(name="(other)", rows=rare, marker={"color": _GRAY}), missing, *frequent]
 
 
-def _properties(item: JsonObject) -> JsonObject:
-    return item.get("properties") or {}
-
-
 def _hover_text(item: JsonObject) -> str:
-    shown = [*list(_properties(item).items())[:_HOVER_LINES], ("id", item["id"])]
+    shown = [*list(section(item, "properties").items())[:_HOVER_LINES], ("id", item["id"])]
     return "<br>".join(f"<b>{value_html(name)}</b>: {value_html(value, 70)}" for name, value in shown)
