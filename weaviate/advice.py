@@ -1,4 +1,4 @@
-"""What to do about errors whose message from the server does not say it.
+"""Hints for server errors that don't name their fix.
 
 The advice is in the texts of exceptions and in the log. Answers and response bodies keep the server's words.
 """

@@ -6,10 +6,10 @@ REPOSITORY = ""
 """The https address of the git repository. While it is empty, errors and the site speak of a clone."""
 
 ON_INDEX = False
-"""Whether the package is on the package index."""
+"""True if the package is on the package index."""
 
 BESIDE = __name__.startswith("weaviate_typed")
-"""Whether this is the copy that `beside/` builds, which is installed next to weaviate-client 4."""
+"""True in the copy that `beside/` builds, which is installed next to weaviate-client 4."""
 
 
 def requirement(extra: str = "", beside: bool = BESIDE) -> str:

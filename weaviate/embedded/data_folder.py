@@ -1,4 +1,4 @@
-"""What wrote the data folder of an embedded server: the version of Weaviate, and the name of its node.
+"""The Weaviate version and the node name that an embedded server's data folder was written with.
 
 Weaviate opens data only for a node with the same name, and upgrades it for good, so both are kept in a note beside it.
 """

@@ -55,7 +55,7 @@ def is_uuid(value: Any) -> bool:
 
 
 def read_uuid(value: Any) -> str:
-    """Return a uuid. Raises `ValueError` for other values, because those of other rows are uuids."""
+    """Return a value from a column of uuids. Raises `ValueError` if it is not a uuid."""
     if not is_uuid(value):
         raise ValueError("a uuid, as in the first row")
     return get_valid_uuid(value.strip() if isinstance(value, str) else value)

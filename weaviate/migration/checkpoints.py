@@ -34,7 +34,7 @@ class TakenOverError(MigrationError):
 
 @dataclass(frozen=True)
 class CopyOrder:
-    """How a class is replaced.
+    """The instructions for replacing one class.
 
     The objects of `source` go to `copy`. Then `name` becomes an alias of the copy, or with `refills` a new class that
     is filled from it. `request` is the digest of the wanted class.
@@ -53,7 +53,7 @@ class CopyOrder:
 
 @dataclass(frozen=True)
 class Checkpoint:
-    """How far a copy has come, and what has to be restored afterwards."""
+    """The progress of a copy, and the statuses to restore afterwards."""
 
     order: CopyOrder
     shards: dict[str, str]

@@ -1,4 +1,4 @@
-"""What other programs notice when a class is copied: the part of a plan that says what is unavailable or unsafe."""
+"""The warnings of a plan: downtime and risks for other programs while a class is copied."""
 
 from __future__ import annotations
 

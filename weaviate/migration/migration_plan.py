@@ -60,7 +60,7 @@ class ClassPlan:
 
 @dataclass(frozen=True)
 class MigrationPlan:
-    """What `schema.apply` does. It is false if there is nothing to do, and `print` shows it in words."""
+    """The changes that `schema.apply` makes. An empty plan is false. Print a plan to read it."""
 
     classes: tuple[ClassPlan, ...]
 

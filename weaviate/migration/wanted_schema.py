@@ -1,4 +1,4 @@
-"""What the caller of a migration asks for: classes, and the properties to rename and to drop."""
+"""The target of a migration: classes, and the properties to rename and to drop."""
 
 from __future__ import annotations
 

@@ -232,7 +232,7 @@ class _Walk:
     def __init__(self, source: Introspection) -> None:
         self._source = source
         self._chosen = ("", "")
-        """What the user's names add to the names of the current types, and the placeholders for it."""
+        """The parts of the current type names that come from the user's names, and their placeholders."""
         self._readings: dict[str, set[str]] = {}
 
     def names(self) -> dict[str, str]:

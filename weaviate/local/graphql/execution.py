@@ -141,7 +141,7 @@ class Root:
     server: Server
 
     def resolve(self, name: str, info: GraphQLResolveInfo[Any], arguments: Mapping[str, Any]) -> Any:
-        """Return the objects of `Explore`, or the classes of the others."""
+        """Return the objects for `Explore`, or the classes for `Get` and `Aggregate`."""
         if name == "Explore":
             return explore(self.server, arguments, selected_names(info, info.field_nodes))
         return Classes(self.server, aggregated=name == "Aggregate")

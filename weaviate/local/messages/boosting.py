@@ -30,7 +30,7 @@ Scores: TypeAlias = dict[int, float]
 """Scores from 0 to 1 by the position of a row. Missing ones are 0."""
 
 DEFAULT_DEPTH = 100
-"""How many results of the search are scored again."""
+"""The number of search results that are scored again."""
 MAX_CONDITIONS = 20
 COMPARISONS: Mapping[str, Callable[[Any, Any], bool]] = {
     "Equal": operator.eq,
