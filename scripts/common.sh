@@ -3,7 +3,8 @@
 set -euo pipefail
 CDPATH='' cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.."
 scripts/install
-unset PYTHONPATH PYTHONHOME
+# Without cached bytecode, each process would compile the sources and the tests again.
+unset PYTHONPATH PYTHONHOME PYTHONDONTWRITEBYTECODE
 export PATH=$PWD/.venv/bin:$PATH
 
 # step TITLE COMMAND...: the title, the command's output, and how long it took; a command that fails ends the script.

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 ROOT = Path(__file__).parents[1]
 REQUIRED = os.environ.get("WEAVIATE_REQUIRE_SERVERS", "").replace(" ", "").split(",")
-COUNTS = pytest.StashKey[Counter[str]]()
+TOOL_FIXTURES = frozenset({"wheel", "ray_logs"})
 RUNNING = pytest.StashKey[dict[object, servers.Server]]()
 
 
@@ -40,6 +40,8 @@ def server(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFact
     running = request.config.stash[RUNNING]
 
     def get(version: str, env: Mapping[str, str] | None = None) -> servers.Server:
+        if request.config.option.quick:
+            pytest.skip("--quick starts no real server")
         if servers.newest_release(version) is None:
             (pytest.fail if version in REQUIRED else pytest.skip)(f"server {version}: no binary")
         key = version, frozenset((env or {}).items())
@@ -103,9 +105,12 @@ def versions_for(test: pytest.Item) -> list[str]:
     return versions
 
 
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--quick", action="store_true", help="leave out real servers, and tests that start other tools")
+
+
 def pytest_configure(config: pytest.Config) -> None:
     config.stash[RUNNING] = {}
-    config.stash[COUNTS] = Counter()
     config.addinivalue_line("markers", 'since(version): run on this server version and newer ones, as in since("1.30")')
     config.addinivalue_line("markers", 'only(*versions): run on these server versions, as in only("1.24", "1.39")')
 
@@ -130,6 +135,21 @@ def pytest_collection() -> Iterator[None]:
         gc.enable()
 
 
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    if config.option.quick:
+        items[:] = [item for item in items if not starts_tools(item)]
+
+
+def starts_tools(test: pytest.Item) -> bool:
+    is_on_real_server = back_end_of(test).startswith(servers.VERSIONS)
+    return is_on_real_server or bool(test.get_closest_marker("tools") or TOOL_FIXTURES & set(test.fixturenames))
+
+
+def back_end_of(test: pytest.Item) -> str:
+    parameters = test.callspec.params if hasattr(test, "callspec") else {}
+    return parameters.get("back_end") or parameters.get("weaviate_server") or ""
+
+
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     if "weaviate_server" in metafunc.fixturenames:
         metafunc.parametrize("weaviate_server", versions_for(metafunc.definition), indirect=True, scope="session")
@@ -137,12 +157,9 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_makereport(item: pytest.Item) -> Iterator[None]:
-    """Count the tests of each server version and of local mode. Show the end of the servers' logs with a failed test."""
+    """Note the back end in the report, which reaches the main process. Show the end of the servers' logs with a failed test."""
     report = yield
-    parameters = item.callspec.params if hasattr(item, "callspec") else {}
-    back_end = parameters.get("back_end") or parameters.get("weaviate_server")
-    if back_end and report.when == "call" and not report.skipped:
-        item.config.stash[COUNTS][back_end] += 1
+    report.back_end = back_end_of(item)
     if report.failed:
         for server in item.config.stash[RUNNING].values():
             if server.version in item.nodeid:
@@ -152,11 +169,13 @@ def pytest_runtest_makereport(item: pytest.Item) -> Iterator[None]:
 
 
 @pytest.hookimpl(trylast=True)
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     """Say how many tests ran on each server version and on local mode, and which versions had no binary."""
     skipped = " ".join(str(each.longrepr) for each in terminalreporter.getreports("skipped"))
     for version in servers.VERSIONS:
         if f"server {version}: no binary" in skipped:
             terminalreporter.write_line(f"server {version}: skipped, no binary in {servers.DEFAULT_BINARY_PATH}")
-    for back_end, count in config.stash[COUNTS].items():
+    reports = [*terminalreporter.getreports("passed"), *terminalreporter.getreports("failed")]
+    counts = Counter(each.back_end for each in reports if each.when == "call" and each.back_end)
+    for back_end, count in sorted(counts.items()):
         terminalreporter.write_line(f"{back_end}: {count} run")

@@ -2,7 +2,8 @@
 
 A test that takes one of these fixtures runs once for each real version that its marks admit, once for a server without
 GraphQL, and once for each form of local mode when they admit the versions of these: `client`, `connect`, `back_end`,
-`address`, `weaviate_url`, `url_with`. What can't run there has the mark `not_on`, and must fail there.
+`address`, `weaviate_url`, `url_with`. The mark `not_for` names the back ends that a test does not apply to, and it is
+not collected for them. The mark `not_on` names those with a known gap, and the test must fail there.
 
 `client` and `connect` also run on `AsyncClient`, on one real version and one form of local mode.
 """
@@ -77,14 +78,17 @@ ASYNCIO = ("1.39_asyncio", "file_asyncio")
 
 def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", "not_on(*back_ends, reason): fails on these back ends")
+    config.addinivalue_line("markers", "not_for(*back_ends, reason): does not apply to these back ends")
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     if "back_end" in metafunc.fixturenames:
         versions = versions_for(metafunc.definition)
         others = (WITHOUT_GRAPHQL, *local_mode.BACK_ENDS, *(ASYNCIO if "connect" in metafunc.fixturenames else ()))
-        admitted = [name for name in others if BackEnd(name).version in versions]
-        metafunc.parametrize("back_end", [*versions, *admitted], indirect=True, scope="session")
+        left_out = {name for mark in metafunc.definition.iter_markers("not_for") for name in mark.args}
+        back_ends = map(BackEnd, [*versions, *others])
+        admitted = [each.name for each in back_ends if each.version in versions and each.server not in left_out]
+        metafunc.parametrize("back_end", admitted, indirect=True, scope="session")
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:

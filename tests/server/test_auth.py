@@ -46,19 +46,19 @@ def status_of(url, credentials, **arguments):
     return caught.value.status_code
 
 
-@pytest.mark.not_on(*IN_PROCESS, reason="a server inside the process has no keys")
+@pytest.mark.not_for(*IN_PROCESS, reason="a server inside the process has no keys")
 def test_the_right_key(url):
     with weaviate.Client(url, AuthApiKey("right-key")) as client:
         assert client.is_ready()
         assert client.schema.get()["classes"] == []
 
 
-@pytest.mark.not_on(*IN_PROCESS, reason="a server inside the process has no keys")
+@pytest.mark.not_for(*IN_PROCESS, reason="a server inside the process has no keys")
 def test_a_wrong_key(url):
     assert status_of(url, AuthApiKey("wrong-key")) == 401
 
 
-@pytest.mark.not_on(*IN_PROCESS, reason="a server inside the process has no keys")
+@pytest.mark.not_for(*IN_PROCESS, reason="a server inside the process has no keys")
 def test_a_header_in_place_of_a_key(url):
     with weaviate.Client(url, additional_headers={"Authorization": "Bearer right-key"}) as client:
         assert client.get_meta()["version"]
@@ -116,7 +116,7 @@ def test_the_permission_to_read_one_class_is_enough_to_query_it(url_with_roles):
         assert client.query.get("Article", ["title"]).do() == {"data": {"Get": {"Article": []}}}
 
 
-@pytest.mark.not_on(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
+@pytest.mark.not_for(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
 def test_what_the_server_says_of_its_login(url, issuer):
     with weaviate.Client(url, AuthApiKey("right-key")) as client:
         assert client.get_open_id_configuration() == {
@@ -126,7 +126,7 @@ def test_what_the_server_says_of_its_login(url, issuer):
         }
 
 
-@pytest.mark.not_on(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
+@pytest.mark.not_for(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
 def test_no_credentials(url):
     with pytest.raises(AuthenticationFailedException, match="requires a login, and no credentials were given"):
         weaviate.Client(url)
@@ -147,14 +147,14 @@ def test_no_credentials(url):
     ids=["password", "application"],
 )
 class TestLogin:
-    @pytest.mark.not_on(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
+    @pytest.mark.not_for(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
     def test_it_gives_a_token_that_the_server_takes(self, url, issuer, credentials, form):
         with weaviate.Client(url, credentials) as client:
             assert client.schema.get()["classes"] == []
 
         assert issuer.forms == [form | {"client_id": "wv", "scope": "openid offline_access"}]
 
-    @pytest.mark.not_on(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
+    @pytest.mark.not_for(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
     def test_a_token_that_the_server_finds_expired_is_renewed(self, url, issuer, credentials, form):
         issuer.lifetimes[:] = [-60, 300]
 
@@ -163,7 +163,7 @@ class TestLogin:
 
         assert len(issuer.forms) == 2
 
-    @pytest.mark.not_on(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
+    @pytest.mark.not_for(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
     def test_a_server_that_takes_no_token_says_so(self, url, issuer, credentials, form):
         issuer.lifetimes[:] = [-60] * 10
 
@@ -171,7 +171,7 @@ class TestLogin:
         assert len(issuer.forms) == 2
 
 
-@pytest.mark.not_on(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
+@pytest.mark.not_for(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
 def test_a_token_that_was_obtained_elsewhere(url, issuer):
     with (
         pytest.warns(UserWarning, match="Auth002"),
@@ -182,7 +182,7 @@ def test_a_token_that_was_obtained_elsewhere(url, issuer):
     assert issuer.forms == []
 
 
-@pytest.mark.not_on(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
+@pytest.mark.not_for(*BACK_ENDS, reason="local mode has no login by OpenID Connect")
 def test_a_token_of_another_issuer(url, issuer):
     with pytest.warns(UserWarning, match="Auth002"):
         assert status_of(url, AuthBearerToken(issuer.access_token(iss="http://127.0.0.1:1"))) == 401

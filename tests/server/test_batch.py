@@ -100,7 +100,7 @@ def test_an_object_is_only_said_to_be_missing_if_it_is(client, make_class, objec
 
 
 @pytest.mark.only("1.39")
-@pytest.mark.not_on(*BACK_ENDS, reason="local mode has no limits and modes")
+@pytest.mark.not_for(*BACK_ENDS, reason="local mode has no limits and modes")
 @pytest.mark.parametrize("api", ["search", "graphql"])
 @pytest.mark.parametrize(
     ("setting", "status", "text"),
@@ -260,7 +260,7 @@ def test_an_import_can_be_run_again(client, articles):
 
 
 @pytest.mark.only("1.39")
-@pytest.mark.not_on(*IN_PROCESS, reason="a server inside the process takes no settings from the environment")
+@pytest.mark.not_for(*IN_PROCESS, reason="a server inside the process takes no settings from the environment")
 def test_deleting_more_objects_than_a_server_deletes_at_once(url_with):
     where = {"path": ["number"], "operator": "GreaterThanEqual", "valueInt": 0}
 
@@ -295,7 +295,7 @@ class LosesTheFirstAnswer(httpx.HTTPTransport):
 
 
 @pytest.mark.parametrize("api", ["graphql", "search"])
-@pytest.mark.not_on(*IN_PROCESS, reason="needs a network that loses the answer")
+@pytest.mark.not_for(*IN_PROCESS, reason="needs a network that loses the answer")
 def test_after_a_read_timeout_only_what_is_missing_is_sent_again(weaviate_url, client, articles, api):
     transport = LosesTheFirstAnswer()
     config = weaviate.Config(retry=weaviate.Retry(base=0.001, cap=0.001), query_api=api)
@@ -334,7 +334,7 @@ VALUES = {
 
 
 @pytest.mark.only("1.39")
-@pytest.mark.not_on("memory", reason="each client has a server of its own")
+@pytest.mark.not_for("memory", reason="each client has a server of its own")
 @pytest.mark.parametrize("data_type", [*VALUES, "reference", "unknown property"])
 def test_objects_are_stored_alike_by_each_api(connect, client, back_end, make_class, data_type, caplog):
     nested = [{"name": "city", "dataType": ["text"]}, {"name": "rooms", "dataType": ["int[]"]}]
@@ -367,7 +367,7 @@ def test_objects_are_stored_alike_by_each_api(connect, client, back_end, make_cl
 
 
 @pytest.mark.only("1.39")
-@pytest.mark.not_on("memory", reason="each client has a server of its own")
+@pytest.mark.not_for("memory", reason="each client has a server of its own")
 def test_references_are_stored_alike_by_each_api(connect, client, make_class, back_end, caplog):
     author, publisher, name = make_class(), make_class(), make_class()
     tenants = make_class(multiTenancyConfig={"enabled": True})

@@ -202,7 +202,7 @@ def test_objects_that_stay_are_exported_once_while_others_are_written(client, ma
     assert len(set(found)) == len(found)
 
 
-@pytest.mark.not_on("memory", "file", "reopened", reason="there is no environment inside the process")
+@pytest.mark.not_for("memory", "file", "reopened", reason="there is no environment inside the process")
 @pytest.mark.parametrize("where", [None, {"path": ["number"], "operator": "GreaterThanEqual", "valueNumber": 0}])
 def test_a_server_that_returns_fewer_objects_at_once(url_with, where):
     near = {"vector": [1, 0], "distance": 1}

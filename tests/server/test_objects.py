@@ -115,7 +115,7 @@ class LosesTheFirstAnswer(httpx.HTTPTransport):
         return answer
 
 
-@pytest.mark.not_on(*IN_PROCESS, reason="needs a network that loses the answer")
+@pytest.mark.not_for(*IN_PROCESS, reason="needs a network that loses the answer")
 def test_a_create_whose_answer_was_lost_is_success(weaviate_url, client, typed):
     retry = weaviate.Retry(base=0.001, cap=0.001)
     transport = LosesTheFirstAnswer()

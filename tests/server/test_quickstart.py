@@ -25,7 +25,7 @@ def told_in_memory():
     return story(":memory:")
 
 
-@pytest.mark.not_on("file", "reopened", reason="the example takes a URL or :memory:")
+@pytest.mark.not_for("file", "reopened", reason="the example takes a URL or :memory:")
 def test_the_story_is_the_same_everywhere(address, told_in_memory):
     told = story(address)
 
@@ -34,7 +34,7 @@ def test_the_story_is_the_same_everywhere(address, told_in_memory):
     assert "-> A history of bread (2500 words)\n   -> Tides of the North Sea (1200 words)" in told
 
 
-@pytest.mark.not_on("file", "reopened", reason="the README takes a URL or :memory:")
+@pytest.mark.not_for("file", "reopened", reason="the README takes a URL or :memory:")
 def test_the_readme_prints_what_it_shows(address, capsys):
     for line, code in blocks(ROOT / "README.md"):
         program = "\n".join(code).replace('":memory:"', repr(address))

@@ -197,7 +197,7 @@ def test_no_class_can_have_the_name_of_an_alias(client, name):
         client.schema.create_class({"class": name})
 
 
-@pytest.mark.not_on(*IN_PROCESS, reason="other programs need a URL")
+@pytest.mark.not_for(*IN_PROCESS, reason="other programs need a URL")
 def test_a_writer_that_races_for_the_free_name_loses_nothing(client, name, weaviate_url):
     client.schema.create_class({"class": name, "properties": typed(words="int")})
     acknowledged, stop = [client.data_object.create({"words": 1}, name, vector=[1.0, 2.0])], threading.Event()

@@ -68,7 +68,7 @@ def test_a_server_gives_the_same_bytes_as_the_file(client, expected, tmp_path):
     assert (tmp_path / "library.py").read_bytes() == expected.read_bytes()
 
 
-@pytest.mark.not_on(*IN_PROCESS, reason="the command runs in another process")
+@pytest.mark.not_for(*IN_PROCESS, reason="the command runs in another process")
 def test_the_url_of_a_server_is_enough(client, weaviate_url, tmp_path, capsys):
     out = tmp_path / "everything.py"
 
@@ -322,7 +322,7 @@ def test_searches_figures_and_tenants(client, library):
     assert [row.title for row in client.data_object.iterate(Journal, tenant="one")] == ["Nature"]
 
 
-@pytest.mark.not_on("file", "reopened", reason="the example takes a URL or :memory:")
+@pytest.mark.not_for("file", "reopened", reason="the example takes a URL or :memory:")
 def test_the_example_runs(address, capsys):
     from examples.typed_library.__main__ import main
 
