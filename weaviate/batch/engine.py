@@ -262,4 +262,5 @@ def _after_fork() -> None:
         engine.reset()
 
 
-os.register_at_fork(after_in_child=_after_fork)
+if sys.platform != "win32" and hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_after_fork)

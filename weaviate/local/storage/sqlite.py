@@ -13,6 +13,7 @@ from __future__ import annotations
 import ctypes
 import os
 import sqlite3
+import sys
 import threading
 from array import array
 from contextlib import suppress
@@ -201,7 +202,8 @@ class OpenFiles:
 
 
 FILES = OpenFiles()
-os.register_at_fork(after_in_child=FILES.abandon)
+if sys.platform != "win32" and hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=FILES.abandon)
 
 
 def _identity(path: str) -> tuple[int, int] | None:
