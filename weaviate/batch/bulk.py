@@ -22,7 +22,7 @@ from weaviate.files.tables import TablePart
 from weaviate.progress import progress_bar
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable, Iterable
+    from collections.abc import AsyncIterator, Callable, Iterable, Iterator
     from contextlib import AbstractContextManager
 
     from weaviate.batch.engine import Engine
@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _CAN_NOT_BE_SENT = (TypeError, ValueError, LookupError, AttributeError)
+_READ_SECONDS = 0.005  # a change of threads for each row would take longer than reading it
 
 
 def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
@@ -59,10 +60,15 @@ def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
 
 async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportResult:
     """`import_objects` for asyncio."""
+    reads_files = run.is_file or hasattr(run.objects, "__arrow_c_stream__") or hasattr(run.objects, "to_batches")
     if run.is_file:
         file = await asyncio.to_thread(run.open_file, await engine.connection.run(find_class(run.class_name)))
         await engine.connection.run(file.start())
-    rows: Any = run.objects if hasattr(run.objects, "__aiter__") else _async_rows(run.rows())
+    rows: Any = run.objects
+    if reads_files:
+        rows = _read_in_thread(iter(await asyncio.to_thread(run.rows)))
+    elif not hasattr(rows, "__aiter__"):  # stays in this thread, which a cursor of sqlite3 needs
+        rows = _async_rows(run.rows())
     try:
         with run.progress_bar() as advance:
             async for item in rows:
@@ -82,6 +88,31 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
 async def _async_rows(rows: Iterable[Any]) -> AsyncIterator[Any]:
     for row in rows:
         yield row
+
+
+async def _read_in_thread(rows: Iterator[Any]) -> AsyncIterator[Any]:
+    """Yield rows without blocking the event loop. Those that were read before an error are yielded before it."""
+    while True:
+        some, error = await asyncio.to_thread(_read_some, rows)
+        for row in some:
+            yield row
+        if error is not None:
+            raise error
+        if not some:
+            return
+
+
+def _read_some(rows: Iterator[Any]) -> tuple[list[Any], Exception | None]:
+    some: list[Any] = []
+    end = time.monotonic() + _READ_SECONDS
+    try:
+        for row in rows:
+            some.append(row)
+            if type(row) is TablePart or time.monotonic() > end:
+                break
+    except Exception as error:  # noqa: BLE001 - raised by the caller
+        return some, error
+    return some, None
 
 
 @dataclass(slots=True)
