@@ -26,6 +26,7 @@ PACKAGES = ("weaviate", *GENERATED, "weaviate_codegen")
 # Everything that weaviate uses of the generated packages is listed in these.
 SEAMS = frozenset(
     {
+        "weaviate/connect/message_tables.py",
         "weaviate/connect/operations.py",
         "weaviate/connect/protobuf.py",
         "weaviate/gql/argument_checker.py",

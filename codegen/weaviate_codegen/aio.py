@@ -45,6 +45,7 @@ _WAITING = {
 _NAMES = {
     "Connection": "AsyncConnection",
     "Export": "AsyncExport",
+    "GeneratedApi": "AsyncGeneratedApi",
     "GraphQLBridge": "AsyncGraphQLBridge",
     "Iterator": "AsyncIterator",
     "Objects": "AsyncObjects",
@@ -64,7 +65,7 @@ _HOMES = {"ThreadEngine": "weaviate.batch.task_engine"}
 _CONNECTING = {"_open", "__enter__", "__exit__"}
 """Methods of `Client` that `AsyncClient` has in its own way, because a constructor can't wait for the server."""
 
-_MEMBERS = b'''class ClientMembers(BaseClient[Connection, TransportT, RestT_co]):
+_MEMBERS = b'''class ClientMembers(BaseClient[Connection, TransportT, RestT_co, GeneratedApi[RestT_co]]):
     """The resources and methods that `AsyncClient` has from `Client`."""
 '''
 

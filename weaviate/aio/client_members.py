@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate.client import BaseClient, RestT_co, TransportT
 from weaviate.connect import startup
 from weaviate.connect.connection import AsyncConnection
 from weaviate.connect.operations import AsyncRestTransport, decode_object, expect
 from weaviate.exceptions import WeaviateConnectionError
+from weaviate.generated_api import AsyncGeneratedApi
 from weaviate.types import resource
 
 if TYPE_CHECKING:
@@ -29,7 +30,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, RestT_co]):
+class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, RestT_co, AsyncGeneratedApi[RestT_co]]):
     """The resources and methods that `AsyncClient` has from `Client`."""
 
     @resource
@@ -99,12 +100,12 @@ class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, RestT_co]):
     def rest(self) -> RestT_co:
         """Call any operation of the REST API, typed: `client.rest.schema.dump()`.
 
-        `Client(url, rest=my_rest.RestApi)` uses an API generated for another server version. The type of that client
-        is `weaviate.Client[my_rest.RestApi]`. `AsyncClient` takes `my_rest.AsyncRestApi`.
+        `Client(url, api=my_api)` uses the operations generated for another server version. The type of that client is
+        `weaviate.Client[my_api.RestApi]`, which fits wherever a `weaviate.Client` does.
         """
         from weaviate.connect.operations import AsyncRestApi
 
-        facade = cast("Callable[[Any], RestT_co]", self._rest or AsyncRestApi)
+        facade: Callable[[Any], RestT_co] = self._generated.rest_class(AsyncRestApi)
         return facade(AsyncRestTransport(self._connection))
 
     async def is_ready(self) -> bool:

@@ -15,6 +15,7 @@ from weaviate.arguments import check_type, release_numbers
 from weaviate.connect.encoding import ServerUrl, check_call_path, check_headers, encode_json, encode_query, render_path
 from weaviate.connect.flow import Pause, Send, drive, drive_async, respond
 from weaviate.connect.message_api import MESSAGE_HEADERS, ServerApis
+from weaviate.connect.message_tables import INSTALLED
 from weaviate.connect.operations import decode_object
 from weaviate.connect.protobuf import encode
 from weaviate.connect.startup import META, wait_until_ready
@@ -92,6 +93,7 @@ class BaseConnection:
         self.tracing = True
         self.trace_queries = False
         self.apis = ServerApis()
+        self.message_tables = INSTALLED
         self._owns_transport = True
 
     @property
@@ -220,7 +222,7 @@ class BaseConnection:
 
     def _encode_message(self, method: str, message: JsonObject) -> bytes:
         try:
-            return encode(f"{method}Request", message, self._server_version)
+            return encode(f"{method}Request", message, self._server_version, self.message_tables)
         except ValueError as error:
             raise QueryValueError(str(error)) from error
 

@@ -1,4 +1,4 @@
-"""Encode and decode the binary messages of the server's message API (protobuf), by the tables of `weaviate_messages`.
+"""Encode and decode the binary messages of the server's message API (protobuf), by generated tables.
 
 A message is a dict with the names of the JSON form, such as `{"collection": "Article", "limit": 5}`. Integers are int,
 bytes are bytes, and values of enums are their names. Decoded messages have a value for each field, except for groups of
@@ -11,14 +11,15 @@ import struct
 from functools import cache, lru_cache
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate.arguments import release_numbers
 from weaviate.connect.floats import json_number, shortest_float
+from weaviate.connect.message_tables import INSTALLED
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from weaviate_messages import types
 
+    from weaviate.connect.message_tables import MessageTables
     from weaviate.types import JsonObject
 
     messages = types
@@ -49,36 +50,33 @@ _DEFAULTS: dict[str, Any] = {
 }
 
 
-def encode(name: str, message: Mapping[str, Any], version: str = "") -> bytes:
+def encode(name: str, message: Mapping[str, Any], version: str = "", tables: MessageTables = INSTALLED) -> bytes:
     """Encode a message of this type. Raises `ValueError` for fields that it does not have, and wrong values.
 
     `version` is that of the server. Servers ignore fields and values that they don't know, so newer ones are refused.
     """
-    writers = _writers(name, version)
+    writers = _writers(name, version, tables)
     try:
         return b"".join([writers[key](value) for key, value in message.items() if value is not None])
     except KeyError as error:
-        place = next((place for place in _since() if place.endswith(f".{error.args[0]}")), None)
-        reason = "" if place is None else f": it needs Weaviate {_since()[place]}, the server has {version}"
+        place = next((place for place in tables.since if place.endswith(f".{error.args[0]}")), None)
+        reason = "" if place is None else f": it needs Weaviate {tables.since[place]}, the server has {version}"
         raise ValueError(f"{name} has no field or value {error}{reason}") from None
     except (AttributeError, TypeError, struct.error, OverflowError) as error:
         raise ValueError(f"{name} can't have these values: {error}") from error
 
 
-def decode(name: str, data: bytes, shortcuts: Shortcuts = ()) -> JsonObject:
+def decode(name: str, data: bytes, shortcuts: Shortcuts = (), tables: MessageTables = INSTALLED) -> JsonObject:
     """Decode a message of this type. Unknown fields are left out. Raises `ValueError` if the data are damaged."""
     try:
-        return message_reader(name, shortcuts)(data, 0, len(data))
+        return message_reader(name, shortcuts, tables)(data, 0, len(data))
     except (IndexError, RecursionError, UnicodeDecodeError, struct.error) as error:
         raise ValueError(f"the data are no {name}, or were cut off: {error}") from error
 
 
 def field_key(name: str, field: str) -> int:
     """Return the number that stands before a field of a message: its own, and the wire type."""
-    from weaviate_messages.numbers import NUMBERS
-    from weaviate_messages.tables import MESSAGES
-
-    return NUMBERS[name][field] << 3 | _wire_type(MESSAGES[name][field].removesuffix("?"))
+    return INSTALLED.numbers[name][field] << 3 | _wire_type(INSTALLED.fields[name][field].removesuffix("?"), INSTALLED)
 
 
 def encode_field(name: str, field: str, content: bytes) -> bytes:
@@ -143,52 +141,37 @@ def skip(key: int, data: bytes, position: int) -> int:
 # Encoding
 
 
-def _since() -> Mapping[str, str]:
-    from weaviate_messages.tables import SINCE
-
-    return SINCE
-
-
-def _is_known(place: str, version: str) -> bool:
-    """Return True if a server of this version knows a field or value. All do if the version is unknown."""
-    since = _since().get(place)
-    return since is None or not version or release_numbers(version) >= release_numbers(since)
-
-
 @cache
-def _writers(name: str, version: str) -> dict[str, Write]:
+def _writers(name: str, version: str, tables: MessageTables) -> dict[str, Write]:
     """Return the function for each field of a message, which returns the field with its key."""
-    from weaviate_messages.numbers import NUMBERS
-    from weaviate_messages.tables import MESSAGES
-
     return {
-        field: _writer(NUMBERS[name][field], kind, version)
-        for field, kind in MESSAGES[name].items()
-        if _is_known(f"{name}.{field}", version)
+        field: _writer(tables.numbers[name][field], kind, version, tables)
+        for field, kind in tables.fields[name].items()
+        if tables.is_known(f"{name}.{field}", version)
     }
 
 
-def _writer(number: int, kind: str, version: str = "") -> Write:
+def _writer(number: int, kind: str, version: str, tables: MessageTables) -> Write:
     kind = kind.removesuffix("?")
     if kind.startswith("["):
-        return _list_writer(number, kind[1:-1], version)
+        return _list_writer(number, kind[1:-1], version, tables)
     if kind.startswith("{"):
-        key, value = _writer(1, "string"), _writer(2, kind[1:-1], version)
+        key, value = _writer(1, "string", version, tables), _writer(2, kind[1:-1], version, tables)
         entry = _sized(number, lambda item: key(item[0]) + value(item[1]))
         return lambda values: b"".join(map(entry, values.items()))
-    write = _value_writer(kind, version)
-    wire_type = _wire_type(kind)
+    write = _value_writer(kind, version, tables)
+    wire_type = _wire_type(kind, tables)
     if wire_type == _SIZED:
         return _sized(number, write)
     prefix = varint(number << 3 | wire_type)
     return lambda value: prefix + write(value)
 
 
-def _list_writer(number: int, kind: str, version: str) -> Write:
-    if _wire_type(kind) == _SIZED:
-        write = _writer(number, kind, version)
+def _list_writer(number: int, kind: str, version: str, tables: MessageTables) -> Write:
+    if _wire_type(kind, tables) == _SIZED:
+        write = _writer(number, kind, version, tables)
         return lambda values: b"".join(map(write, values))
-    write_one = _value_writer(kind, version)
+    write_one = _value_writer(kind, version, tables)
     return _sized(number, lambda values: b"".join(map(write_one, values)))
 
 
@@ -202,7 +185,7 @@ def _sized(number: int, write: Write) -> Write:
     return write_sized
 
 
-def _value_writer(kind: str, version: str) -> Write:
+def _value_writer(kind: str, version: str, tables: MessageTables) -> Write:
     match kind:
         case "string":
             return str.encode
@@ -218,27 +201,19 @@ def _value_writer(kind: str, version: str) -> Write:
             return lambda _: b"\0"
         case _ if kind in _WIRE_TYPES:
             return varint
-        case _ if _is_enum(kind):
-            from weaviate_messages.numbers import NUMBERS
-
+        case _ if kind in tables.enums:
             numbers = {
                 value: varint(number)
-                for value, number in NUMBERS[kind].items()
-                if _is_known(f"{kind}.{value}", version)
+                for value, number in tables.numbers[kind].items()
+                if tables.is_known(f"{kind}.{value}", version)
             }
             return numbers.__getitem__
         case _:
-            return lambda value: encode(kind, value, version)
+            return lambda value: encode(kind, value, version, tables)
 
 
-def _wire_type(kind: str) -> int:
-    return _VARINT if _is_enum(kind) else _WIRE_TYPES.get(kind, _SIZED)
-
-
-def _is_enum(kind: str) -> bool:
-    from weaviate_messages.tables import ENUMS
-
-    return kind in ENUMS
+def _wire_type(kind: str, tables: MessageTables) -> int:
+    return _VARINT if kind in tables.enums else _WIRE_TYPES.get(kind, _SIZED)
 
 
 def encode_struct(value: Mapping[str, Any]) -> bytes:
@@ -297,23 +272,22 @@ _REPEATED = {("MetadataResult", "vector")}
 
 @cache
 def message_reader(
-    name: str, shortcuts: Shortcuts = (), *, sparse: bool = False
+    name: str, shortcuts: Shortcuts = (), tables: MessageTables = INSTALLED, *, sparse: bool = False
 ) -> Callable[[bytes, int, int], JsonObject]:
     """Return the function that decodes a message of this type between two positions.
 
     `sparse` leaves out fields that were not sent, except lists and dicts.
     """
-    from weaviate_messages.numbers import NUMBERS
-    from weaviate_messages.tables import MESSAGES, ONE_OF
-
-    groups = ONE_OF.get(name, {})
-    kinds = {field: kind for field, kind in MESSAGES[name].items() if (name, field) not in _REPEATED}
+    groups = tables.groups.get(name, {})
+    kinds = {field: kind for field, kind in tables.fields[name].items() if (name, field) not in _REPEATED}
     empty = [field for field, kind in kinds.items() if kind[0] in "[{"]
     shown = empty if sparse else kinds.keys() - groups.keys()
-    defaults = {field: _default(kind) for field, kind in kinds.items() if field in shown}
+    defaults = {field: _default(kind, tables) for field, kind in kinds.items() if field in shown}
     fields: dict[int, tuple[str, Add, Read]] = {}
     for field, kind in kinds.items():
-        for key, how, read_field in _field_readers(NUMBERS[name][field], kind.removesuffix("?"), shortcuts):
+        for key, how, read_field in _field_readers(
+            tables.numbers[name][field], kind.removesuffix("?"), shortcuts, tables
+        ):
             fields[key] = (field, how, read_field)
 
     def read(data: bytes, position: int, end: int) -> JsonObject:
@@ -342,24 +316,22 @@ def message_reader(
     return read
 
 
-def _default(kind: str) -> Any:
+def _default(kind: str, tables: MessageTables) -> Any:
     if kind.endswith("?"):
         return None
     if kind[0] in "[{":
         return [] if kind[0] == "[" else {}
-    if _is_enum(kind):
-        from weaviate_messages.numbers import NUMBERS
-
-        return next(name for name, number in NUMBERS[kind].items() if number == 0)
+    if kind in tables.enums:
+        return next(name for name, number in tables.numbers[kind].items() if number == 0)
     return _DEFAULTS.get(kind)
 
 
-def _field_readers(number: int, kind: str, shortcuts: Shortcuts) -> list[tuple[int, Add, Read]]:
+def _field_readers(number: int, kind: str, shortcuts: Shortcuts, tables: MessageTables) -> list[tuple[int, Add, Read]]:
     """Return the keys that a field may have, the method that adds to its list or dict, and how it is read."""
     inner = kind.strip("[]{}")
-    read, wire_type = _value_reader(inner, shortcuts), _wire_type(inner)
+    read, wire_type = _value_reader(inner, shortcuts, tables), _wire_type(inner, tables)
     if kind.startswith("{"):
-        read_entry = _sized_reader(_entry_reader(read, 2 << 3 | wire_type, _default(inner)))
+        read_entry = _sized_reader(_entry_reader(read, 2 << 3 | wire_type, _default(inner, tables)))
         return [(number << 3 | _SIZED, dict[str, Any].update, read_entry)]
     if not kind.startswith("["):
         return [(number << 3 | wire_type, None, read)]
@@ -410,14 +382,14 @@ def _sized_reader(read: ReadMessage) -> Read:
 _read_text: Read = _sized_reader(lambda data, start, end: data[start:end].decode())
 
 
-def _value_reader(kind: str, shortcuts: Shortcuts) -> Read:
+def _value_reader(kind: str, shortcuts: Shortcuts, tables: MessageTables) -> Read:
     if kind in _READERS:
         return _READERS[kind]
-    if _is_enum(kind):
-        return _enum_reader(kind)
+    if kind in tables.enums:
+        return _enum_reader(kind, tables)
 
     def read(data: bytes, start: int, end: int) -> JsonObject:
-        return message_reader(kind, shortcuts)(data, start, end)  # looked up late: a message may contain itself
+        return message_reader(kind, shortcuts, tables)(data, start, end)  # looked up late: a message may contain itself
 
     return _sized_reader(dict(shortcuts).get(kind, read))
 
@@ -427,10 +399,8 @@ def _read_signed(data: bytes, position: int) -> tuple[int, int]:
     return (value - (1 << 64) if value >> 63 else value), position
 
 
-def _enum_reader(kind: str) -> Read:
-    from weaviate_messages.numbers import NUMBERS
-
-    names = {number: name for name, number in NUMBERS[kind].items()}
+def _enum_reader(kind: str, tables: MessageTables) -> Read:
+    names = {number: name for name, number in tables.numbers[kind].items()}
 
     def read_enum(data: bytes, position: int) -> tuple[Any, int]:
         number, position = read_varint(data, position)

@@ -1,0 +1,67 @@
+"""The generated descriptions of messages: the installed ones, or those of `Client(api=...)`."""
+
+from __future__ import annotations
+
+from functools import cache, cached_property
+from typing import TYPE_CHECKING, Any
+
+from weaviate.arguments import release_numbers
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from weaviate.generated_api import PicklableModule
+
+
+class MessageTables:
+    """The tables of one generated package, loaded at their first use. Compared and hashed by identity."""
+
+    def __init__(self, package: PicklableModule | None) -> None:
+        self._package = package
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return message_tables, (self._package,)
+
+    @cached_property
+    def fields(self) -> Mapping[str, Mapping[str, str]]:
+        """The type of each field of each message."""
+        return dict(self._modules().tables.MESSAGES)
+
+    @cached_property
+    def numbers(self) -> Mapping[str, Mapping[str, int]]:
+        """The number of each field of a message, and of each value of an enum."""
+        return dict(self._modules().numbers.NUMBERS)
+
+    @cached_property
+    def enums(self) -> Mapping[str, tuple[str, ...]]:
+        """The values of each enum."""
+        return dict(self._modules().tables.ENUMS)
+
+    @cached_property
+    def groups(self) -> Mapping[str, Mapping[str, str]]:
+        """The group of each field that excludes the other fields of its group."""
+        return dict(self._modules().tables.ONE_OF)
+
+    @cached_property
+    def since(self) -> Mapping[str, str]:
+        """The first server version that has a field or value, such as "BM25.searchOperator", unless all have it."""
+        return dict(self._modules().tables.SINCE)
+
+    def is_known(self, place: str, version: str) -> bool:
+        """Return True if a server of this version knows a field or value. All do if the version is unknown."""
+        since = self.since.get(place)
+        return since is None or not version or release_numbers(version) >= release_numbers(since)
+
+    def _modules(self) -> Any:
+        import weaviate_messages
+
+        return weaviate_messages if self._package is None else self._package.module
+
+
+@cache
+def message_tables(package: PicklableModule | None) -> MessageTables:
+    """Return the tables of a package of `weaviate-codegen messages`, or the installed ones for None."""
+    return MessageTables(package)
+
+
+INSTALLED = message_tables(None)
