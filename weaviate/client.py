@@ -434,7 +434,7 @@ class ServerArguments:
         return transport(
             self.address(),
             Network(self.proxies, trust_env=self.trust_env, verify=self.verify, cert=self.cert),
-            max_connections=config.connection_config.session_pool_maxsize,
+            max_connections=config.connection_config.max_connections,
             max_response_bytes=config.max_response_bytes,
         )
 

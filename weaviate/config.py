@@ -10,6 +10,16 @@ from weaviate.arguments import check_type
 _VALIDATION_LEVELS = ("static", "schema", "off")
 _QUERY_APIS = ("auto", "graphql", "search")
 
+MAX_CONNECTIONS = 100
+"""The size of a connection pool that the user did not set."""
+
+
+class _V3Default(int):
+    """A default of the v3 client. Programs can read it as a number, and the client can tell that nobody chose it."""
+
+
+_POOL_SIZE_NOT_SET = _V3Default(20)
+
 
 def _check_number(value: object, expected: type[float], name: str, minimum: float) -> None:
     if not check_type(value, expected, name) >= minimum:
@@ -20,16 +30,22 @@ def _check_number(value: object, expected: type[float], name: str, minimum: floa
 class ConnectionConfig:
     """Size of the connection pool.
 
-    `session_pool_maxsize` is the highest number of connections at the same time. `session_pool_connections` has no
-    effect, because a client connects to one server.
+    `session_pool_maxsize` is the highest number of connections at the same time. If it is not given, the pool grows
+    beyond the default, as that of the v3 client does, up to 100 connections. `session_pool_connections` has no effect,
+    because a client connects to one server.
     """
 
     session_pool_connections: int = 20
-    session_pool_maxsize: int = 20
+    session_pool_maxsize: int = _POOL_SIZE_NOT_SET
 
     def __post_init__(self) -> None:
         _check_number(self.session_pool_connections, int, "session_pool_connections", 1)
         _check_number(self.session_pool_maxsize, int, "session_pool_maxsize", 1)
+
+    @property
+    def max_connections(self) -> int:
+        """The highest number of connections at the same time: `session_pool_maxsize` if it was given, else 100."""
+        return MAX_CONNECTIONS if isinstance(self.session_pool_maxsize, _V3Default) else self.session_pool_maxsize
 
 
 @dataclass(frozen=True)

@@ -6,18 +6,21 @@ import asyncio
 import select
 import sys
 from contextlib import aclosing, asynccontextmanager, suppress
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any, TypeAlias, cast
 from weakref import WeakKeyDictionary
 
 import httpcore2
 
-from weaviate.connect.http import ERRORS, Exchange, HttpTranslation
+from weaviate.connect.http import ERRORS, BaseH11Connection, HttpTranslation
+from weaviate.connect.pool import Exchange, IdleConnections
 from weaviate.connect.transport import shortest
 
 if TYPE_CHECKING:
     from collections.abc import AsyncGenerator
     from ssl import SSLContext
 
+    from weaviate.connect.pool import Head, RawResponse
+    from weaviate.connect.speedups import AsyncHttptoolsConnection
     from weaviate.connect.transport import Deadline, Request, Response
 
 _READ_SIZE = 64 * 1024
@@ -42,10 +45,10 @@ class AsyncHttpTransport(HttpTranslation):
             else:
                 await pool.places.acquire()
             try:
-                answer, content = await self._exchange(request, deadline, pool)
+                response = await self._exchange(request, deadline, pool.idle)
             finally:
                 pool.places.release()
-            return self._decode(request, answer, content)
+            return self._decode(request, response)
         except ERRORS as error:
             raise self._error(request, deadline, error) from error
 
@@ -66,7 +69,7 @@ class AsyncHttpTransport(HttpTranslation):
                     loop.call_soon_threadsafe(_close_soon, pool.lifetime)
 
     async def _open_pool(self) -> _AsyncPool:
-        pool = _AsyncPool(self._max_connections)
+        pool = _AsyncPool(self._max_connections, self._keep_alive)
         pool.lifetime = self._lifetime(pool)
         await anext(pool.lifetime)
         self._pools[asyncio.get_running_loop()] = pool
@@ -78,54 +81,55 @@ class AsyncHttpTransport(HttpTranslation):
             yield
         finally:
             self._pools.pop(asyncio.get_running_loop(), None)  # the garbage collector may have removed it
-            while pool.idle:
-                await pool.idle.pop()[0].aclose()
+            pool.idle.close()
             await asyncio.sleep(0)  # sockets are closed in the next turn of the loop
 
-    async def _exchange(
-        self, request: Request, deadline: Deadline, pool: _AsyncPool
-    ) -> tuple[httpcore2.Response, bytes]:
+    async def _exchange(self, request: Request, deadline: Deadline, idle: IdleConnections[_Connection]) -> RawResponse:
+        head, content = self._encode(request)
+        connection = idle.take(request) or self._open()
         while True:
-            connection, exchange = await pool.take() or self._open()
-            exchange.deadline, exchange.received = deadline, 0
-            with suppress(httpcore2.ConnectionNotAvailable):
-                answer = await connection.handle_async_request(self._encode(request))
-                if not exchange.unsent:
-                    break
-                await answer.aclose()
-                exchange.unsent.clear()
-                await connection.aclose()
-        parts: list[bytes] = []
-        async with aclosing(answer):
-            async for part in answer.aiter_stream():
-                parts.append(part)
-                if exchange.count(part) > self._max_response_bytes:
-                    break
-        if connection.is_idle() and self._keep_alive and self._pools.get(asyncio.get_running_loop()) is pool:
-            pool.idle.append((connection, exchange))
-        else:
-            await connection.aclose()
-        return answer, b"".join(parts)
+            try:
+                connection.exchange.begin(deadline)
+                response = await connection.send(head, content)
+            except BaseException as error:
+                if not idle.discard(connection, request, error):
+                    raise
+            else:
+                idle.put(connection)
+                return response
+            connection = self._open()
 
-    def _open(self) -> tuple[httpcore2.AsyncConnectionInterface, Exchange]:
-        exchange = Exchange()
-        return self._new_connection(httpcore2.AsyncConnectionPool, _AsyncBackend(exchange)), exchange
+    def _open(self) -> _Connection:
+        backend = AsyncBackend(Exchange(self._max_response_bytes))
+        if self._uses_httptools():
+            from weaviate.connect.speedups import AsyncHttptoolsConnection
+
+            return AsyncHttptoolsConnection(self._url, self._ssl_context(), backend)
+        return _AsyncH11Connection(self._url, self._new_connection(httpcore2.AsyncConnectionPool, backend), backend)
 
 
 class _AsyncPool:
     lifetime: AsyncGenerator[None]
 
-    def __init__(self, size: int) -> None:
+    def __init__(self, size: int, keep_alive: float) -> None:
         self.places = asyncio.Semaphore(size)
-        self.idle: list[tuple[httpcore2.AsyncConnectionInterface, Exchange]] = []
+        self.idle: IdleConnections[_Connection] = IdleConnections(keep_alive)
 
-    async def take(self) -> tuple[httpcore2.AsyncConnectionInterface, Exchange] | None:
-        while self.idle:
-            connection, exchange = self.idle.pop()
-            if not connection.has_expired():
-                return connection, exchange
-            await connection.aclose()
-        return None
+
+class _AsyncH11Connection(BaseH11Connection):
+    async def send(self, head: Head, content: bytes | None) -> RawResponse:
+        parts: list[bytes] = []
+        async with aclosing(await self._connection.handle_async_request(self._request(head, content))) as answer:
+            if self.exchange.unsent:  # the server sent this without a request
+                raise httpcore2.ConnectionNotAvailable
+            async for part in answer.stream:
+                parts.append(part)
+                if not self.exchange.count(len(part)):
+                    break
+        return answer.status, answer.headers, b"".join(parts)
+
+
+_Connection: TypeAlias = "_AsyncH11Connection | AsyncHttptoolsConnection"
 
 
 def _close_soon(lifetime: AsyncGenerator[None]) -> None:
@@ -137,14 +141,25 @@ def _close_soon(lifetime: AsyncGenerator[None]) -> None:
     task.add_done_callback(lambda _: task)  # refers to it until it is done
 
 
-class _AsyncBackend(httpcore2.AsyncNetworkBackend):
+class AsyncBackend(httpcore2.AsyncNetworkBackend):
+    """Opens the stream of one connection."""
+
     def __init__(self, exchange: Exchange) -> None:
-        self._exchange = exchange
+        self.exchange = exchange
+        self.stream: _AsyncStream | None = None
 
     async def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> _AsyncStream:
-        connect = asyncio.get_running_loop().create_connection
-        async with _connecting(self._exchange):
-            return (await connect(lambda: _AsyncStream(self._exchange), host, port))[1]
+        """Connect before the deadline."""
+        stream = _AsyncStream(self.exchange)
+        async with _connecting(self.exchange):
+            await asyncio.get_running_loop().create_connection(lambda: stream, host, port)
+        self.stream = stream
+        return stream
+
+    def close(self) -> None:
+        """Close the stream."""
+        if self.stream is not None:
+            self.stream.close()
 
 
 @asynccontextmanager
@@ -193,6 +208,7 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
             self._transport.resume_reading()
         if self._error and not received:
             raise httpcore2.ReadError(str(self._error))
+        exchange.is_answered |= bool(received)
         return b"".join(received)
 
     @property
@@ -215,8 +231,13 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
         if self._waiter is not None and not self._waiter.done():
             self._waiter.set_result(None)
 
+    def close(self) -> None:
+        if not self._is_lost:
+            self._is_lost = True
+            self._transport.abort()
+
     async def aclose(self) -> None:
-        self._transport.abort()
+        self.close()
 
     async def start_tls(self, ssl_context: SSLContext, server_hostname: str | None = None, *_: Any, **__: Any) -> Any:
         start = asyncio.get_running_loop().start_tls
@@ -233,6 +254,7 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self._transport = cast("asyncio.Transport", transport)
+        self._exchange.socket = transport.get_extra_info("socket")
 
     def get_buffer(self, sizehint: int) -> memoryview:  # noqa: ARG002 - reads are small
         return self._buffer

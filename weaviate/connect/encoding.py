@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
 _DEFAULT_PORTS = {"http": 80, "https": 443}
-_PRINTABLE = re.compile(r"[\x21-\x7e]+")
+PRINTABLE = re.compile(r"[\x21-\x7e]+")
 
 _PLACEHOLDER = re.compile(r"\{([^{}]+)\}")
 _PATH_VALUES = {
@@ -44,7 +44,7 @@ _ANY_PATH_VALUE = (re.compile(r"(?!\.{1,2}$)[^\x00-\x1f\x7f]+", re.DOTALL), "a t
 _FREE_IDS = "/authz/"
 """Below this path, an {id} is a user, a group or a role of an identity provider."""
 
-_HEADER_NAME = re.compile(r"[!#$%&'*+.^_`|~0-9A-Za-z-]+")
+HEADER_NAME = re.compile(r"[!#$%&'*+.^_`|~0-9A-Za-z-]+")
 _HEADER_VALUE = re.compile(r"[\t\x20-\x7e]*")
 _TRANSPORT_HEADERS = frozenset({"content-length", "transfer-encoding"})
 _ROUNDED: set[str] = set()
@@ -76,7 +76,7 @@ class ServerUrl:
             raise invalid from None
         if parts.scheme not in _DEFAULT_PORTS or not parts.hostname or port == 0:
             raise invalid
-        if parts.query or parts.fragment or not _PRINTABLE.fullmatch(url.strip()):
+        if parts.query or parts.fragment or not PRINTABLE.fullmatch(url.strip()):
             raise ValueError(f"the URL of {name} must not have a query, a fragment, spaces or non-ASCII: {shown!r}")
         if "@" in parts.path:
             raise ValueError(f"user and password in the URL of {name} must be percent-encoded (/ as %2F): {shown!r}")
@@ -182,7 +182,7 @@ def check_headers(headers: Iterable[tuple[Any, Any]]) -> tuple[tuple[str, str], 
 
 def _check_header(name: Any, value: Any) -> tuple[str, str]:
     check_type(value, str, f"the value of the header {check_type(name, str, f'the name {name!r} of a header')!r}")
-    if not _HEADER_NAME.fullmatch(name):
+    if not HEADER_NAME.fullmatch(name):
         raise ValueError(f"invalid name of a header: {name!r}")
     if name.lower() in _TRANSPORT_HEADERS:
         raise ValueError(f"the header {name!r} can't be set, the transport does it")

@@ -1,7 +1,8 @@
 """The HTTP transport, on httpcore2, the engine of httpx2. `async_http.py` has the one for asyncio.
 
 httpcore2 implements HTTP/1.1, TLS and proxies. This module adds a total deadline for each exchange, a limit for the
-size of responses, and connections that are not shared with forked processes or other event loops.
+size of responses, and connections that are not shared with forked processes or other event loops. If httptools is
+installed, direct connections are those of `speedups.py`.
 """
 
 from __future__ import annotations
@@ -11,19 +12,25 @@ import threading
 import zlib
 from contextlib import closing, suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, ClassVar, Self, cast
+from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeAlias, cast
 
 import httpcore2
 
-from weaviate.connect.network import Network
-from weaviate.connect.transport import LARGE_BODY, Deadline, Response, keep_freed_memory, request_error, shortest
+from weaviate.arguments import release_numbers
+from weaviate.config import MAX_CONNECTIONS
+from weaviate.connect.network import Network, is_loopback
+from weaviate.connect.pool import KEEP_ALIVE, Exchange, Head, IdleConnections
+from weaviate.connect.transport import LARGE_BODY, Response, request_error, shortest
 from weaviate.exceptions import SNIPPET_LENGTH, ResponseCannotBeDecodedException, WeaviateConnectionError
 
 if TYPE_CHECKING:
     from ssl import SSLContext
 
+    from weaviate.connect.async_http import AsyncBackend
     from weaviate.connect.encoding import ServerUrl
-    from weaviate.connect.transport import Request
+    from weaviate.connect.pool import RawResponse
+    from weaviate.connect.speedups import HttptoolsConnection
+    from weaviate.connect.transport import Deadline, Request
 
 _SMALL_REQUEST = 64 * 1024
 """Bytes. Headers and body of a smaller request are sent in one piece."""
@@ -34,8 +41,7 @@ _SLICE = 1024 * 1024
 _LARGE_READ = 256 * 1024
 """Bytes. A large body is read in pieces of this size, because httpcore2 takes time for each piece."""
 
-_KEEP_ALIVE = 8.0
-"""Seconds. Weaviate closes connections that are idle for 10 s, and a request may already be on its way then."""
+_OLDEST_HTTPTOOLS = (0, 6, 3)
 
 _TIMEOUTS = (httpcore2.TimeoutException, TimeoutError)
 _NOT_SENT = (
@@ -48,40 +54,10 @@ _NOT_SENT = (
 ERRORS = (*_TIMEOUTS, *_NOT_SENT, httpcore2.NetworkError, httpcore2.ProtocolError, OSError, zlib.error)
 
 
-class Exchange:
-    """The current exchange of a connection: its deadline, what is not sent yet, and the size of the body so far.
-
-    httpcore2 takes one fixed timeout for each phase. The streams below ask for the time that is left before each wait.
-    """
-
-    def __init__(self) -> None:
-        self.deadline = Deadline()
-        self.unsent: list[bytes] = []
-        self.received = 0
-
-    def count(self, part: bytes) -> int:
-        """Count a part of the response's body, and return the bytes of all parts."""
-        self.received += len(part)
-        if self.received > LARGE_BODY:
-            keep_freed_memory()
-        return self.received
-
-    def connect_timeout(self) -> float | None:
-        """Return the seconds for connecting. Raises `httpcore2.ConnectTimeout` after the deadline."""
-        try:
-            return self.deadline.within(self.deadline.connect)
-        except TimeoutError as error:
-            raise httpcore2.ConnectTimeout(str(error)) from None
-
-    def read_timeout(self) -> float | None:
-        """Return the seconds for one read or write. Raises `TimeoutError` after the deadline."""
-        return self.deadline.within(self.deadline.read)
-
-
 class HttpTranslation:
     """Translates between this package and httpcore2.
 
-    An idle connection is used again for `keep_alive` seconds. 0 closes it after each exchange.
+    An idle connection is used again for `keep_alive` seconds, and longer by reads. 0 closes it after each exchange.
     """
 
     _new_pools: ClassVar[type]
@@ -92,9 +68,9 @@ class HttpTranslation:
         url: ServerUrl,
         network: Network | None = None,
         *,
-        max_connections: int = 20,
+        max_connections: int = MAX_CONNECTIONS,
         max_response_bytes: int = 2**30,
-        keep_alive: float = _KEEP_ALIVE,
+        keep_alive: float = KEEP_ALIVE,
     ) -> None:
         self._pools = self._new_pools()
         self._url = url
@@ -103,6 +79,11 @@ class HttpTranslation:
         self._max_connections = max_connections
         self._max_response_bytes = max_response_bytes
         self._keep_alive = keep_alive
+        # A proxy needs the whole URL in a request for http. httpcore2 would write IPv6 addresses without brackets.
+        self._prefix = str(url) if self._proxy is not None and url.scheme == "http" else url.prefix
+        self._headers = {"host": url.netloc}
+        if not is_loopback(url):  # there, compressing takes longer than sending
+            self._headers["accept-encoding"] = "gzip"
 
     @property
     def proxies(self) -> dict[str, str]:
@@ -113,10 +94,23 @@ class HttpTranslation:
         """Return a transport to the same port by https that trusts every certificate. Don't send secrets over it."""
         return type(self)(replace(self._url, scheme="https"), self._network.without_verification(), keep_alive=0)
 
+    def _uses_httptools(self) -> bool:
+        if self._proxy is not None:
+            return False
+        try:
+            import httptools
+        except ImportError:
+            return False
+        return release_numbers(httptools.__version__) >= _OLDEST_HTTPTOOLS  # another package may have installed it
+
+    def _ssl_context(self) -> SSLContext | None:
+        is_secure = "https" in {self._url.scheme, self._proxy and self._proxy.scheme}
+        return self._network.ssl_context() if is_secure else None
+
     def _new_connection(self, pool: Any, backend: object) -> Any:
         """Create a connection. Only the pools of httpcore2 know how to create one through a proxy."""
         url, proxy, through = self._url, self._proxy, None
-        context = self._network.ssl_context() if "https" in {url.scheme, proxy and proxy.scheme} else None
+        context = self._ssl_context()
         if proxy is not None:
             address = httpcore2.URL(scheme=proxy.scheme, host=proxy.host, port=proxy.port)
             headers = [("proxy-authorization", proxy.authorization)] if proxy.authorization else []
@@ -124,38 +118,56 @@ class HttpTranslation:
                 address, headers=headers, ssl_context=context if proxy.scheme == "https" else None
             )
         origin = httpcore2.Origin(url.scheme.encode(), url.host.encode(), url.port)
-        options = {"ssl_context": context, "proxy": through, "network_backend": backend}
-        return pool(keepalive_expiry=self._keep_alive, **options).create_connection(origin)
+        return pool(ssl_context=context, proxy=through, network_backend=backend).create_connection(origin)
 
-    def _encode(self, request: Request) -> httpcore2.Request:
-        url, content = self._url, request.content
-        # A proxy needs the whole URL in a request for http. httpcore2 would write IPv6 addresses without brackets.
-        prefix = str(url) if self._proxy is not None and url.scheme == "http" else url.prefix
-        target = httpcore2.URL(scheme=url.scheme, host=url.host, port=url.port, target=prefix + request.target)
-        headers = {"host": url.netloc, **dict(request.headers)}
-        if content is not None or request.method in {"POST", "PUT", "PATCH"}:
-            headers["content-length"] = str(len(content or b""))
-        return httpcore2.Request(request.method, target, headers=list(headers.items()), content=content)
+    def _encode(self, request: Request) -> tuple[Head, bytes | None]:
+        """Return the head and the body. A request has a Content-Length unless the body is None."""
+        headers, content = self._headers.copy(), request.content
+        headers.update(request.headers)
+        headers.pop("content-length", None)
+        if content is None and request.method in {"POST", "PUT", "PATCH"}:
+            content = b""
+        return Head(request.method, self._prefix + request.target, tuple(headers.items())), content
 
-    def _decode(self, request: Request, answer: httpcore2.Response, content: bytes) -> Response:
-        headers = {name.decode("latin-1").lower(): value.decode("latin-1") for name, value in answer.headers}
-        limit, encoding = self._max_response_bytes, headers.get("content-encoding", "").strip().lower()
-        if content and encoding in {"gzip", "x-gzip", "deflate"}:  # not requested, but a proxy may add it
-            decoder = zlib.decompressobj(wbits=47)
-            content = decoder.decompress(content, limit + 1)
-            if len(content) <= limit and not decoder.eof:
-                raise zlib.error(f"the {encoding} body is incomplete")
+    def _decode(self, request: Request, response: RawResponse) -> Response:
+        status, pairs, content = response
+        headers = {name.decode("latin-1").lower(): value.decode("latin-1") for name, value in pairs}
+        if len(headers) < len(pairs):
+            headers = _joined(pairs)
+        limit, encoding = self._max_response_bytes, headers.get("content-encoding", "").lower()
+        if content and encoding in {"gzip", "x-gzip", "deflate"}:
+            content = _decompress(content, limit)
         if len(content) > limit:
             raise ResponseCannotBeDecodedException(
                 f"{request.method} {request.template}, a response of more than max_response_bytes ({limit})",
-                Response(answer.status, headers, content[:SNIPPET_LENGTH]),
+                Response(status, headers, content[:SNIPPET_LENGTH]),
             )
-        return Response(answer.status, headers, content)
+        return Response(status, headers, content)
 
     def _error(self, request: Request, deadline: Deadline, error: Exception) -> WeaviateConnectionError:
         sent, timeout = not isinstance(error, _NOT_SENT), isinstance(error, _TIMEOUTS)
         proxy = str(self._proxy) if self._proxy is not None and self._proxy.scheme == "https" else None
         return request_error(request, str(self._url), deadline, error, timeout=timeout, sent=sent, secure_proxy=proxy)
+
+
+def _joined(pairs: list[tuple[bytes, bytes]]) -> dict[str, str]:
+    """Join the values of repeated headers by commas. Cookies contain commas, and get a line each."""
+    values: dict[str, list[str]] = {}
+    for name, value in pairs:
+        values.setdefault(name.decode("latin-1").lower(), []).append(value.decode("latin-1"))
+    return {name: ("\n" if name == "set-cookie" else ", ").join(dict.fromkeys(given)) for name, given in values.items()}
+
+
+def _decompress(content: bytes, limit: int) -> bytes:
+    """Decompress a body, up to one byte more than `limit`. A gzip body can have several members."""
+    parts: list[bytes] = []
+    while limit >= 0 and (not parts or content.startswith(b"\x1f\x8b")):
+        decoder = zlib.decompressobj(wbits=47)
+        parts.append(decoder.decompress(content, limit + 1))
+        content, limit = decoder.unused_data, limit - len(parts[-1])
+        if limit >= 0 and not decoder.eof:
+            raise zlib.error("the compressed body is incomplete")
+    return b"".join(parts)
 
 
 class HttpTransport(HttpTranslation):
@@ -171,10 +183,10 @@ class HttpTransport(HttpTranslation):
             if not pool.places.acquire(timeout=shortest(deadline.read, deadline.remaining())):
                 raise httpcore2.PoolTimeout(f"all {self._max_connections} connections are busy")
             try:
-                answer, content = self._exchange(request, deadline, pool)
+                response = self._exchange(request, deadline, pool.idle)
             finally:
                 pool.places.release()
-            return self._decode(request, answer, content)
+            return self._decode(request, response)
         except ERRORS as error:
             raise self._error(request, deadline, error) from error
 
@@ -182,41 +194,36 @@ class HttpTransport(HttpTranslation):
         """Close idle connections now, and the others after their exchange."""
         pools, self._pools = self._pools, {}
         for pool in pools.values():
-            while pool.idle:
-                pool.idle.pop()[0].close()
+            pool.idle.close()
 
-    def _exchange(self, request: Request, deadline: Deadline, pool: _Pool) -> tuple[httpcore2.Response, bytes]:
+    def _exchange(self, request: Request, deadline: Deadline, idle: IdleConnections[_Connection]) -> RawResponse:
+        head, content = self._encode(request)
+        connection = idle.take(request) or self._open()
         while True:
-            connection, exchange = pool.take() or self._open()
-            exchange.deadline, exchange.received = deadline, 0
-            with suppress(httpcore2.ConnectionNotAvailable):  # the server has closed it while it was idle
-                answer = connection.handle_request(self._encode(request))
-                if not exchange.unsent:
-                    break
-                answer.close()  # the server sent it without a request
-                exchange.unsent.clear()
-                connection.close()
-        parts: list[bytes] = []
-        with closing(answer):
-            for part in answer.iter_stream():
-                parts.append(part)
-                if exchange.count(part) > self._max_response_bytes:
-                    break
-        if connection.is_idle() and self._keep_alive and self._pools.get(os.getpid()) is pool:
-            pool.idle.append((connection, exchange))
-        else:
-            connection.close()
-        return answer, b"".join(parts)
+            try:
+                connection.exchange.begin(deadline)
+                response = connection.send(head, content)
+            except BaseException as error:
+                if not idle.discard(connection, request, error):
+                    raise
+            else:
+                idle.put(connection)
+                return response
+            connection = self._open()
 
-    def _open(self) -> tuple[httpcore2.ConnectionInterface, Exchange]:
-        exchange = Exchange()
-        return self._new_connection(httpcore2.ConnectionPool, _Backend(exchange)), exchange
+    def _open(self) -> _Connection:
+        backend = Backend(Exchange(self._max_response_bytes))
+        if self._uses_httptools():
+            from weaviate.connect.speedups import HttptoolsConnection
+
+            return HttptoolsConnection(self._url, self._ssl_context(), backend)
+        return _H11Connection(self._url, self._new_connection(httpcore2.ConnectionPool, backend), backend)
 
     def _pool(self) -> _Pool:
         pool = self._pools.get(os.getpid())
         if pool is None:
             self.close()  # connections of the parent process
-            pool = self._pools.setdefault(os.getpid(), _Pool(self._max_connections))
+            pool = self._pools.setdefault(os.getpid(), _Pool(self._max_connections, self._keep_alive))
         return pool
 
     def __del__(self) -> None:
@@ -227,29 +234,71 @@ class HttpTransport(HttpTranslation):
 
 
 class _Pool:
-    """Places for connections, and those that are idle. The connection that was used last is taken first."""
+    """Places for connections, and those that are idle."""
 
-    def __init__(self, size: int) -> None:
+    def __init__(self, size: int, keep_alive: float) -> None:
         self.places = threading.Semaphore(size)
-        self.idle: list[tuple[httpcore2.ConnectionInterface, Exchange]] = []
-
-    def take(self) -> tuple[httpcore2.ConnectionInterface, Exchange] | None:
-        with suppress(IndexError):
-            while True:
-                connection, exchange = self.idle.pop()
-                if not connection.has_expired():
-                    return connection, exchange
-                connection.close()
-        return None
+        self.idle: IdleConnections[_Connection] = IdleConnections(keep_alive)
 
 
-class _Backend(httpcore2.SyncBackend):
+class BaseH11Connection:
+    """A connection of httpcore2, which parses responses with h11."""
+
+    def __init__(self, url: ServerUrl, connection: Any, backend: Backend | AsyncBackend) -> None:
+        self.exchange = backend.exchange
+        self._url, self._connection, self._backend = url, connection, backend
+        self._encoded: tuple[Head, httpcore2.URL, list[tuple[bytes, bytes]]] | None = None
+
+    def is_idle(self) -> bool:
+        """Return True if the last response was read whole, and the connection can take another request."""
+        return bool(self._connection.is_idle())
+
+    def close(self) -> None:
+        """Close the socket."""
+        self._backend.close()
+
+    def _request(self, head: Head, content: bytes | None) -> httpcore2.Request:
+        if self._encoded is None or self._encoded[0] != head:
+            url = httpcore2.URL(scheme=self._url.scheme, host=self._url.host, port=self._url.port, target=head.target)
+            self._encoded = head, url, [(name.encode(), value.encode("latin-1")) for name, value in head.headers]
+        _, url, headers = self._encoded
+        request = httpcore2.Request(head.method, url, content=content)
+        request.headers = [*headers] if content is None else [*headers, (b"content-length", b"%d" % len(content))]
+        return request
+
+
+class _H11Connection(BaseH11Connection):
+    def send(self, head: Head, content: bytes | None) -> RawResponse:
+        parts: list[bytes] = []
+        with closing(self._connection.handle_request(self._request(head, content))) as answer:
+            if self.exchange.unsent:  # the server sent this without a request
+                raise httpcore2.ConnectionNotAvailable
+            for part in answer.stream:
+                parts.append(part)
+                if not self.exchange.count(len(part)):
+                    break
+        return answer.status, answer.headers, b"".join(parts)
+
+
+_Connection: TypeAlias = "_H11Connection | HttptoolsConnection"
+
+
+class Backend(httpcore2.SyncBackend):
+    """Opens the stream of one connection."""
+
     def __init__(self, exchange: Exchange) -> None:
-        self._exchange = exchange
+        self.exchange = exchange
+        self.stream: _Stream | None = None
 
-    def connect_tcp(self, *arguments: Any, **options: Any) -> httpcore2.NetworkStream:
-        options["timeout"] = self._exchange.connect_timeout()
-        return _Stream(super().connect_tcp(*arguments, **options), self._exchange)
+    def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> _Stream:
+        """Connect before the deadline."""
+        self.stream = _Stream(super().connect_tcp(host, port, self.exchange.connect_timeout()), self.exchange)
+        return self.stream
+
+    def close(self) -> None:
+        """Close the stream."""
+        if self.stream is not None:
+            self.stream.close()
 
 
 class _Stream(httpcore2.NetworkStream):
@@ -260,6 +309,7 @@ class _Stream(httpcore2.NetworkStream):
 
     def __init__(self, stream: httpcore2.NetworkStream, exchange: Exchange) -> None:
         self._stream, self._exchange = stream, exchange
+        exchange.socket = stream.get_extra_info("socket")
 
     def write(self, buffer: bytes, *_: Any, **__: Any) -> None:
         self._exchange.unsent.append(buffer)  # deferred to `read`
@@ -275,14 +325,17 @@ class _Stream(httpcore2.NetworkStream):
                     for start in range(0, len(buffer), _SLICE):
                         part = cast("bytes", memoryview(buffer)[start : start + _SLICE])
                         self._stream.write(part, exchange.read_timeout())
-        return self._stream.read(_LARGE_READ if exchange.received > LARGE_BODY else max_bytes, exchange.read_timeout())
+        data = self._stream.read(_LARGE_READ if exchange.received > LARGE_BODY else max_bytes, exchange.read_timeout())
+        exchange.is_answered |= bool(data)
+        return data
 
     def close(self) -> None:
         self._stream.close()
 
     def start_tls(self, ssl_context: SSLContext, server_hostname: str | None = None, *_: Any, **__: Any) -> _Stream:
-        timeout = self._exchange.connect_timeout()
-        return _Stream(self._stream.start_tls(ssl_context, server_hostname, timeout), self._exchange)
+        self._stream = self._stream.start_tls(ssl_context, server_hostname, self._exchange.connect_timeout())
+        self._exchange.socket = self._stream.get_extra_info("socket")
+        return self
 
     def get_extra_info(self, info: str) -> Any:
         return self._stream.get_extra_info(info)

@@ -119,6 +119,15 @@ class Network:
         return context
 
 
+def is_loopback(server: ServerUrl) -> bool:
+    """Return True if the name or address of a server is that of this machine. Does not ask DNS."""
+    try:
+        address = ipaddress.ip_address(server.host)
+    except ValueError:
+        return server.host.rstrip(".").rpartition(".")[2] == "localhost"
+    return address.is_loopback or address.is_unspecified
+
+
 def needs_no_proxy(server: ServerUrl) -> bool:
     """Return True if the environment variable NO_PROXY has the server: its name, domain, address or network."""
     from urllib.request import getproxies, proxy_bypass

@@ -23,6 +23,9 @@ if TYPE_CHECKING:
 LARGE_BODY = 2**17
 """Bytes. glibc maps larger blocks separately, until `keep_freed_memory` is called."""
 
+_QUERIES = ("/graphql", "Weaviate/Search", "Weaviate/Aggregate")
+"""The ends of the paths that take a query by POST."""
+
 _MAX_TIMEOUT = 10**9
 """Seconds. Operating systems refuse to wait much longer."""
 
@@ -42,6 +45,11 @@ class Request:
     content: bytes | None = field(default=None, repr=False)
     template: str = ""
     repeatable: bool = False
+
+    @property
+    def is_free_read(self) -> bool:
+        """True if the request is repeatable and writes nothing, so that nobody has to know how often it was sent."""
+        return self.repeatable and (self.method in {"GET", "HEAD"} or self.template.endswith(_QUERIES))
 
 
 @dataclass(frozen=True, slots=True)

@@ -160,7 +160,9 @@ class Loopback:
             return False
         length = 0 if self._early else _content_length(head)
         while len(rest) < length:
-            rest += connection.recv(65536)
+            if not (received := connection.recv(65536)):
+                return False
+            rest += received
         exchange = Exchange(head, rest, number, connection, self._stopped)
         with self._lock:
             self.exchanges.append(exchange)

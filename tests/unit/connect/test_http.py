@@ -19,10 +19,10 @@ from pathlib import Path
 import pytest
 
 from tests.unit.connect.loopback import Loopback, drip, raw, reset, respond, silence
+from tests.unit.connect.transports import blocking
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
-from weaviate.connect.http import HttpTransport
 from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateConnectionError, WeaviateTimeoutError
 
 GET = Request("GET", "/v1/schema", (("content-type", "application/json"),), template="/schema", repeatable=True)
@@ -30,48 +30,7 @@ POST = Request("POST", "/v1/objects", (("x-key", "k"),), b'{"class":"A"}', "/obj
 SOON = Deadline(5, 5)
 
 
-@pytest.fixture(scope="module", autouse=True)
-def runner():
-    with asyncio.Runner() as InLoop.runner:
-        InLoop.runner.get_loop()
-        yield
-
-
-class InLoop:
-    """An asyncio transport whose calls run in one event loop, and block."""
-
-    def __init__(self, *arguments, **options):
-        self.transport = AsyncHttpTransport(*arguments, **options)
-
-    def send(self, request, deadline):
-        return self.runner.run(self.transport.send(request, deadline))
-
-    def close(self):
-        self.runner.run(self.transport.close())
-
-
-@pytest.fixture(params=[HttpTransport, InLoop], ids=["blocking", "asyncio"])
-def kind(request):
-    return request.param
-
-
-@pytest.fixture
-def serve(kind):
-    """Starts servers, and transports to them; stops both."""
-    started = []
-
-    def start(*behaviours, early=False, prefix="", **options):
-        server = Loopback(*behaviours, early=early)
-        transport = kind(ServerUrl.parse(server.url + prefix), **options)
-        started.extend([transport.close, server.stop])
-        return transport, server
-
-    yield start
-    for stop in started:
-        stop()
-
-
-blocking = pytest.mark.parametrize("kind", [HttpTransport], ids=["blocking"])
+pytestmark = pytest.mark.usefixtures("parser", "runner")
 
 
 def test_a_request_and_its_response(serve):
@@ -85,6 +44,15 @@ def test_a_request_and_its_response(serve):
     assert exchange.line == "POST /gate/v1/objects HTTP/1.1"
     assert exchange.headers == [("host", f"127.0.0.1:{server.port}"), ("x-key", "k"), ("content-length", "13")]
     assert exchange.body == b'{"class":"A"}'
+
+
+def test_repeated_headers_are_joined_and_values_are_sent_as_latin_1(serve):
+    transport, server = serve(respond(headers=["Vary: a", "vary: b", "set-cookie: a=1, 2", "set-cookie: b=3"]))
+
+    headers = transport.send(Request("GET", "/v1/x", (("x-name", "ü"),)), SOON).headers
+
+    assert (headers["vary"], headers["set-cookie"]) == ("a, b", "a=1, 2\nb=3")
+    assert server.exchanges[0].head.endswith(b"x-name: \xfc")
 
 
 def test_a_host_header_of_the_user_replaces_ours(serve):
@@ -226,6 +194,117 @@ def test_an_incomplete_or_malformed_response_is_a_connection_error(serve, behavi
     assert not isinstance(caught.value, WeaviateTimeoutError)
     assert caught.value.sent
     assert transport.send(GET, SOON).json() == [1]
+
+
+OK = b"HTTP/1.1 200 X\r\n"
+USUAL = OK + b"x: a b\r\ncontent-length: 3\r\n\r\n[1]"
+IN_CHUNKS = OK + b"x: a b\r\ntransfer-encoding: chunked\r\n\r\n"
+FORMS = {
+    "length": USUAL,
+    "chunks": IN_CHUNKS + b"1\r\n[\r\n2;a=b\r\n1]\r\n0\r\n\r\n",
+    "space after a size": IN_CHUNKS + b"3 \r\n[1]\r\n0\r\n\r\n",
+    "trailer": IN_CHUNKS + b"3\r\n[1]\r\n0\r\nx: late\r\n\r\n",
+    "length and chunks": IN_CHUNKS[:-2] + b"content-length: 1\r\n\r\n3\r\n[1]\r\n0\r\n\r\n",
+    "same length twice": USUAL.replace(b"x:", b"content-length: 3\r\nx:"),
+    "early hints": b"HTTP/1.1 103 X\r\nx: early\r\n\r\n" + USUAL,
+    "no carriage returns": USUAL.replace(b"\r", b""),
+    "no reason": USUAL.replace(b" X", b""),
+    "folded header": USUAL.replace(b"a b", b"a\r\n b"),
+    "padded header": USUAL.replace(b"x: a b", b"X:\t a b \t"),
+}
+
+
+@pytest.mark.parametrize("data", FORMS.values(), ids=FORMS)
+def test_every_form_of_a_response_is_read_whole_or_in_pieces_and_keeps_the_connection(serve, data):
+    transport, server = serve(raw(data, keep=True), drip(data, 0), raw(USUAL, keep=True))
+
+    responses = [transport.send(POST, SOON) for _ in range(3)]
+
+    assert [(each.status_code, each.headers["x"], each.content) for each in responses] == [(200, "a b", b"[1]")] * 3
+    assert server.connections == 1
+
+
+@pytest.mark.parametrize("version", [b"1.0", b"1.1"])
+def test_a_body_without_a_length_ends_with_the_connection(serve, version):
+    transport, _ = serve(raw(b"HTTP/%b 200 X\r\n\r\n" % version + bytes(200_000)))
+
+    assert [transport.send(POST, SOON).content for _ in range(2)] == [bytes(200_000)] * 2
+
+
+@pytest.mark.parametrize(("method", "status"), [("HEAD", 200), ("HEAD", 204), ("GET", 204), ("GET", 304)])
+@pytest.mark.parametrize("header", [b"x: y", b"content-length: 7", b"transfer-encoding: chunked"])
+def test_no_body_is_awaited_where_http_has_none(serve, method, status, header):
+    transport, _ = serve(raw(b"HTTP/1.1 %d X\r\n%b\r\n\r\n" % (status, header), keep=True), respond(b"[1]"))
+
+    response = transport.send(Request(method, "/v1/x"), SOON)
+
+    assert (response.status_code, response.content) == (status, b"")
+    assert transport.send(POST, SOON).json() == [1]
+
+
+def test_a_body_after_the_response_to_head_is_not_taken_for_the_next_response(serve):
+    transport, _ = serve(respond(USUAL), respond(b"[2]"))
+
+    assert transport.send(Request("HEAD", "/v1/x"), SOON).content == b""
+    assert transport.send(POST, SOON).json() == [2]
+
+
+def test_trailers_without_an_end_are_refused(serve):
+    transport, _ = serve(raw(CHUNKED + b"0\r\nx: " + b"y" * 2**20, keep=True))
+
+    with pytest.raises(WeaviateConnectionError, match="too long"):
+        transport.send(GET, SOON)
+
+
+@pytest.mark.parametrize(
+    "broken",
+    [
+        Request("GET", "/v1/x", (("authorization", "a\r\nx: y"),)),
+        Request("GET", "/v1/x", (("x: y", "z"),)),
+        Request("GET", "/v1/x y"),
+        Request("GET /", "/v1/x"),
+    ],
+    ids=["value", "name", "path", "method"],
+)
+def test_no_value_changes_the_structure_of_a_request(serve, broken):
+    transport, server = serve()
+
+    with pytest.raises(WeaviateConnectionError, match="(?i)illegal"):
+        transport.send(broken, SOON)
+
+    assert server.exchanges == []
+
+
+def test_httptools_takes_the_place_of_h11_if_it_is_installed(serve, parser, caplog):
+    caplog.set_level("DEBUG", "httpcore2.http11")
+    transport, _ = serve()
+
+    transport.send(GET, SOON)
+
+    assert ("receive_response_headers" in caplog.text) == (parser == "h11")
+
+
+@pytest.mark.parametrize(
+    ("host", "asked"),
+    [("weaviate.test", "gzip"), ("localhost.test", "gzip"), ("localhost", None), ("db.localhost", None)],
+)
+def test_gzip_is_asked_for_unless_the_server_is_on_this_machine(kind, monkeypatch, host, asked):
+    resolve = socket.getaddrinfo
+    monkeypatch.setattr(socket, "getaddrinfo", lambda _, *rest, **options: resolve("127.0.0.1", *rest, **options))
+
+    with Loopback() as server:
+        transport = kind(ServerUrl.parse(f"http://{host}:{server.port}"))
+        transport.send(GET, SOON)
+        transport.send(Request("GET", "/v1/x", (("accept-encoding", "identity"),)), SOON)
+        transport.close()
+
+    assert [dict(each.headers).get("accept-encoding") for each in server.exchanges] == [asked, "identity"]
+
+
+def test_all_members_of_a_gzip_body_are_read(serve):
+    transport, _ = serve(respond(gzip.compress(b"[1,") + gzip.compress(b"2]"), headers=["content-encoding: gzip"]))
+
+    assert transport.send(GET, SOON).json() == [1, 2]
 
 
 def test_nobody_listens(kind):

@@ -85,7 +85,7 @@ def send_in_task(url, network, request, deadline):
 
 
 @pytest.fixture(params=[send_in_thread, send_in_task], ids=["blocking", "asyncio"])
-def send(request):
+def send(request, parser):
     return request.param
 
 
