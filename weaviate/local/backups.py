@@ -47,6 +47,9 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
         try:
             for name in classes:
                 copy.adopt(server.store.collections[name])
+            for alias, name in server.store.aliases.items():
+                if name in classes:
+                    copy.save_alias(alias, name)
             copy.commit()
         finally:
             copy.journal.close()
@@ -66,11 +69,16 @@ def restore(server: Server, request: LocalRequest) -> LocalResponse:
     try:
         copy = _open_copy(server, folder)
         copy.journal.close()
-        existing = [name for name in classes if name in server.store.collections]
+        existing = [name for name in classes if server.store.name_conflict(name)]
         error = f"these classes already exist: {', '.join(existing)}" if existing else ""
         for name in classes:
             if name not in existing:
                 server.store.adopt(copy.collections[name])
+        overwrites = mapping(request.body).get("overwriteAlias")
+        for alias, name in copy.aliases.items():
+            is_free = not server.store.name_conflict(alias) or (overwrites and alias in server.store.aliases)
+            if name in classes and name not in existing and is_free:
+                server.store.save_alias(alias, name)
     except WeaviateConnectionError as failure:
         error = failure.message
     _write(folder / RESTORE, {"status": "FAILED", "error": error} if error else {"status": "SUCCESS"})

@@ -213,7 +213,7 @@ def _append_reference(store: Store, body: Body, shown: Body) -> None:
 
 def _check_ends(store: Store, source: Collection, id: str, target: BeaconTarget, tenant: str) -> None:
     """Check the classes of a reference. With multi-tenancy, both objects must exist."""
-    goal = store.require(target.class_name)
+    goal = store.require(target.class_name, by_alias=False)
     if not source.multi_tenant:
         if goal.multi_tenant:
             raise Refusal("a class without multi-tenancy can't refer to one with it")

@@ -109,7 +109,7 @@ def _exists(store: Store, target: BeaconTarget, tenant: str) -> bool:
     """Return True if a target exists. Without a class name, it can be in any class."""
     if not target.class_name:
         return any(holds(each, target.id, tenant) for each in store.collections.values())
-    collection = store.find(target.class_name)
+    collection = store.find(target.class_name, by_alias=False)
     if collection is None:
         return False
     return target.id in collection.partition(tenant if collection.multi_tenant else "").objects

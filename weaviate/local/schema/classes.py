@@ -83,10 +83,8 @@ def complete(body: Mapping[str, Any], server: Server) -> Document:
     _check_enums(body)
     name = capitalised(body.get("class") or "")
     check_name(name)
-    if existing := next((other for other in server.store.collections if other.lower() == name.lower()), None):
-        raise Refusal(f"class '{existing}' already exists")
-    if name in server.store.aliases:
-        raise Refusal(f"alias '{name}' already exists")
+    if conflict := server.store.name_conflict(name):
+        raise Refusal(conflict)
     document: Document = {"class": name}
     document.update({key: body[key] for key in ("description", "moduleConfig") if body.get(key)})
     document["multiTenancyConfig"] = _multi_tenancy(mapping(body.get("multiTenancyConfig")))

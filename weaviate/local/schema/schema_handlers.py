@@ -58,7 +58,7 @@ def get_class(server: Server, request: LocalRequest) -> LocalResponse:
 
 def update_class(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}."""
-    collection = _find_class(server, request)
+    collection = or_404(server.store.find(request.path["className"], by_alias=False))
     with _schema_errors():
         collection.document = classes.update(collection, mapping(request.body), server)
     server.store.save_class(collection)
@@ -67,7 +67,7 @@ def update_class(server: Server, request: LocalRequest) -> LocalResponse:
 
 def delete_class(server: Server, request: LocalRequest) -> LocalResponse:
     """DELETE /schema/{className}. A class that does not exist is no error."""
-    collection = server.store.find(request.path["className"])
+    collection = server.store.find(request.path["className"], by_alias=False)
     if collection is not None:
         server.store.drop_class(collection.name)
     return LocalResponse(200)
@@ -78,7 +78,7 @@ def add_property(server: Server, request: LocalRequest) -> LocalResponse:
     body = mapping(request.body)
     check_tokenizations([body])
     with _schema_errors():
-        collection = server.store.require(request.path["className"])
+        collection = server.store.require(request.path["className"], by_alias=False)
         (added,) = complete_all([body], collection.properties, server.store.collections.__contains__)
         check_presets([added], collection.document["invertedIndexConfig"])
         server.store.add_properties(collection, [added])
@@ -92,7 +92,7 @@ def delete_index(server: Server, request: LocalRequest) -> LocalResponse:
         raise invalid(
             606, f"the index must be filterable, searchable or rangeFilters, {request.path['indexName']} was given"
         )
-    collection = server.store.require(request.path["className"])
+    collection = server.store.require(request.path["className"], by_alias=False)
     collection.require_property(request.path["propertyName"])[flag] = False
     server.store.save_class(collection)
     return LocalResponse(200)
@@ -148,7 +148,7 @@ def list_shards(server: Server, request: LocalRequest) -> LocalResponse:
 
 def update_shard(server: Server, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}/shards/{shardName}. A shard that does not exist is no error."""
-    collection = server.store.require(request.path["className"], 404)
+    collection = server.store.require(request.path["className"], 404, by_alias=False)
     status: str = mapping(request.body).get("status") or ""
     if status not in (OPEN, CLOSED):
         raise Refusal(f"the status of a shard must be {OPEN} or {CLOSED}, '{status}' was given", 500)
@@ -158,9 +158,9 @@ def update_shard(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, {"status": status})
 
 
-def _find_tenants(server: Server, request: LocalRequest) -> Collection:
+def _find_tenants(server: Server, request: LocalRequest, *, by_alias: bool = False) -> Collection:
     """Return the class of the path, which must have multi-tenancy."""
-    collection = server.store.require(request.path["className"])
+    collection = server.store.require(request.path["className"], by_alias=by_alias)
     collection.check_multi_tenant()
     return collection
 
@@ -221,12 +221,12 @@ def delete_tenants(server: Server, request: LocalRequest) -> LocalResponse:
 
 def list_tenants(server: Server, request: LocalRequest) -> LocalResponse:
     """GET /schema/{className}/tenants."""
-    return LocalResponse(200, _show_tenants(_find_tenants(server, request).tenants))
+    return LocalResponse(200, _show_tenants(_find_tenants(server, request, by_alias=True).tenants))
 
 
 def get_tenant(server: Server, request: LocalRequest) -> LocalResponse:
     """GET and HEAD /schema/{className}/tenants/{tenantName}."""
-    collection = _find_tenants(server, request)
+    collection = _find_tenants(server, request, by_alias=True)
     name = request.path["tenantName"]
     return LocalResponse(200, {"name": name, "activityStatus": or_404(collection.tenants.get(name))})
 
@@ -265,7 +265,7 @@ def create_alias(server: Server, request: LocalRequest) -> LocalResponse:
     classes.check_name(alias)
     if alias in server.store.collections:
         raise Refusal(f"class '{alias}' already exists", 500)
-    if alias in server.store.aliases:
+    if alias.lower() in map(str.lower, server.store.aliases):
         raise Refusal(f"alias '{alias}' already exists")
     server.store.save_alias(alias, target)
     return LocalResponse(200, {"alias": alias, "class": target})

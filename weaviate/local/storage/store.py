@@ -101,17 +101,29 @@ class Store:
             self.ahead = True
             raise
 
-    def find(self, name: str) -> Collection | None:
-        """Return a class by its name or alias. The first letter can be lower-case."""
-        name = name[:1].upper() + name[1:]
-        return self.collections.get(self.aliases.get(name, name))
+    def find(self, name: str, *, by_alias: bool = True) -> Collection | None:
+        """Return a class by its name or alias. The first letter can be lower-case.
 
-    def require(self, name: str, status: int = 422) -> Collection:
+        Servers follow aliases to read anything and to write objects, but not to change a class or its tenants.
+        """
+        name = name[:1].upper() + name[1:]
+        return self.collections.get(self.aliases.get(name, name) if by_alias else name)
+
+    def require(self, name: str, status: int = 422, *, by_alias: bool = True) -> Collection:
         """Return a class as `find` does, or refuse the request."""
-        collection = self.find(name)
+        collection = self.find(name, by_alias=by_alias)
         if collection is None:
-            raise Refusal(f"class '{name}' does not exist", status)
+            target = self.find(name)
+            advice = "" if target is None else f": this request takes no alias, use the name {target.name}"
+            raise Refusal(f"class '{name}' does not exist{advice}", status)
         return collection
+
+    def name_conflict(self, name: str) -> str:
+        """Return why a new class can't have a name, "" if it can. Names must differ in more than case."""
+        for kind, names in (("alias", self.aliases), ("class", self.collections)):
+            if existing := next((other for other in names if other.lower() == name.lower()), None):
+                return f"{kind} '{existing}' already exists"
+        return ""
 
     def create_class(self, document: dict[str, Any]) -> Collection:
         """Add a class with a complete definition."""
