@@ -68,7 +68,7 @@ INPUT_AND_OUTPUT = frozenset(
     {*HTTP_LIBRARIES, "asyncio", "http", "requests", "select", "selectors", "socket", "socketserver", "sqlite3", "ssl"}
     | {"subprocess", "urllib"}
 )
-ROOMS_WITH_INPUT_AND_OUTPUT = frozenset({"connect", "local", "embedded", "async_client"})
+ROOMS_WITH_INPUT_AND_OUTPUT = frozenset({"connect", "local", "embedded", "gateway", "async_client"})
 
 
 @dataclass(frozen=True)

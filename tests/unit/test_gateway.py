@@ -12,7 +12,7 @@ from tests.unit.support import URL, answer
 from weaviate.connect.protobuf import decode
 from weaviate.connect.transport import Request
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
-from weaviate.gateway import Gateway
+from weaviate.gateway import Gateway, Limits
 
 GRAPHQL_OFF = answer(422, {"error": [{"message": "graphql api is disabled"}]}, access_control_allow_origin="*")
 GRAPHQL_ANSWER = answer(200, {"data": {"Get": {"Article": [{"title": "from GraphQL"}]}}})
@@ -40,7 +40,7 @@ class Server:
     @property
     def apis(self):
         names = {"graphql": "graphql", "grpc-web": "messages"}
-        return [names.get(request.target.split("/")[2], "others") for request in self.requests]
+        return [names.get(request.target.partition("?")[0].split("/")[2], "others") for request in self.requests]
 
 
 def ask(gateway, body, path="/v1/graphql", **headers):
@@ -58,7 +58,7 @@ def test_other_requests_are_passed_on_as_they_are():
 
     (request,) = server.requests
     assert (request.method, request.target, request.content) == ("PUT", "/v1/objects/Article/1?tenant=a%20b", b"{}")
-    assert dict(request.headers) == {"content-type": "application/json", "x-openai-api-key": "secret"}
+    assert dict(request.headers) == {"x-openai-api-key": "secret"}
     assert (response.status_code, response.content) == (404, b"<gone>")
     assert response.headers == {"content-type": "text/html", "x-trace": "5"}
 
@@ -207,3 +207,67 @@ def test_a_forbidden_query_stays_forbidden(messages, status):
     response = ask(Gateway(URL, Server(graphql=FORBIDDEN, messages=messages)), QUERY)
 
     assert response.status_code == status
+
+
+REFUSED = answer(401, {"code": 401, "message": "invalid api key"})
+
+
+@pytest.mark.parametrize(
+    "other",
+    [
+        {},
+        {"authorization": "Bearer other"},
+        {"authorization": "Bearer key", "cookie": "user=other"},
+        {"authorization": "Bearer key", "path": "/v1/graphql?access_token=other"},
+    ],
+)
+def test_the_server_checks_other_credentials_before_their_query_is_read(other):
+    server = Server()
+    gateway = Gateway(URL, server)
+    ask(gateway, QUERY, authorization="Bearer key")
+    server.graphql = REFUSED
+
+    assert ask(gateway, {"query": "{Get {"}, **other).content == REFUSED.content
+
+
+def test_credentials_are_checked_again_after_ten_seconds():
+    server, now = Server(), [0.0]
+    gateway = Gateway(URL, server, clock=lambda: now[0])
+    ask(gateway, QUERY)
+    server.graphql, now[0] = REFUSED, 10.0
+
+    assert ask(gateway, {"query": "{Get {"}).status_code == 401
+
+
+@pytest.mark.parametrize(
+    ("path", "body"),
+    [
+        ("/v1/graphql", {"query": "{Get {Article {" + "title " * 50 + "}}}"}),
+        ("/v1/graphql", {**QUERY, "variables": {"where": {"operands": [{}] * 50}}}),
+        ("/v1/graphql/batch", [QUERY] * 6),
+    ],
+)
+def test_a_query_with_too_many_tokens_is_not_translated(path, body):
+    server = Server()
+
+    response = ask(Gateway(URL, server, Limits(max_query_tokens=50)), body, path)
+
+    assert (response.status_code, server.apis) == (413, ["graphql"])
+    assert "more than 50 tokens: split it, or raise the gateway's --max-query-tokens" in response.text
+
+
+def test_a_string_and_a_vector_are_one_token_each():
+    text = f'{{Get {{Article(hybrid: {{query: "{"a b " * 100}", vector: {[0.5] * 768}}}) {{title}}}}}}'
+
+    assert ask(Gateway(URL, Server(), Limits(max_query_tokens=50)), {"query": text}).json() == ARTICLES
+
+
+def test_a_long_string_without_its_end_is_a_syntax_error():
+    response = ask(Gateway(URL, Server()), {"query": '{Get {Article(after: "' + '\\"' * 50_000})
+
+    assert "Unterminated string" in response.json()["errors"][0]["message"]
+
+
+def test_a_limit_must_be_positive():
+    with pytest.raises(ValueError, match="max_body_bytes must be at least 1, 0 was given"):
+        Limits(max_body_bytes=0)

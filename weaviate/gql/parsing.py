@@ -14,9 +14,10 @@ from weaviate.gql.document import VectorValueNode
 if TYPE_CHECKING:
     from graphql.language import DocumentNode
 
-_NUMBER = r"-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?"
-_STRING_COMMENT_OR_VECTOR = re.compile(
-    r'"""(?:[^"\\]|\\.|"(?!""))*"""|"(?:[^"\\\n]|\\.)*"|#[^\n]*'
+_NUMBER = r"-?(?:0|[1-9]\d{0,30})(?:\.\d+)?(?:[eE][+-]?0?\d\d?)?"
+# A string without its end matches too. Otherwise each quote in it would start another search to the end of the text.
+STRING_COMMENT_OR_VECTOR = re.compile(
+    r'"""(?:[^"\\]+|\\.|"(?!""))*+(?:""")?|"(?:[^"\\\n]+|\\.)*+"?|#[^\r\n]*'
     rf"|(?P<vector>\[ *(?:{_NUMBER} *, *){{16,}}{_NUMBER} *\])",
     re.DOTALL,
 )
@@ -48,7 +49,7 @@ def extract_vectors(text: str) -> tuple[str, list[list[float]]]:
         vectors.append(orjson.loads(vector))
         return f"[{len(vectors)}{_EXPONENT}".ljust(len(vector) - 1) + "]"
 
-    return _STRING_COMMENT_OR_VECTOR.sub(replacement, text), vectors
+    return STRING_COMMENT_OR_VECTOR.sub(replacement, text), vectors
 
 
 class _VectorInserter(Visitor):

@@ -23,10 +23,6 @@ if TYPE_CHECKING:
 
 MAX_CALLS = 256
 """Each open stream takes a thread. Further calls are refused, because they might wait forever."""
-OPTIONS = (
-    ("grpc.max_receive_message_length", MAX_BODY_BYTES),
-    ("grpc.so_reuseport", 0),  # or a second server would share the port, and get some of the calls
-)
 CODES = {401: "UNAUTHENTICATED", 403: "PERMISSION_DENIED", 502: "UNAVAILABLE", 503: "UNAVAILABLE"}
 """The codes for errors that are not from the message API, by status."""
 MAX_ERROR_BYTES = 2000
@@ -55,7 +51,14 @@ class GrpcServer:
     Raises `ValueError` if it can't listen, and `ImportError` without grpcio.
     """
 
-    def __init__(self, host: str, port: int, respond: Callable[[Request], Response]) -> None:
+    def __init__(
+        self,
+        host: str,
+        port: int,
+        respond: Callable[[Request], Response],
+        max_message_bytes: int = MAX_BODY_BYTES,
+        shutdown_timeout: float | None = None,
+    ) -> None:
         try:
             self._grpc: Any = import_module("grpc")
         except ImportError as error:
@@ -63,8 +66,13 @@ class GrpcServer:
         if not 0 <= port <= 65535:
             raise ValueError(f"the gRPC port must be from 0 to 65535, {port} was given")
         self._respond = respond
+        self._shutdown_timeout = shutdown_timeout
+        options = (
+            ("grpc.max_receive_message_length", min(max_message_bytes, 2**31 - 1)),
+            ("grpc.so_reuseport", 0),  # or a second server would share the port, and get some of the calls
+        )
         self._threads = ThreadPoolExecutor(MAX_CALLS, "weaviate-grpc")
-        self._server = self._grpc.server(self._threads, [self], options=OPTIONS, maximum_concurrent_rpcs=MAX_CALLS)
+        self._server = self._grpc.server(self._threads, [self], options=options, maximum_concurrent_rpcs=MAX_CALLS)
         address = host_and_port(host, port)
         try:
             self.port: int = self._server.add_insecure_port(address)
@@ -76,7 +84,7 @@ class GrpcServer:
         return self
 
     def __exit__(self, *_: object) -> None:
-        self._server.stop(None).wait()
+        self._server.stop(self._shutdown_timeout).wait()
         self._threads.shutdown()
 
     def service(self, details: Any) -> Any:

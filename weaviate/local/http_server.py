@@ -10,17 +10,45 @@ import sys
 import threading
 import time
 from contextlib import contextmanager, suppress
+from dataclasses import dataclass, replace
 from http.server import BaseHTTPRequestHandler
 from typing import TYPE_CHECKING, Any
 
-from weaviate.connect.transport import Request
+import orjson
+
+from weaviate.connect.transport import Request, Response
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Generator
-
-    from weaviate.connect.transport import Response
+    from collections.abc import Callable, Generator, Iterator
 
 MAX_BODY_BYTES = 2**30
+IDLE_TIMEOUT = 120
+"""Seconds until a connection that sends nothing is closed."""
+
+_LINGER = 10
+"""Seconds in which the rest of a refused body is discarded."""
+
+
+@dataclass(frozen=True, slots=True)
+class BodyLimit:
+    """The largest body in bytes that is read for a request, and the response to a larger one."""
+
+    size: int
+    refusal: Response
+
+
+def _default_limit(_head: Request) -> BodyLimit:
+    body = {"code": 413, "message": f"the request body is larger than {MAX_BODY_BYTES} bytes: send smaller batches"}
+    return BodyLimit(MAX_BODY_BYTES, Response(413, {"content-type": "application/json"}, orjson.dumps(body)))
+
+
+def header_lines(method: str, response: Response) -> Iterator[tuple[str, str]]:
+    """Yield the headers of a response as they are sent: one for each cookie, and the length of the body."""
+    for name, values in response.headers.items():
+        if name != "content-length" or method == "HEAD":
+            yield from ((name, value) for value in values.split("\n"))
+    if method != "HEAD" and response.status_code not in {204, 304}:
+        yield "content-length", str(len(response.content))
 
 
 def host_and_port(host: str, port: int) -> str:
@@ -29,19 +57,21 @@ def host_and_port(host: str, port: int) -> str:
 
 
 def wait_for_signal(message: str) -> None:
-    """Print a message, and return at SIGTERM or SIGINT."""
+    """Print a message, and return at SIGTERM or SIGINT. Ctrl-C after that ends the process at once."""
     received: list[int] = []
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda number, _frame: received.append(number))
     print(message, flush=True)  # noqa: T201
     while not received:
         time.sleep(0.05)  # a signal does not end the wait for a lock on all systems
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
 
 
 class HttpServer(socketserver.ThreadingTCPServer):
     """Listens at an address; port 0 picks a free port. `ValueError` if that fails.
 
     Set `respond` to the function that answers requests, then enter `serving`. The names of headers are lower-case.
+    `admit` gets each request before its body is read, and may refuse it.
     """
 
     daemon_threads = True
@@ -57,16 +87,27 @@ class HttpServer(socketserver.ThreadingTCPServer):
         except (OSError, OverflowError) as error:
             raise ValueError(f"can't listen at {host}:{port}: {error}") from error
         self.url = f"http://{host_and_port(host, self.server_address[1])}"
+        self.admit: Callable[[Request], BodyLimit | Response] = _default_limit
+        self.running: set[Handler] = set()
+        self.is_stopping = False
         self._connections: set[socket.socket] = set()
 
     @contextmanager
-    def serving(self) -> Generator[None]:
-        """Answer requests in other threads. The end of the `with` block also ends the open connections."""
+    def serving(self, shutdown_timeout: float = 0) -> Generator[None]:
+        """Answer requests in other threads.
+
+        The end of the `with` block waits up to `shutdown_timeout` seconds for running requests, then ends connections.
+        """
         threading.Thread(target=self.serve_forever, kwargs={"poll_interval": 0.02}, daemon=True).start()
         try:
             yield
         finally:
             self.shutdown()
+            self.server_close()
+            self.is_stopping = True
+            end = time.monotonic() + shutdown_timeout
+            while self.running and time.monotonic() < end:
+                time.sleep(0.02)
             for connection in self._connections.copy():
                 with suppress(OSError):
                     connection.shutdown(socket.SHUT_RDWR)
@@ -94,42 +135,74 @@ class Handler(BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
     disable_nagle_algorithm = True
     wbufsize = -1
-    timeout = 120.0
+    timeout = IDLE_TIMEOUT
     error_content_type = "application/json"
     error_message_format = '{"code": %(code)d, "message": "%(message)s"}'
 
     def answer(self) -> None:
         """Answer one request."""
+        self.server.running.add(self)
         try:
-            content = self.read_body()
+            request = self.read_request()
         except ValueError:
             self.send_error(400, "malformed request body")
-            return
-        except OverflowError as error:
-            self.send_error(413, str(error))
-            return
-        headers = tuple((name.lower(), value) for name, value in self.headers.items())
-        response = self.server.respond(Request(self.command, self.path, headers, content))
-        self.send_response(response.status_code)
-        for name, value in response.headers.items():
-            if name != "content-length" or self.command == "HEAD":
-                self.send_header(name, value)
-        if self.command != "HEAD" and response.status_code not in {204, 304}:
-            self.send_header("content-length", str(len(response.content)))
-        self.end_headers()
-        self.wfile.write(response.content)
+        else:
+            if isinstance(request, Response):
+                self.refuse(request)
+            else:
+                self.write(self.server.respond(request), is_last=self.server.is_stopping)
+        finally:
+            self.server.running.discard(self)
 
     do_GET = do_HEAD = do_POST = do_PUT = do_PATCH = do_DELETE = do_OPTIONS = answer  # noqa: N815 - names of the base class
 
-    def read_body(self) -> bytes:
+    def handle_expect_100(self) -> bool:
+        """Do nothing yet: only a request that is admitted gets "100 Continue"."""
+        return True
+
+    def read_request(self) -> Request | Response:
+        """Return the request with its body, or its refusal."""
+        head = Request(self.command, self.path, tuple((name.lower(), value) for name, value in self.headers.items()))
+        admission = self.server.admit(head)
+        if isinstance(admission, Response):
+            return admission
+        if self.headers.get("Expect", "").lower() == "100-continue":
+            super().handle_expect_100()
+            self.wfile.flush()
+        try:
+            return replace(head, content=self.read_body(admission.size))
+        except OverflowError:
+            return admission.refusal
+
+    def write(self, response: Response, *, is_last: bool) -> None:
+        """Send a response. The connection is closed after the last one."""
+        self.send_response(response.status_code)
+        for name, value in header_lines(self.command, response):
+            self.send_header(name, value)
+        if is_last:
+            self.send_header("connection", "close")
+        self.end_headers()
+        self.wfile.write(response.content)
+        self.wfile.flush()
+
+    def refuse(self, response: Response) -> None:
+        """Respond, then discard the body. Closing with unread data resets the connection, and loses the response."""
+        self.write(response, is_last=True)
+        self.connection.shutdown(socket.SHUT_WR)
+        self.connection.settimeout(_LINGER)
+        end = time.monotonic() + _LINGER
+        while time.monotonic() < end and self.connection.recv(2**16):
+            pass
+
+    def read_body(self, limit: int) -> bytes:
         """Read a body with a length or in chunks.
 
-        Raises `ValueError` if it is malformed or cut off, and `OverflowError` if it is larger than `MAX_BODY_BYTES`.
+        Raises `ValueError` if it is malformed or cut off, and `OverflowError` if it has more than `limit` bytes.
         """
         if not self.headers.get("Transfer-Encoding"):
-            return self.read(int(self.headers.get("Content-Length") or 0), MAX_BODY_BYTES)
+            return self.read(int(self.headers.get("Content-Length") or 0), limit)
         chunks: list[bytes] = []
-        left = MAX_BODY_BYTES
+        left = limit
         while size := int(self.rfile.readline(100).partition(b";")[0], 16):
             chunks.append(self.read(size, left))
             left -= size
@@ -141,7 +214,7 @@ class Handler(BaseHTTPRequestHandler):
     def read(self, size: int, limit: int) -> bytes:
         """Read exactly `size` bytes."""
         if size > limit:
-            raise OverflowError(f"the request body is larger than {MAX_BODY_BYTES} bytes: send smaller batches")
+            raise OverflowError
         content = self.rfile.read(size) if size > 0 else b""
         if len(content) != size:
             raise ValueError("the request body is incomplete")

@@ -1,0 +1,178 @@
+"""The gateway as an HTTP server, with and without uvicorn, in front of a server that shows what it received."""
+
+import asyncio
+import http.client
+import json
+import queue
+import socket
+import sys
+import threading
+from contextlib import closing, suppress
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+
+import httpx
+import pytest
+from starlette.applications import Starlette
+from starlette.routing import Mount
+
+from tests.gateway.process import gateway_process
+from weaviate.gateway import GatewayApp
+
+pytestmark = pytest.mark.tools
+needs_signals = pytest.mark.skipif(sys.platform == "win32", reason="Windows has no SIGTERM")
+KEY = {"authorization": "Bearer key"}
+
+
+class Echo(BaseHTTPRequestHandler):
+    """Responds with the request. A request for /v1/slow waits for the test."""
+
+    def do_GET(self):
+        size = len(self.rfile.read(int(self.headers.get("content-length", 0))))
+        if self.path == "/v1/slow":
+            self.server.waiting.put((self.connection, release := threading.Event()))
+            release.wait(60)
+        body = json.dumps({"target": self.path, "headers": dict(self.headers), "size": size}).encode()
+        with suppress(OSError):
+            self.send_response(200 if self.headers["authorization"] == "Bearer key" else 401)
+            self.send_header("set-cookie", "a=1; Expires=Wed, 21 Oct 2026 07:28:00 GMT")
+            self.send_header("set-cookie", "b=2")
+            self.send_header("content-length", str(len(body)))
+            self.end_headers()
+            self.wfile.write(body)
+
+    do_POST = do_GET
+
+    def log_message(self, *_):
+        pass
+
+
+@pytest.fixture(scope="module")
+def upstream():
+    with ThreadingHTTPServer(("127.0.0.1", 0), Echo) as server:
+        server.waiting, server.url = queue.Queue(), f"http://127.0.0.1:{server.server_port}"
+        threading.Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
+        yield server
+        server.shutdown()
+
+
+@pytest.fixture(scope="module", params=["uvicorn", "threads"])
+def port(request, upstream):
+    limits = ["--max-body-bytes=20000000", "--max-query-bytes=1000"]
+    with gateway_process(upstream.url, *limits, uvicorn=request.param == "uvicorn") as (_, port):
+        yield port
+
+
+def connect(port):
+    return closing(http.client.HTTPConnection("127.0.0.1", port, timeout=60))
+
+
+def send(port, method, target, body=None, headers=KEY):
+    with connect(port) as connection:
+        connection.request(method, target, body, headers)
+        response = connection.getresponse()
+        return response, json.loads(response.read())
+
+
+def test_a_request_arrives_as_it_was_sent(port):
+    target = "/v1/objects/A%2FB?tenant=J%C3%BCrgen"
+
+    response, seen = send(port, "POST", target, bytes(100_000), {**KEY, "x-user": "Jürgen".encode()})
+
+    assert (response.status, seen["target"], seen["size"]) == (200, target, 100_000)
+    assert seen["headers"]["x-user"].encode("latin-1").decode() == "Jürgen"
+    assert "content-type" not in seen["headers"]
+
+
+def test_each_cookie_comes_back(port):
+    response, _ = send(port, "GET", "/v1/meta")
+
+    assert response.headers.get_all("set-cookie") == ["a=1; Expires=Wed, 21 Oct 2026 07:28:00 GMT", "b=2"]
+
+
+@pytest.mark.parametrize(
+    ("path", "length", "key", "status"),
+    [
+        ("/v1/batch/objects", 20_000_000, "key", 100),
+        ("/v1/batch/objects", 20_000_001, "key", 413),
+        ("/v1/batch/objects", 20_000_000, "wrong", 401),
+        ("/v1/graphql", 1000, "key", 100),
+        ("/v1/graphql", 1001, "key", 413),
+    ],
+)
+def test_size_and_credentials_are_checked_before_the_body_is_sent(port, path, length, key, status):
+    head = f"POST {path} HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer {key}\r\nContent-Length: {length}\r\n"
+
+    with socket.create_connection(("127.0.0.1", port), 60) as connection:
+        connection.sendall(f"{head}Expect: 100-continue\r\n\r\n".encode())
+
+        assert connection.recv(100).startswith(b"HTTP/1.1 %d" % status)
+
+
+def test_a_caller_that_sends_its_body_anyway_reads_the_refusal(port):
+    response, seen = send(port, "POST", "/v1/batch/objects", bytes(10_000_000), {})
+
+    assert (response.status, seen["size"]) == (401, 0)
+
+
+def test_a_body_in_chunks_has_the_same_limit(port):
+    response, body = send(port, "POST", "/v1/graphql", iter([b" " * 600] * 2))
+
+    assert response.status == 413
+    assert "larger than 1000 bytes: send less, or raise the gateway's --max-query-bytes" in body["error"][0]["message"]
+
+
+def test_a_request_whose_caller_has_left_is_canceled(upstream):
+    with gateway_process(upstream.url, "--max-connections=1") as (_, port):
+        with connect(port) as caller:
+            caller.request("GET", "/v1/slow", headers=KEY)
+            to_the_server, release = upstream.waiting.get(timeout=60)
+
+        assert send(port, "GET", "/v1/meta")[0].status == 200
+        assert to_the_server.recv(1) == b""
+        release.set()
+
+
+@needs_signals
+@pytest.mark.parametrize(("uvicorn", "workers"), [(False, 1), (True, 1), (True, 2)])
+def test_sigterm_closes_the_port_and_lets_running_requests_finish(upstream, uvicorn, workers):
+    started = gateway_process(upstream.url, f"--workers={workers}", uvicorn=uvicorn)
+    with started as (process, port), connect(port) as caller:
+        caller.request("GET", "/v1/slow", headers=KEY)
+        _, release = upstream.waiting.get(timeout=60)
+
+        process.terminate()
+        assert any(is_closed(port) or release.wait(0.02) for _ in range(2000))
+        release.set()
+
+        assert json.load(caller.getresponse())["target"] == "/v1/slow"
+        assert process.wait(60) == 0
+
+
+def is_closed(port):
+    with socket.socket() as probe:
+        return probe.connect_ex(("127.0.0.1", port)) != 0
+
+
+def test_the_access_log_has_no_keys(upstream):
+    with gateway_process(upstream.url) as (process, port):
+        send(port, "GET", "/v1/meta?access_token=secret")
+
+        assert process.stderr.readline().endswith('"GET /v1/meta HTTP/1.1" 200\n')
+
+
+def test_without_the_extra_the_command_says_that_it_is_for_one_user(upstream):
+    with gateway_process(upstream.url, uvicorn=False) as (process, _):
+        line = process.stderr.readline()
+
+    assert "for one user" in line
+    assert "[gateway]" in line
+
+
+def test_the_application_can_be_mounted(upstream):
+    app = Starlette(routes=[Mount("/search", GatewayApp(upstream.url))])
+
+    async def get():
+        async with httpx.AsyncClient(transport=httpx.ASGITransport(app)) as client:
+            return await client.get("http://gateway.test/search/v1/objects?limit=1", headers=KEY)
+
+    assert asyncio.run(get()).json()["target"] == "/v1/objects?limit=1"

@@ -1,0 +1,101 @@
+"""The gateway as an ASGI application."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Awaitable, Callable, MutableMapping
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, TypeAlias
+from urllib.parse import quote
+
+from weaviate.connect.async_http import AsyncHttpTransport
+from weaviate.connect.flow import drive_async
+from weaviate.connect.network import Network
+from weaviate.connect.transport import Request, Response
+from weaviate.gateway.limits import Limits
+from weaviate.gateway.proxy import Gateway, upstream_url
+from weaviate.local.http_server import IDLE_TIMEOUT, header_lines
+
+if TYPE_CHECKING:
+    from weaviate.local.http_server import BodyLimit
+
+Event: TypeAlias = MutableMapping[str, Any]
+Receive: TypeAlias = Callable[[], Awaitable[Event]]
+Send: TypeAlias = Callable[[Event], Awaitable[None]]
+
+
+class GatewayApp:
+    """The GraphQL gateway for the server at the URL `upstream`, as an ASGI application on asyncio.
+
+    Run it with an ASGI server, or mount it in FastAPI or Starlette. A request is canceled when its caller disconnects.
+    """
+
+    def __init__(self, upstream: str, limits: Limits | None = None) -> None:
+        url, limits = upstream_url(upstream), limits or Limits()
+        self._transport = AsyncHttpTransport(url, Network(trust_env=True), max_connections=limits.max_connections)
+        self._gateway = Gateway(str(url), self._transport, limits)
+
+    async def __call__(self, scope: Event, receive: Receive, send: Send) -> None:
+        if scope["type"] == "lifespan":
+            await receive()
+            await send({"type": "lifespan.startup.complete"})
+            await receive()
+            await self._transport.close()
+            await send({"type": "lifespan.shutdown.complete"})
+        elif scope["type"] == "websocket":
+            await send({"type": "websocket.close"})
+        elif response := await self._respond(_head(scope), receive):
+            lines = header_lines(scope["method"], response)
+            headers = [(name.encode("latin-1"), value.encode("latin-1")) for name, value in lines]
+            await send({"type": "http.response.start", "status": response.status_code, "headers": headers})
+            await send({"type": "http.response.body", "body": response.content})
+
+    async def _respond(self, head: Request, receive: Receive) -> Response | None:
+        """Return the response to a request, None if its caller has left."""
+        admission = await drive_async(self._gateway.admit(head))
+        if isinstance(admission, Response):
+            # A caller that waits for "100 Continue" sends no body, and its next request would be taken for one.
+            closing = {"connection": "close"} if "expect" in dict(head.headers) else {}
+            return replace(admission, headers={**admission.headers, **closing})
+        body = await _read_body(receive, admission)
+        if not isinstance(body, bytes):
+            return body
+        answer = asyncio.create_task(drive_async(self._gateway.answer(replace(head, content=body))))
+        disconnect = asyncio.ensure_future(receive())  # no other event follows the body
+        try:
+            await asyncio.wait((answer, disconnect), return_when=asyncio.FIRST_COMPLETED)
+            return answer.result() if answer.done() else None
+        finally:
+            answer.cancel()
+            disconnect.cancel()
+
+
+def _head(scope: Event) -> Request:
+    """Return a request without its body, and without the path that the application is mounted at."""
+    raw_path: bytes = scope.get("raw_path") or quote(scope["path"]).encode()
+    path = raw_path.decode("latin-1").removeprefix(quote(scope.get("root_path", "").rstrip("/")))
+    parameters: str = scope["query_string"].decode("latin-1")
+    headers = tuple((name.decode("latin-1").lower(), value.decode("latin-1")) for name, value in scope["headers"])
+    if not scope["http_version"].startswith("1") and "content-length" not in dict(headers) and scope["method"] != "GET":
+        headers += (("transfer-encoding", "chunked"),)  # in HTTP/2, no header announces a body of unknown size
+    return Request(scope["method"], f"{path}?{parameters}" if parameters else path, headers)
+
+
+async def _read_body(receive: Receive, limit: BodyLimit) -> bytes | Response | None:
+    """Return the body, a refusal if it is too large or stalls, or None if the caller has left."""
+    parts: list[bytes] = []
+    size = 0
+    while True:
+        try:
+            async with asyncio.timeout(IDLE_TIMEOUT):
+                event = await receive()
+        except TimeoutError:
+            return Response(408, {"connection": "close"})
+        if event["type"] == "http.disconnect":
+            return None
+        parts.append(event.get("body", b""))
+        size += len(parts[-1])
+        if size > limit.size:
+            return limit.refusal
+        if not event.get("more_body"):
+            return b"".join(parts)

@@ -1,0 +1,133 @@
+"""The command `python -m weaviate.gateway`."""
+
+from __future__ import annotations
+
+import argparse
+import sys
+from contextlib import ExitStack, closing, contextmanager
+from importlib import metadata
+from importlib.util import find_spec
+from typing import TYPE_CHECKING
+
+from weaviate.connect.flow import drive
+from weaviate.connect.http import HttpTransport
+from weaviate.connect.network import Network
+from weaviate.gateway.limits import Limits
+from weaviate.gateway.proxy import Gateway, upstream_url
+from weaviate.local.grpc_server import GrpcServer
+from weaviate.local.http_server import HttpServer, wait_for_signal
+from weaviate.version import install_command
+
+if TYPE_CHECKING:
+    from collections.abc import Generator, Sequence
+
+DESCRIPTION = """\
+Answer GraphQL queries for a Weaviate server whose GraphQL API is off.
+
+Connect programs and tools to the gateway instead of the server. It translates
+their GraphQL queries to search messages, which servers have since version 1.38.3.
+All other requests go to the server unchanged, and queries too while GraphQL is on.
+"""
+EPILOG = """\
+Requests need the same credentials and headers as without the gateway. It passes
+them on, and does not store or log them.
+
+example: python -m weaviate.gateway --upstream https://my-cluster.weaviate.network
+"""
+
+_OLDEST_UVICORN = (0, 58)
+_SHUTDOWN_TIMEOUT = 600
+_LIMITS = {
+    "max_body_bytes": "size of a request body",
+    "max_query_bytes": "size of a body with GraphQL queries",
+    "max_query_tokens": "names, values and brackets in the queries of a request",
+    "max_connections": "connections of each worker to the server",
+}
+
+
+def serve(
+    upstream: str,
+    host: str,
+    port: int,
+    grpc_port: int | None = None,
+    *,
+    limits: Limits | None = None,
+    workers: int = 1,
+    access_log: bool = True,
+    shutdown_timeout: int = _SHUTDOWN_TIMEOUT,
+) -> None:
+    """Answer requests until SIGTERM or SIGINT, then finish those that are running."""
+    url, limits = upstream_url(upstream), limits or Limits()
+    transport = HttpTransport(url, Network(trust_env=True), max_connections=limits.max_connections)
+    gateway = Gateway(str(url), transport, limits)
+    if _has_uvicorn():
+        from weaviate.gateway.workers import WorkerSettings, serving
+
+        http = serving(host, port, WorkerSettings(str(url), limits, workers, access_log, shutdown_timeout))
+    elif workers == 1:
+        http = _serving_one_user(host, port, gateway, shutdown_timeout)
+    else:
+        raise ImportError(f"--workers needs uvicorn: {install_command('gateway')}")
+    with closing(transport), ExitStack() as running:
+        grpc = ""
+        if grpc_port is not None:
+            calls = GrpcServer(host, grpc_port, gateway.respond, limits.max_body_bytes, shutdown_timeout)
+            grpc = f" and at gRPC port {running.enter_context(calls).port}"
+        wait_for_signal(f"The GraphQL gateway for {url} is ready at {running.enter_context(http)}{grpc}")
+
+
+def _has_uvicorn() -> bool:
+    """Return True if the extra "gateway" is installed. Another package may have brought an older uvicorn."""
+    if find_spec("uvicorn") is None:
+        return False
+    return tuple(map(int, metadata.version("uvicorn").split(".")[:2])) >= _OLDEST_UVICORN
+
+
+@contextmanager
+def _serving_one_user(host: str, port: int, gateway: Gateway, shutdown_timeout: int) -> Generator[str]:
+    with HttpServer(host, port) as front:
+        front.admit = lambda head: drive(gateway.admit(head))
+        front.respond = gateway.respond
+        sys.stderr.write(f"This HTTP server is for one user. To share the gateway: {install_command('gateway')}\n")
+        with front.serving(shutdown_timeout):
+            yield front.url
+
+
+def _positive(text: str) -> int:
+    if not text.isdecimal() or int(text) < 1:
+        raise argparse.ArgumentTypeError(f"must be a whole number of at least 1, {text!r} was given")
+    return int(text)
+
+
+def _parser() -> argparse.ArgumentParser:
+    parser = argparse.ArgumentParser(
+        prog="python -m weaviate.gateway",
+        description=DESCRIPTION,
+        epilog=EPILOG,
+        formatter_class=argparse.RawDescriptionHelpFormatter,
+    )
+    add = parser.add_argument
+    add("--upstream", required=True, metavar="URL", help="the Weaviate server")
+    add("--port", type=int, default=8080, help="default: 8080; 0 picks a free port")
+    add("--grpc-port", type=int, help="also take the gRPC calls of weaviate-client 4, usually at 50051")
+    add("--host", default="127.0.0.1", help="address to listen at, default: 127.0.0.1")
+    add("--workers", type=_positive, default=1, metavar="N", help='processes, default: 1; needs the extra "gateway"')
+    add("--no-access-log", dest="access_log", action="store_false", help="do not log requests to standard error")
+    finishing = "time for running requests after SIGTERM, default: %(default)s"
+    add("--shutdown-timeout", type=_positive, default=_SHUTDOWN_TIMEOUT, metavar="SECONDS", help=finishing)
+    for name, text in _LIMITS.items():
+        option, default = f"--{name.replace('_', '-')}", getattr(Limits(), name)
+        add(option, type=_positive, default=default, metavar="N", help=f"{text}, default: {default}")
+    return parser
+
+
+def main(arguments: Sequence[str] | None = None) -> int:
+    """Run the command and return its exit code."""
+    given = vars(_parser().parse_args(arguments))
+    limits = Limits(**{name: given.pop(name) for name in _LIMITS})
+    try:
+        serve(**given, limits=limits)
+    except (ImportError, ValueError) as error:
+        sys.stderr.write(f"python -m weaviate.gateway: {error}\n")
+        return 1
+    return 0

@@ -1,0 +1,239 @@
+"""The rules of the gateway, as steps without I/O. The ASGI application and the servers with threads run them."""
+
+from __future__ import annotations
+
+import logging
+import string
+import time
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Any
+from urllib.parse import quote
+
+import orjson
+
+from weaviate.connect.authentication import cluster_headers
+from weaviate.connect.connection import BaseConnection
+from weaviate.connect.encoding import ServerUrl
+from weaviate.connect.flow import drive, respond
+from weaviate.connect.retry import RetryPolicy
+from weaviate.connect.transport import Request, Response, Timeouts
+from weaviate.exceptions import (
+    GraphQLRequiredError,
+    ResponseCannotBeDecodedException,
+    UnauthorizedException,
+    UnexpectedStatusCodeException,
+    WeaviateConnectionError,
+    WeaviateTimeoutError,
+)
+from weaviate.gateway.callers import Caller, Callers
+from weaviate.gateway.limits import Limits, has_more_tokens
+from weaviate.gql.execute import QueryText
+from weaviate.local.http_server import BodyLimit
+from weaviate.search.query_api import answer_by_messages, graphql_refusal
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from weaviate.connect.flow import Steps
+    from weaviate.connect.transport import AsyncTransport, Transport
+    from weaviate.types import JsonObject
+
+_QUERIES = frozenset({"/v1/graphql", "/v1/graphql/batch"})
+_TIMEOUTS = Timeouts(connect=10, read=600)
+_SMALL_BODY = 2**16
+"""Bytes. A larger body is read only after the server has accepted the credentials."""
+
+_NOT_PASSED_ON = frozenset(
+    {"accept-encoding", "connection", "content-encoding", "date", "expect", "host", "keep-alive"}
+    | {"proxy-authorization", "proxy-connection", "server", "te", "trailer", "transfer-encoding", "upgrade"}
+)
+"""Headers about one connection, or set by the HTTP server and the transport."""
+
+
+def upstream_url(upstream: str) -> ServerUrl:
+    """Check the URL of the server behind the gateway."""
+    url = ServerUrl.parse(upstream.rstrip("/").removesuffix("/v1"), "the upstream server")
+    if url.authorization:
+        raise ValueError("--upstream must not contain a user: each request brings its own credentials")
+    return url
+
+
+class InvalidBodyError(Exception):
+    """The body of a GraphQL request is not what servers accept."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Query:
+    text: str
+    variables: JsonObject
+    operation_name: str | None
+
+    @classmethod
+    def read(cls, body: Any) -> _Query:
+        if not is_object(body) or not isinstance(text := body.get("query"), str) or not text:
+            raise InvalidBodyError('query cannot be empty: send JSON like {"query": "{ Get { Article { title } } }"}')
+        variables: Any = body.get("variables") or {}
+        if not is_object(variables):
+            raise InvalidBodyError("variables must be a JSON object")
+        if not isinstance(name := body.get("operationName"), str | None):
+            raise InvalidBodyError("operationName must be a string")
+        return cls(text, variables, name)
+
+
+class Gateway:
+    """Answers requests with the help of the server at `url`, which `transport` leads to.
+
+    An HTTP server runs `admit` when it has the headers of a request, and `answer` when it has the body.
+    """
+
+    def __init__(
+        self,
+        url: str,
+        transport: Transport | AsyncTransport,
+        limits: Limits | None = None,
+        clock: Callable[[], float] = time.monotonic,
+    ) -> None:
+        self._url, self._transport = ServerUrl.parse(url), transport
+        self._limits = limits or Limits()
+        self._callers = Callers(clock)
+        self._unchanged = self._connect(())
+        # Without the default content type: servers refuse a body that has none, as any web page can send it.
+        self._unchanged.headers = cluster_headers(self._url)
+
+    def admit(self, head: Request) -> Steps[BodyLimit | Response]:
+        """Return the limit for the body of a request, or a refusal if the body is not to be read."""
+        headers, request = dict(head.headers), _for_the_server(head)
+        length = None if "transfer-encoding" in headers else int(headers.get("content-length") or 0)
+        limit = self._body_limit(request)
+        if length is not None and length > limit.size:
+            return limit.refusal
+        if (length is not None and length <= _SMALL_BODY) or self._callers.find(request):
+            return limit
+        parameters = request.target.removeprefix(request.template)
+        check = Request("GET", f"/v1/meta{parameters}", _without_content(request), template="/v1/meta")
+        response = yield from _with_errors(check, self._pass_on(check))
+        # Status 500 is from a module that is down, and comes after the check of the credentials.
+        if response.status_code in {401, 429} or response.status_code > 500:
+            return response
+        self._callers.accept(request)
+        return limit
+
+    def answer(self, request: Request) -> Steps[Response]:
+        """Answer a request. The status is 502 or 504 if the server doesn't respond."""
+        request = _for_the_server(request)
+        return _with_errors(request, self._answer_queries(request) if _is_query(request) else self._pass_on(request))
+
+    def respond(self, request: Request) -> Response:
+        """Run `answer` in this thread."""
+        return drive(self.answer(request))
+
+    def _connect(self, headers: tuple[tuple[str, str], ...]) -> BaseConnection:
+        headers = (*cluster_headers(self._url), *headers)
+        return BaseConnection(
+            self._transport, url=self._url, headers=headers, timeouts=_TIMEOUTS, retry=RetryPolicy(None)
+        )
+
+    def _body_limit(self, request: Request) -> BodyLimit:
+        size, option = self._limits.max_body_bytes, "--max-body-bytes"
+        if _is_query(request) and self._limits.max_query_bytes < size:
+            size, option = self._limits.max_query_bytes, "--max-query-bytes"
+        message = f"the request body is larger than {size} bytes: send less, or raise the gateway's {option}"
+        return BodyLimit(size, _error(413, message))
+
+    def _pass_on(self, request: Request) -> Steps[Response]:
+        response = yield from self._unchanged.steps(respond(request))
+        if response.status_code == 401:
+            self._callers.forget(request)
+        headers = {name: value for name, value in response.headers.items() if name not in _NOT_PASSED_ON}
+        return replace(response, headers=headers)
+
+    def _answer_queries(self, request: Request) -> Steps[Response]:
+        """Translate queries only if the server has refused GraphQL to this caller. It checks credentials first."""
+        caller = self._callers.find(request)
+        if caller is not None and caller.is_graphql_off:
+            return (yield from self._translate(request, caller))
+        response = yield from self._pass_on(request)
+        if graphql_refusal(response) is None:
+            return response
+        caller = self._callers.accept(request)
+        caller.cors_headers = {
+            name: value for name, value in response.headers.items() if name.startswith("access-control-")
+        }
+        caller.is_graphql_off = response.status_code != 403  # a role can get the permission at any time
+        translated = yield from self._translate(request, caller)
+        return response if (response.status_code, translated.status_code) == (403, 422) else translated
+
+    def _translate(self, request: Request, caller: Caller) -> Steps[Response]:
+        """Answer queries by messages. The status is 422 if they are invalid, or the server has no messages."""
+        try:
+            response = yield from self._answer_body(request, caller)
+        except orjson.JSONDecodeError as error:
+            response = _error(400, f"the body is not JSON: {error}")
+        except InvalidBodyError as error:
+            response = _error(422, str(error))
+        except UnauthorizedException:
+            return (yield from self._pass_on(request))  # the server has its own error for this
+        except UnexpectedStatusCodeException as error:
+            caller.is_graphql_off = False  # the next request shows if it is back
+            response = _error(422 if error.status_code in {200, 404} else error.status_code, str(error))
+        return replace(response, headers={**caller.cors_headers, **response.headers})
+
+    def _answer_body(self, request: Request, caller: Caller) -> Steps[Response]:
+        body = orjson.loads(request.content or b"null")
+        is_batch = request.template.rstrip("/").endswith("/batch")
+        if is_batch and not is_list(body):
+            raise InvalidBodyError("the body must be a list of queries")
+        queries = [_Query.read(each) for each in (body if is_batch else [body])]
+        limit = self._limits.max_query_tokens
+        if has_more_tokens(limit, (each.text for each in queries), [each.variables for each in queries]):
+            fix = "split it, or raise the gateway's --max-query-tokens"
+            return _error(413, f"the query is too large, it has more than {limit} tokens: {fix}")
+        connection = self._connect(_without_content(request))
+        answers: list[JsonObject] = []
+        for query in queries:
+            flow = answer_by_messages(QueryText(query.text), caller.names, query.variables, query.operation_name)
+            try:
+                answers.append((yield from connection.steps(flow)))
+            except GraphQLRequiredError as error:
+                caller.is_graphql_off = False
+                answers.append({"errors": [{"locations": [], "message": str(error), "path": None}]})
+        return _json(200, answers if is_batch else answers[0])
+
+
+def _for_the_server(request: Request) -> Request:
+    """Return a request as it is passed on. HTTP servers read the bytes of a target as Latin-1."""
+    target = quote(request.target, safe=string.punctuation, encoding="latin-1")
+    headers = tuple(header for header in request.headers if header[0] not in _NOT_PASSED_ON)
+    return Request(request.method, target, headers, request.content or None, target.partition("?")[0])
+
+
+def _is_query(request: Request) -> bool:
+    return request.method == "POST" and request.template.rstrip("/") in _QUERIES
+
+
+def _without_content(request: Request) -> tuple[tuple[str, str], ...]:
+    return tuple(header for header in request.headers if header[0] not in {"content-length", "content-type"})
+
+
+def _with_errors(request: Request, steps: Steps[Response]) -> Steps[Response]:
+    """Turn the exceptions of steps into responses."""
+    try:
+        return (yield from steps)
+    except WeaviateTimeoutError as error:
+        return _error(504, str(error))
+    except WeaviateConnectionError as error:
+        return _error(502, f"{error}. Check that Weaviate is running, and the gateway's option --upstream")
+    except ResponseCannotBeDecodedException as error:
+        return _error(502, str(error))
+    except Exception as error:
+        logging.getLogger("weaviate").exception("the gateway failed at %s %s", request.method, request.template)
+        return _error(500, f"this is a bug of the gateway, please report it: {type(error).__name__}: {error}")
+
+
+def _error(status: int, message: str) -> Response:
+    return _json(status, {"error": [{"message": message}]})
+
+
+def _json(status: int, body: Any) -> Response:
+    return Response(status, {"content-type": "application/json"}, orjson.dumps(body))

@@ -1,0 +1,152 @@
+"""Runs the gateway on uvicorn, in this process or in several.
+
+The supervisor of uvicorn keeps its port open while the workers finish, so new connections would wait and then be reset.
+"""
+
+from __future__ import annotations
+
+import logging
+import multiprocessing
+import signal
+import socket
+import threading
+import time
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
+
+import uvicorn
+
+from weaviate.gateway.asgi import GatewayApp
+from weaviate.local.http_server import IDLE_TIMEOUT, host_and_port
+
+if TYPE_CHECKING:
+    from collections.abc import Generator
+
+    from weaviate.gateway.limits import Limits
+
+_BACKLOG = 2048
+
+
+@dataclass(frozen=True)
+class WorkerSettings:
+    """The options of the command that a worker needs."""
+
+    upstream: str
+    limits: Limits
+    workers: int
+    access_log: bool
+    shutdown_timeout: int
+
+
+@contextmanager
+def serving(host: str, port: int, settings: WorkerSettings) -> Generator[str]:
+    """Answer requests at the URL that is returned. The end of the `with` block waits for those that are running."""
+    try:
+        family = socket.AF_INET6 if ":" in host else socket.AF_INET
+        both = host == "::" and socket.has_dualstack_ipv6()
+        listener = socket.create_server((host, port), family=family, backlog=_BACKLOG, dualstack_ipv6=both)
+    except (OSError, OverflowError) as error:
+        raise ValueError(f"can't listen at {host}:{port}: {error}") from error
+    listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # asyncio does it only for sockets of its own
+    run = _in_a_thread if settings.workers == 1 else _in_processes
+    with listener, run(listener, settings):
+        yield f"http://{host_and_port(host, listener.getsockname()[1])}"
+
+
+class _Server(uvicorn.Server):
+    async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
+        """Close the port first. Open connections get a second for a request that is already on its way."""
+        for server in self.servers:
+            server.close()
+        self.config.timeout_lame_duck = 1 if self.server_state.connections else 0
+        await super().shutdown(sockets)
+
+
+@contextmanager
+def _in_a_thread(listener: socket.socket, settings: WorkerSettings) -> Generator[None]:
+    if settings.access_log:
+        _start_access_log()
+    config = uvicorn.Config(
+        GatewayApp(settings.upstream, settings.limits),
+        ws="none",
+        workers=settings.workers,
+        backlog=_BACKLOG,
+        log_config=None,
+        access_log=settings.access_log,
+        server_header=False,
+        timeout_keep_alive=IDLE_TIMEOUT,
+        timeout_graceful_shutdown=settings.shutdown_timeout,
+    )
+    server = _Server(config)
+    thread = threading.Thread(target=server.run, args=([listener],), daemon=True)
+    thread.start()
+    while not server.started:
+        if not thread.is_alive():
+            raise ValueError("uvicorn did not start: see its error above")
+        time.sleep(0.01)
+    try:
+        yield
+    finally:
+        server.should_exit = True
+        thread.join()
+
+
+def _start_access_log() -> None:
+    handler = logging.StreamHandler()
+    handler.setFormatter(logging.Formatter("%(asctime)s %(message)s"))
+    log = logging.getLogger("uvicorn.access")
+    log.addFilter(_drop_parameters)
+    log.addHandler(handler)
+    log.setLevel(logging.INFO)
+
+
+def _drop_parameters(record: logging.LogRecord) -> bool:
+    """Remove the query string from a line of the access log. It can contain a key."""
+    record.args = tuple(each.partition("?")[0] if isinstance(each, str) else each for each in record.args or ())
+    return True
+
+
+class _Worker:
+    """A process that answers requests until `pipe` is closed, which also happens if this process is killed."""
+
+    def __init__(self, listener: socket.socket, settings: WorkerSettings) -> None:
+        context = multiprocessing.get_context("spawn")
+        reader, self.pipe = context.Pipe(duplex=False)
+        self.process = context.Process(target=_work, args=(listener, settings, reader))
+        with reader:
+            self.process.start()
+
+
+def _work(listener: socket.socket, settings: WorkerSettings, pipe: Any) -> None:
+    for number in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(number, signal.SIG_IGN)  # terminals and systemd send them to all processes
+    with _in_a_thread(listener, settings), suppress(EOFError):
+        pipe.recv()
+
+
+@contextmanager
+def _in_processes(listener: socket.socket, settings: WorkerSettings) -> Generator[None]:
+    workers = [_Worker(listener, settings) for _ in range(settings.workers)]
+    stopping = threading.Event()
+
+    def replace_ended() -> None:
+        while not stopping.wait(1):
+            for number, worker in enumerate(workers):
+                if (status := worker.process.exitcode) is not None:
+                    logging.getLogger("weaviate").error("a worker ended with status %d, starting a new one", status)
+                    worker.pipe.close()
+                    workers[number] = _Worker(listener, settings)
+
+    supervisor = threading.Thread(target=replace_ended, daemon=True)
+    supervisor.start()
+    try:
+        yield
+    finally:
+        stopping.set()
+        supervisor.join()
+        listener.close()
+        for worker in workers:
+            worker.pipe.close()
+        for worker in workers:
+            worker.process.join()
