@@ -93,6 +93,9 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, RestT_co, ApiT]):
         rest: Callable[[Any], RestT_co] | None = None,
         query_types: ModuleType | None = None,
         vectorizer: Callable[[list[str]], Any] | None = None,
+        generator: Callable[[str], str] | None = None,
+        reranker: Callable[[str, list[str]], Any] | None = None,
+        production_schema: bool = False,
     ) -> None:
         _warn_of_weaviate_client()
         path = None if path is None else os.fspath(path)
@@ -110,6 +113,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, RestT_co, ApiT]):
             verify=verify,
             cert=cert,
             vectorizer=vectorizer,
+            local_options={"generator": generator, "reranker": reranker, "production_schema": production_schema},
         )
         self._is_local = path is not None or url == IN_MEMORY
         address = server.address()
@@ -192,6 +196,9 @@ class Client(BaseClient[Connection, "BlockingTransport", RestT_co, GeneratedApi[
     `transport`: replaces the network, for tests. A transport of httpx2 or httpx, or a `weaviate.connect.Transport`.
     `api`: a package of `weaviate-codegen all`, for a newer server. `rest` and `query_types` take single parts.
     `vectorizer`: in local mode, a function that takes a list of texts and returns a list of vectors.
+    `generator`: in local mode, a function that takes a filled prompt and returns a string, for `with_generate`.
+    `reranker`: in local mode, a function that takes a query and a list of texts, and returns a score for each text.
+    `production_schema`: in local mode, accept classes with replication, a dynamic index, or any module.
 
     >>> import weaviate
     >>> with weaviate.Client(":memory:") as client:
@@ -360,6 +367,7 @@ class ServerArguments:
     verify: Verify
     cert: Certificate | None
     vectorizer: Callable[[list[str]], Any] | None
+    local_options: Mapping[str, Any]
 
     def __post_init__(self) -> None:
         if [self.url, self.path, self.database].count(None) != 2:
@@ -374,13 +382,10 @@ class ServerArguments:
         if isinstance(self.transport, Transport) and type(self.transport).__module__.startswith("httpx"):
             # A whole client of httpx2 has the methods of our protocol as well, with other arguments.
             raise TypeError("transport must be a transport, such as httpx2.HTTPTransport(), an httpx client was given")
-        if self.vectorizer is None:
-            return
-        if not self.is_local:
-            raise TypeError('vectorizer is only for local mode, Client(":memory:") or Client(path=...)')
-        if isinstance(self.vectorizer, type) and "__call__" in vars(self.vectorizer):
-            raise TypeError(f"vectorizer is a class: add parentheses, as in {self.vectorizer.__name__}()")
-        if not callable(self.vectorizer):  # pyright: ignore[reportUnnecessaryComparison]
+        for name, value in {"vectorizer": self.vectorizer, **self.local_options}.items():
+            if value not in (None, False) and not self.is_local:
+                raise TypeError(f'{name} is only for local mode, Client(":memory:") or Client(path=...)')
+        if self.vectorizer is not None and not callable(self.vectorizer):
             raise TypeError(
                 f"vectorizer must be a function, {type_name(self.vectorizer)} was given: pass "
                 "weaviate.local.ModelVectorizer(name), or weaviate.local.HashingVectorizer() in tests"
@@ -458,7 +463,7 @@ class ServerArguments:
         if self.is_local:
             from weaviate.local import LocalTransport
 
-            return LocalTransport(self.path, vectorizer=self.vectorizer)
+            return LocalTransport(self.path, vectorizer=self.vectorizer, **self.local_options)
         from weaviate.connect.http import HttpTransport
 
         return self.server_http(HttpTransport, config)

@@ -10,25 +10,45 @@ import pytest
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable, Iterator
 
+    from weaviate.async_client import AsyncClient
     from weaviate.client import Client
     from weaviate.local import RunningServer
 
 
 @pytest.fixture
-def weaviate_local() -> Iterator[Client]:
+def weaviate_local_options() -> dict[str, Any]:
+    """Override this fixture to give the others a `vectorizer`, `generator`, `reranker` or `production_schema`."""
+    return {}
+
+
+def _with_stand_ins(options: dict[str, Any]) -> dict[str, Any]:
+    from weaviate.local.stand_ins import echo_generator, word_reranker
+    from weaviate.local.vectorizer import StandInVectorizer
+
+    return {"vectorizer": StandInVectorizer(), "generator": echo_generator, "reranker": word_reranker, **options}
+
+
+@pytest.fixture
+def weaviate_local(weaviate_local_options: dict[str, Any]) -> Iterator[Client]:
     """Return a client with an empty server inside this process."""
     from weaviate.client import Client
 
-    with Client(":memory:") as client:
+    with Client(":memory:", **_with_stand_ins(weaviate_local_options)) as client:
         yield client
 
 
 @pytest.fixture
-def weaviate_local_server() -> Iterator[RunningServer]:
-    """Return an empty server on free ports. Override this fixture to give `serve` a vectorizer or settings."""
+def weaviate_local_async(request: pytest.FixtureRequest, weaviate_local_options: dict[str, Any]) -> Any:  # noqa: ARG001
+    """Return a connected `AsyncClient` with an empty server inside this process."""
+    return _connected(request, "weaviate_local")
+
+
+@pytest.fixture
+def weaviate_local_server(weaviate_local_options: dict[str, Any]) -> Iterator[RunningServer]:
+    """Return an empty server on free ports. Override this fixture to give `serve` a file or settings."""
     from weaviate.local import serve
 
-    with serve() as server:
+    with serve(**weaviate_local_options) as server:
         yield server
 
 
@@ -41,30 +61,39 @@ def weaviate_v4(weaviate_local_server: RunningServer) -> Iterator[Any]:
 
 @pytest.fixture
 def weaviate_v4_async(request: pytest.FixtureRequest, weaviate_local_server: RunningServer) -> Any:  # noqa: ARG001
-    """Return an asyncio client of weaviate-client 4, connected to `weaviate_local_server`.
+    """Return an asyncio client of weaviate-client 4, connected to `weaviate_local_server`."""
+    return _connected(request, "weaviate_v4")
 
-    It is connected by the plugin that runs the test, pytest-asyncio or anyio, because it needs the same event loop.
-    """
+
+def _connected(request: pytest.FixtureRequest, name: str) -> Any:
+    """Let the plugin that runs the test, pytest-asyncio or anyio, connect a client: it needs the same event loop."""
     if "anyio_backend" in request.fixturenames:
-        return request.getfixturevalue("_weaviate_v4_by_anyio")
+        return request.getfixturevalue(f"_{name}_by_anyio")
     if not request.config.pluginmanager.has_plugin("asyncio"):
-        pytest.fail("weaviate_v4_async needs pytest-asyncio, or the mark pytest.mark.anyio", pytrace=False)
-    return request.getfixturevalue("_weaviate_v4_by_asyncio")
+        pytest.fail(f"{name}_async needs pytest-asyncio, or the mark pytest.mark.anyio", pytrace=False)
+    return request.getfixturevalue(f"_{name}_by_asyncio")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Add the fixtures behind `weaviate_v4_async`. pytest-asyncio runs only those that have its own decorator."""
+    """Add the fixtures behind those for asyncio. pytest-asyncio runs only those that have its own decorator."""
     plugins = config.pluginmanager
-    plugins.register(_connecting_plugin(pytest.fixture(name="_weaviate_v4_by_anyio")))
+    plugins.register(_connecting_plugin(pytest.fixture, "anyio"))
     if plugins.has_plugin("asyncio"):
-        plugins.register(_connecting_plugin(import_module("pytest_asyncio").fixture(name="_weaviate_v4_by_asyncio")))
+        plugins.register(_connecting_plugin(import_module("pytest_asyncio").fixture, "asyncio"))
 
 
-def _connecting_plugin(fixture: Callable[[Any], object]) -> object:
+def _connecting_plugin(fixture: Callable[..., Callable[[Any], object]], runner: str) -> object:
     class ConnectingPlugin:
-        @fixture
-        async def client(self, weaviate_local_server: RunningServer) -> AsyncIterator[Any]:
+        @fixture(name=f"_weaviate_v4_by_{runner}")
+        async def official_client(self, weaviate_local_server: RunningServer) -> AsyncIterator[Any]:
             async with weaviate_local_server.v4_async_client() as client:
+                yield client
+
+        @fixture(name=f"_weaviate_local_by_{runner}")
+        async def client(self, weaviate_local_options: dict[str, Any]) -> AsyncIterator[AsyncClient]:
+            from weaviate.async_client import AsyncClient
+
+            async with AsyncClient(":memory:", **_with_stand_ins(weaviate_local_options)) as client:
                 yield client
 
     return ConnectingPlugin()

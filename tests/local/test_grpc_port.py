@@ -151,6 +151,8 @@ def test_missing_packages_are_named(running, monkeypatch):
     monkeypatch.setitem(sys.modules, "grpc", None)
 
     with pytest.raises(ImportError, match=r"\[grpc\]"):
-        serve().__enter__()
+        serve(grpc_port=50051).__enter__()
+    with serve() as server:
+        assert server.grpc_port is None
     with pytest.raises(ImportError, match=r"pip install \./beside"):
         running.v4_client()

@@ -10,6 +10,19 @@ from pathlib import Path
 from .processes import environment
 
 TESTS = """
+import pytest
+
+
+@pytest.mark.anyio
+@pytest.mark.parametrize("anyio_backend", ["asyncio"])
+@pytest.mark.parametrize("weaviate_local_options", [{"generator": str.upper}])
+async def test_asyncio(weaviate_local_async):
+    await weaviate_local_async.data_object.create({"title": "Tides"}, "Article")
+    query = weaviate_local_async.query.get("Article").with_additional("vector").with_generate("On {title}")
+    (found,) = (await query.do())["data"]["Get"]["Article"]
+    assert found["_additional"] == {"vector": [], "generate": {"singleResult": "ON TIDES", "error": None}}
+
+
 def test_first(weaviate_local):
     weaviate_local.schema.create_class({"class": "Article"})
     test_first.client = weaviate_local
@@ -23,7 +36,7 @@ def test_second_is_fresh(weaviate_local):
 
 def test_each_test_has_an_empty_server(tmp_path: Path) -> None:
     (tmp_path / "test_application.py").write_text(TESTS)
-    plugin = ["-p", "weaviate.pytest_plugin"]
+    plugin = ["-p", "weaviate.pytest_plugin", "-p", "anyio.pytest_plugin"]
 
     run = subprocess.run(
         [sys.executable, "-m", "pytest", "-q", "-W", "error", "-p", "no:cacheprovider", *plugin],
@@ -34,7 +47,7 @@ def test_each_test_has_an_empty_server(tmp_path: Path) -> None:
     )
 
     assert run.returncode == 0, run.stdout
-    assert "2 passed" in run.stdout
+    assert "3 passed" in run.stdout
 
 
 def test_pytest_finds_it() -> None:

@@ -13,14 +13,24 @@ if TYPE_CHECKING:
     from weaviate.local.embedding_model import ModelVectorizer
     from weaviate.local.server import LocalTransport
     from weaviate.local.serving import RunningServer, serve
+    from weaviate.local.stand_ins import echo_generator, word_reranker
     from weaviate.local.vectorizer import HashingVectorizer
 
-__all__ = ["HashingVectorizer", "LocalTransport", "ModelVectorizer", "RunningServer", "serve"]
+__all__ = [
+    "HashingVectorizer",
+    "LocalTransport",
+    "ModelVectorizer",
+    "RunningServer",
+    "echo_generator",
+    "serve",
+    "word_reranker",
+]
 
 _MODULES = {
     "embedding_model": ("ModelVectorizer",),
     "server": ("LocalTransport",),
     "serving": ("RunningServer", "serve"),
+    "stand_ins": ("echo_generator", "word_reranker"),
     "vectorizer": ("HashingVectorizer",),
 }
 

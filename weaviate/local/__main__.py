@@ -14,13 +14,15 @@ from weaviate.local.meta import VERSION
 from weaviate.local.server_settings import VARIABLES, data_file
 from weaviate.local.serving import serve
 from weaviate.local.vectorizer import HashingVectorizer
+from weaviate.version import install_command
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
 DESCRIPTION = f"""\
-Run a local server that behaves like Weaviate {VERSION} without modules, for development and tests.
+Run a local server that behaves like Weaviate {VERSION}, for development and tests.
 weaviate-typed and weaviate-client 3 work with it. weaviate-client 4 also needs --grpc-port.
+Generative searches return their prompts, and reranking compares words.
 """
 
 
@@ -28,8 +30,16 @@ def _serve(given: argparse.Namespace) -> None:
     """Answer requests until SIGTERM or SIGINT."""
     path = given.path or data_file(os.environ)
     with serve(
-        path, vectorizer=_vectorizer(given), host=given.host, port=given.port, grpc_port=given.grpc_port, env=os.environ
+        path,
+        vectorizer=_vectorizer(given),
+        production_schema=given.production_schema,
+        host=given.host,
+        port=given.port,
+        grpc_port=given.grpc_port,
+        env=os.environ,
     ) as server:
+        if given.grpc_port is not None and server.grpc_port is None:
+            raise ImportError(f"--grpc-port needs the package grpcio: {install_command('grpc')}")
         grpc = "" if server.grpc_port is None else f" and at gRPC port {server.grpc_port}"
         wait_for_signal(f"Weaviate {VERSION} in local mode is ready at {server.url}{grpc} (in {path or 'memory'})")
 
@@ -52,6 +62,11 @@ def main(arguments: Sequence[str] | None = None) -> int:
     parser.add_argument("--grpc-port", type=int, help="usually 50051, default: no gRPC; 0 picks a free port")
     parser.add_argument("--host", default="127.0.0.1", help="address to listen at, default: 127.0.0.1")
     parser.add_argument("--path", help="file for the data, default: memory")
+    parser.add_argument(
+        "--production-schema",
+        action="store_true",
+        help="accept classes with replication, a dynamic index or any module",
+    )
     texts = parser.add_mutually_exclusive_group()
     texts.add_argument("--vectorizer", choices=["hashing"], help="make vectors from the words of texts, for tests")
     texts.add_argument(

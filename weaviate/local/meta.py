@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal
 from weaviate.local.exchange import LocalResponse
-from weaviate.local.storage.collection import MODULE
+from weaviate.local.modules import MODULE, module_names
 
 if TYPE_CHECKING:
     from weaviate.local.exchange import LocalRequest
@@ -56,12 +56,16 @@ def meta(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG00
 
 
 def information(server: Server) -> dict[str, Any]:
-    """Return the body of `/v1/meta`. A vectorizer and backups are shown as modules."""
+    """Return the body of `/v1/meta`. The user's functions and backups are shown as modules."""
     modules: dict[str, Any] = {}
     if server.settings.backups is not None:
         modules["backup-filesystem"] = {"backupsPath": server.settings.backups}
     if server.vectorizer is not None:
         modules[MODULE] = {"function": server.vectorizer.name}
+    if server.generator is not None:
+        modules |= {name: {"function": server.generator.name} for name in module_names("generative")}
+    if server.reranker is not None:
+        modules["reranker-local"] = {"function": server.reranker.name}
     return {
         "grpcMaxMessageSize": 104858000,
         "hostname": server.settings.hostname,

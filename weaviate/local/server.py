@@ -7,6 +7,7 @@ import os
 import pickle
 import time
 import weakref
+from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qsl
@@ -18,6 +19,7 @@ from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.bodies import body_shape, decode
 from weaviate.local.errors import Refusal, ServerError, depth_refused, empty, invalid, router
 from weaviate.local.exchange import LocalRequest, LocalResponse
+from weaviate.local.modules import ModuleFunction
 from weaviate.local.server_settings import Settings
 from weaviate.local.storage.store import Store
 
@@ -48,8 +50,7 @@ def _milliseconds() -> int:
 class Server:
     """A server with its data in memory, or in the file `path`, which it shares with other servers of this process.
 
-    It answers one request at a time. `now` returns the time in milliseconds, `vectorizer` turns a list of texts into a
-    list of vectors.
+    It answers one request at a time. `now` returns the time in milliseconds. The other functions are those of `Client`.
     """
 
     def __init__(
@@ -58,9 +59,14 @@ class Server:
         settings: Settings | None = None,
         now: Callable[[], int] = _milliseconds,
         vectorizer: Callable[[list[str]], Any] | None = None,
+        *,
+        generator: Callable[[str], str] | None = None,
+        reranker: Callable[[str, list[str]], Any] | None = None,
     ) -> None:
         self.path = path
         self.settings = settings or Settings()
+        self.generator = None if generator is None else ModuleFunction("generator", generator)
+        self.reranker = None if reranker is None else ModuleFunction("reranker", reranker)
         self.vectorizer: Vectorizer | None = None
         if vectorizer is not None:
             from weaviate.local.vectorizer import Vectorizer
@@ -120,6 +126,9 @@ class Server:
         """Answer a request that came over HTTP, and check its API key."""
         headers = dict(request.headers)
         content_type, authorization = headers.get("content-type", ""), headers.get("authorization", "")
+        if "origin" in headers and not content_type.partition(";")[0].strip():
+            # Browsers let any page send a body without a type. Servers assume this one, and refuse it.
+            content_type = "application/octet-stream"
         return self.answer(request.method, request.target, request.content, content_type, authorization)
 
     def close(self) -> None:
@@ -184,9 +193,14 @@ class LocalTransport:
         settings: Settings | None = None,
         now: Callable[[], int] = _milliseconds,
         vectorizer: Callable[[list[str]], Any] | None = None,
+        generator: Callable[[str], str] | None = None,
+        reranker: Callable[[str, list[str]], Any] | None = None,
+        production_schema: bool = False,
     ) -> None:
         settings = settings or Settings(backups=os.environ.get("BACKUP_FILESYSTEM_PATH") or None)
-        self.server = Server(path, settings, now, vectorizer)
+        if production_schema:
+            settings = replace(settings, production_schema=True)
+        self.server = Server(path, settings, now, vectorizer, generator=generator, reranker=reranker)
 
     def send(self, request: Request, deadline: Deadline) -> Response:  # noqa: ARG002 - there is nothing to wait for
         """Answer a request."""

@@ -42,8 +42,8 @@ class Settings:
     keys: frozenset[str] = field(default=frozenset(), repr=False)
     anonymous: bool = True
     has_graphql: bool = True
-    vectorizes_by_default: bool = True
-    """False if the server's vectorizer is only for the classes that name a module."""
+    production_schema: bool = False
+    """True to accept classes that need more than one plain node."""
 
     @classmethod
     def from_environment(cls, environ: Mapping[str, str], url: str) -> Settings:

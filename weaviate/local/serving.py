@@ -17,7 +17,8 @@ from weaviate.local.grpc_server import GrpcServer
 from weaviate.local.http_server import HttpServer
 from weaviate.local.server import Server
 from weaviate.local.server_settings import Settings
-from weaviate.local.vectorizer import HashingVectorizer
+from weaviate.local.stand_ins import echo_generator, word_reranker
+from weaviate.local.vectorizer import StandInVectorizer
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Generator, Mapping
@@ -65,6 +66,9 @@ def serve(
     path: str | os.PathLike[str] | None = None,
     *,
     vectorizer: Callable[[list[str]], Any] | None = None,
+    generator: Callable[[str], str] | None = None,
+    reranker: Callable[[str, list[str]], Any] | None = None,
+    production_schema: bool = False,
     host: str = "127.0.0.1",
     port: int = 0,
     grpc_port: int | None = 0,
@@ -74,9 +78,11 @@ def serve(
 
     `path`: the file for the data. By default they are in memory.
     `vectorizer`: turns a list of texts into a list of vectors, as for `Client`. Without it, `HashingVectorizer` makes
-    the vectors of the classes that name a text2vec module, if there is a gRPC port.
+    the vectors of the classes that name a text2vec module, unless `grpc_port` is None.
+    `generator`, `reranker`: as for `Client`. The defaults are `echo_generator` and `word_reranker`.
+    `production_schema`: accept classes with replication, a dynamic index, or any module.
     `port`: the HTTP port. 0 picks a free one.
-    `grpc_port`: the gRPC port, which needs grpcio. 0 picks a free one, None opens none.
+    `grpc_port`: the gRPC port, which needs grpcio. 0 picks a free one if that is installed, None opens none.
     `env`: settings by the names of the server's environment variables: see `python -m weaviate.local --help`.
 
     >>> import weaviate
@@ -87,14 +93,19 @@ def serve(
     """
     with ExitStack() as running:
         http = running.enter_context(HttpServer(host, port))
-        settings = Settings.from_environment(env or {}, http.url)
-        if vectorizer is None and grpc_port is not None:
-            # Classes that bring their own vectors must not get vectors that nobody asked for.
-            vectorizer, settings = HashingVectorizer(), replace(settings, vectorizes_by_default=False)
-        server = Server(None if path is None else os.fspath(path), settings, vectorizer=vectorizer)
+        settings = replace(Settings.from_environment(env or {}, http.url), production_schema=production_schema)
+        if vectorizer is None and (grpc_port is not None or production_schema):
+            vectorizer = StandInVectorizer()
+        server = Server(
+            None if path is None else os.fspath(path),
+            settings,
+            vectorizer=vectorizer,
+            generator=echo_generator if generator is None else generator,
+            reranker=word_reranker if reranker is None else reranker,
+        )
         running.enter_context(closing(server))
-        if grpc_port is None:
-            http.respond = partial(_respond_without_grpc, server)
+        if grpc_port is None or (grpc_port == 0 and find_spec("grpc") is None):
+            http.respond, grpc_port = partial(_respond_without_grpc, server), None
         else:
             http.respond = server.respond
             grpc_port = running.enter_context(GrpcServer(host, grpc_port, server.respond)).port

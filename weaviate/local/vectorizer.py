@@ -6,12 +6,12 @@ import math
 import re
 from dataclasses import dataclass
 from hashlib import blake2b
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 from weaviate.arguments import FLOAT32_MAX
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import mapping
-from weaviate.local.storage.collection import MODULE
+from weaviate.local.modules import MODULE, ModuleFunction
 from weaviate.local.storage.columns import float32s
 from weaviate.types import is_object
 
@@ -58,6 +58,10 @@ class HashingVectorizer:
         return [value / length for value in sums]
 
 
+class StandInVectorizer(HashingVectorizer):
+    """The default of servers and fixtures. Only classes that name a module get its vectors."""
+
+
 def _features(text: str) -> Iterator[tuple[str, float]]:
     """Yield each word with weight 1, and its trigrams, which weigh 1 together."""
     for word in WORD.findall(text.lower()):
@@ -68,22 +72,19 @@ def _features(text: str) -> Iterator[tuple[str, float]]:
             yield f"#{trigram}", 1 / len(trigrams)
 
 
-class Vectorizer:
+class Vectorizer(ModuleFunction):
     """Calls the user's function and checks its result. Raises status 500 if the function fails."""
 
     def __init__(self, function: Callable[[list[str]], Any]) -> None:
-        self.function = function
-        kind: Any = function if hasattr(function, "__qualname__") else type(function)
-        self.name: str = kind.__qualname__
+        super().__init__("vectorizer", function)
+        self.is_default = not isinstance(function, StandInVectorizer)
+        """True if it also makes the vectors of classes that name no module."""
 
     def vectors(self, texts: Sequence[str]) -> list[array[float]]:
         """Return one vector for each text."""
-        try:
-            given = list(cast("Sequence[Any]", self.function(list(texts))))
-        except Exception as error:
-            raise self._error(f"failed: {type(error).__name__}: {error}") from error
+        given: list[Any] = self.call(list, list(texts))
         if len(given) != len(texts):
-            raise self._error(f"returned {len(given)} vectors for {len(texts)} texts")
+            raise self.error(f"returned {len(given)} vectors for {len(texts)} texts")
         return [self._checked(vector) for vector in given]
 
     def mean_vector(self, texts: Sequence[str]) -> array[float]:
@@ -94,13 +95,10 @@ class Vectorizer:
         try:
             numbers = [float(each) for each in vector]
         except (TypeError, ValueError) as error:
-            raise self._error(f"must return lists of numbers: {error}") from error
+            raise self.error(f"must return lists of numbers: {error}") from error
         if not numbers or not all(abs(each) <= FLOAT32_MAX for each in numbers):
-            raise self._error("returned a vector that is empty or has a number that is not finite")
+            raise self.error("returned a vector that is empty or has a number that is not finite")
         return float32s(numbers)
-
-    def _error(self, problem: str) -> Refusal:
-        return Refusal(f"the vectorizer {self.name} {problem}", 500)
 
 
 def mean(vectors: Sequence[array[float]]) -> array[float]:

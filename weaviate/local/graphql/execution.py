@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from graphql import (
@@ -62,6 +62,8 @@ class Queries:
             return
         classes = [each.document for each in store.collections.values()]
         features = ServerFeatures.from_meta(information(self.server))
+        # Also without a generator or a reranker the fields exist, so that their errors can say what is missing.
+        features = replace(features, modules=features.modules | {"generative-dummy", "reranker-local"})
         try:
             self.schema = build_server_schema({"classes": classes}, features, aliases=store.aliases)
         except ValueError as error:

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
+
+from graphql import get_argument_values, get_named_type
 
 from weaviate.local.errors import Refusal, lacking
 from weaviate.local.graphql.resolvers import (
@@ -10,10 +12,10 @@ from weaviate.local.graphql.resolvers import (
     RowResolver,
     fields,
     fragments,
-    selected_names,
     selections,
 )
 from weaviate.local.objects.beacons import parse as parse_beacon
+from weaviate.local.search.generation import generate, rerank
 from weaviate.local.search.object_search import ObjectSearch
 from weaviate.local.search.result_rows import Row
 
@@ -30,8 +32,8 @@ def get_results(
     server: Server, collection: Collection, arguments: Mapping[str, Any], info: GraphQLResolveInfo[Any]
 ) -> list[RowResolver | GroupResolver]:
     """Return the results of one class."""
-    nodes = fields(info, selections(info.field_nodes))
-    additional = selected_names(info, [node for node in nodes if node.name.value == "_additional"])
+    nodes = [node for node in fields(info, selections(info.field_nodes)) if node.name.value == "_additional"]
+    additional = {node.name.value: node for node in fields(info, selections(nodes))}
     if "featureProjection" in additional:
         raise Refusal(lacking("featureProjection"))
 
@@ -39,8 +41,18 @@ def get_results(
         if arguments.get("tenant"):
             _check_tenant(info, rows, list(_selected_below(info, info.field_nodes)))
 
-    results = ObjectSearch(server, collection, arguments, additional, check_references).results()
+    results = ObjectSearch(server, collection, arguments, set(additional), check_references).results()
+    if "rerank" in additional:
+        results = rerank(server, results, _additional_arguments(info, additional["rerank"]))
+    if "generate" in additional:
+        results = generate(server, results, _additional_arguments(info, additional["generate"]))
     return [RowResolver(each) if isinstance(each, Row) else GroupResolver(each) for each in results]
+
+
+def _additional_arguments(info: GraphQLResolveInfo[Any], node: FieldNode) -> dict[str, Any]:
+    """Return the arguments of a field of `_additional`."""
+    row_type = cast("Any", get_named_type(cast("Any", info).return_type))
+    return get_argument_values(row_type.fields["_additional"].type.fields[node.name.value], node, info.variable_values)
 
 
 def _selected_below(info: GraphQLResolveInfo[Any], nodes: Sequence[FieldNode]) -> Iterator[FieldNode]:

@@ -82,6 +82,18 @@ def _resolvable(value: Any) -> Any:
     return float(value) if type(value) is int else value
 
 
+def _module_fields(result: Row | RowGroup, *, shows_prompt: bool = False) -> dict[str, Any]:
+    """Return `rerank` and `generate` of `_additional`, if they have values."""
+    found: dict[str, Any] = {} if result.rerank_score is None else {"rerank": [{"score": result.rerank_score}]}
+    if texts := result.generated:
+        found["generate"] = {
+            **{name: each.text for name, each in texts.items()},
+            "error": next((each.error for each in texts.values() if each.error), None),
+            "debug": {"prompt": [*texts.values()][-1].prompt} if shows_prompt else None,
+        }
+    return found
+
+
 def _graphql_int(value: Any) -> Any:
     """Return integers, or null for those beyond the 32 bits of GraphQL."""
     if is_list(value):
@@ -122,6 +134,7 @@ class RowResolver:
         """Return True if one of these fields of `_additional` has a value."""
         return (
             not names.isdisjoint(STORED_FIELDS)
+            or bool(_module_fields(self.row))
             or (self.row.score is not None and not names.isdisjoint(SCORES))
             or (self.row.distance is not None and not names.isdisjoint(DISTANCES))
             or ("classification" in names and self.row.collection.classification(self.row.stored) is not None)
@@ -143,7 +156,7 @@ class AdditionalResolver:
 
     row: Row
 
-    def resolve(self, name: str, info: GraphQLResolveInfo[Any], _arguments: Mapping[str, Any]) -> Any:
+    def resolve(self, name: str, info: GraphQLResolveInfo[Any], arguments: Mapping[str, Any]) -> Any:
         """Return the value of a field. Fields that do not apply are null."""
         row, stored = self.row, self.row.stored
         match name:
@@ -160,6 +173,9 @@ class AdditionalResolver:
                 wanted = selected_names(info, info.field_nodes)
                 vectors = row.partition.vectors(stored.document)
                 return Members({each: shortest(vector) for each, vector in vectors.items() if each in wanted})
+            case "generate" | "rerank":
+                shows_prompt = any(each.get("debug") for each in arguments.values() if is_object(each))
+                return _resolvable(_module_fields(row, shows_prompt=shows_prompt).get(name))
             case "classification":
                 found = row.collection.classification(stored)
                 return None if found is None else Members({**found, "basedOn": []})
@@ -206,7 +222,7 @@ class GroupResolver:
             "maxDistance": max(group.distances),
             "hits": list(map(RowResolver, group.hits)),
         }
-        return Members({"group": content})
+        return Members({"group": content, **_module_fields(group)})
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,8 +18,6 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 MODULE_FEATURES = {
-    "generative": "generative search",
-    "rerank": "rerankers",
     "nearAudio": "searches by audio",
     "nearDepth": "searches by depth images",
     "nearImage": "searches by images",

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 
 from weaviate.local.errors import Refusal
 from weaviate.local.messages.boosting import Boosting
+from weaviate.local.messages.generative_search import ModuleCalls
 from weaviate.local.messages.returned_fields import ReturnedFields, all_values
 from weaviate.local.messages.search_arguments import SEARCHES, search_arguments
 from weaviate.local.search.diversity import diversify
@@ -47,6 +48,9 @@ class SearchCall:
         """The name of the search among the arguments, empty for a listing."""
         if self.kind and request["sortBy"]:
             raise Refusal(f"sorting cannot be combined with search: the results of {self.kind} are in its own order")
+        self.modules = ModuleCalls(request)
+        if self.modules.generate and request["sortBy"]:
+            raise Refusal("sorting cannot be combined with search: a generative search takes no sort")
         self.near = Near(self.kind, self.arguments.get(self.kind, {}))
         selection: JsonObject = request.get(field, {}).get("selection") or {}
         self.mmr: JsonObject | None = selection.get("mmr")
@@ -59,16 +63,21 @@ class SearchCall:
         started = time.perf_counter()
         if self.request["groupBy"] is None:
             returned = self.returned_fields(self.metadata)
-            reply: JsonObject = {"results": [returned.result(row) for row in self.rows()]}
+            rows = self.modules.apply(self.server, self.rows())
+            reply = self.modules.reply_fields(rows, has_groups=False)
+            reply["results"] = [self.modules.extend_result(returned.result(row), row) for row in rows]
         else:
-            reply = {"groupByResults": self.group_results(self.request["groupBy"])}
+            reply = self.grouped_reply(self.request["groupBy"])
         if self.metadata.get("queryProfile"):
             reply["queryProfile"] = self.profile(time.perf_counter() - started)
         return reply
 
     def returned_fields(self, metadata: JsonObject) -> ReturnedFields:
         """Return the properties of the request, with some metadata."""
-        return ReturnedFields(self.server.store, self.collection, self.request["properties"], metadata)
+        returned = ReturnedFields(self.server.store, self.collection, self.request["properties"], metadata)
+        used = map(self.collection.require_property, self.modules.used_properties(self.collection))
+        returned.values = all_values(used) | returned.values
+        return returned
 
     def search(self, offset: int, limit: int, group_by: JsonObject | None = None) -> Sequence[Row | RowGroup]:
         """Return a page of the results in the order of the search."""
@@ -107,22 +116,25 @@ class SearchCall:
             return group_by_property(self.rows(), group_by, self.collection)
         return [each for each in self.search(self.offset, self.limit, group_by) if isinstance(each, RowGroup)]
 
-    def group_results(self, message: JsonObject) -> list[JsonObject]:
+    def grouped_reply(self, message: JsonObject) -> JsonObject:
         """Return a `GroupByResult` for each group. Its objects always have the property that they are grouped by."""
         if not self.kind or len(message["path"]) != 1:
             raise Refusal(f"groupBy needs a search, and a path of one property, {message['path']} was given")
         returned = self.returned_fields({name: self.metadata[name] for name in HIT_METADATA if name in self.metadata})
         returned.values = all_values([self.collection.require_property(message["path"][0])]) | returned.values
-        return [
+        groups = self.modules.apply(self.server, self.groups({**message, "groups": message["numberOfGroups"]}))
+        results = [
             {
+                **self.modules.group_fields(group),
                 "name": group.value,
                 "minDistance": min(group.distances),
                 "maxDistance": max(group.distances),
                 "numberOfObjects": len(group.hits),
                 "objects": [returned.result(row) for row in group.hits],
             }
-            for group in self.groups({**message, "groups": message["numberOfGroups"]})
+            for group in groups
         ]
+        return {"groupByResults": results, **self.modules.reply_fields(groups, has_groups=True)}
 
     def profile(self, seconds: float) -> JsonObject:
         """Return the `QueryProfile`. It has only the time of the whole search: the server's steps don't exist here."""

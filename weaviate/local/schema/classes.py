@@ -7,9 +7,9 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal, invalid, lacking
 from weaviate.local.jsonvalues import excerpt, mapping, objects
+from weaviate.local.modules import MODULE
 from weaviate.local.schema.properties import CLASS, PROPERTY, capitalised, check_tokenizations, complete_all
 from weaviate.local.schema.text_analysis import check_presets, stopword_settings
-from weaviate.local.storage.collection import MODULE, TEXT_MODULES
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
@@ -236,8 +236,8 @@ def _updated_index(old: Mapping[str, Any], body: Mapping[str, Any]) -> Document:
 def _vectorizer(name: str | None, server: Server) -> str:
     """Return the vectorizer of a class. The function that the client was given stands in for all text2vec modules."""
     if not name:
-        return MODULE if server.vectorizer is not None and server.settings.vectorizes_by_default else "none"
-    if name.startswith(TEXT_MODULES):
+        return MODULE if server.vectorizer is not None and server.vectorizer.is_default else "none"
+    if name.startswith("text2vec-"):
         if server.vectorizer is None:
             raise Refusal(
                 f"vectorizer '{name}' needs a function that makes vectors in local mode: pass"

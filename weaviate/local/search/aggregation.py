@@ -11,9 +11,9 @@ from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import date_text, nanoseconds
 from weaviate.local.search import bm25
 from weaviate.local.search.filtering import matching, parse_filter, parse_path
-from weaviate.local.search.grouping import value_text
 from weaviate.local.search.hybrid import DEPTH, hybrid_argument
 from weaviate.local.search.near import Near, check_targets, near_argument, vector_search
+from weaviate.local.value_texts import value_text
 from weaviate.types import is_list
 
 if TYPE_CHECKING:

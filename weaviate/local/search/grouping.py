@@ -4,23 +4,21 @@ from __future__ import annotations
 
 from array import array
 from dataclasses import dataclass, replace
-from decimal import Decimal
 from math import sqrt
 from typing import TYPE_CHECKING, Any
-
-import orjson
 
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import sequence
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.storage.columns import float32s
 from weaviate.local.storage.partition import StoredObject
+from weaviate.local.value_texts import json_text, value_text
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
-    from weaviate.local.search.result_rows import Row
+    from weaviate.local.search.result_rows import Generated, Row
     from weaviate.local.storage.collection import Collection
 
 NO_VECTOR: array[float] = array("f")
@@ -34,6 +32,8 @@ class RowGroup:
     name: str
     value: str
     hits: Sequence[Row]
+    rerank_score: float | None = None
+    generated: Mapping[str, Generated] | None = None
 
     @property
     def distances(self) -> list[float]:
@@ -93,25 +93,8 @@ def _grouped(
 def _json_text(value: Any) -> str:
     """Return the text of a value in a group: JSON without the quotes of texts."""
     if is_object(value):
-        return orjson.dumps(value, option=orjson.OPT_SORT_KEYS).decode()
+        return json_text(value)
     return "" if value is None else value_text(value, smallest=-6, largest=21, width=2)
-
-
-def value_text(value: Any, *, smallest: int = -4, largest: int = 6, width: int = 3) -> str:
-    """Return the text of a value in `groupedBy`, as the server formats it.
-
-    Numbers get an exponent below 10**smallest and from 10**largest on. `width` is that of the exponent.
-    """
-    if isinstance(value, bool):
-        return "true" if value else "false"
-    if is_object(value):
-        return f"map[{' '.join(f'{key}:{value_text(value[key])}' for key in sorted(value))}]"
-    if not isinstance(value, int | float):
-        return str(value)
-    number = Decimal(repr(float(value))).normalize()
-    if not number or smallest <= number.adjusted() < largest:
-        return f"{number:f}"
-    return f"{number.scaleb(-number.adjusted()):f}e{number.adjusted():+0{width}}"
 
 
 def merge_similar(rows: Sequence[Row], group: Mapping[str, Any]) -> list[Row]:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from array import array
-    from collections.abc import Callable, Iterator
+    from collections.abc import Callable, Iterator, Mapping
 
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import Partition, StoredObject
@@ -17,6 +17,15 @@ STORED_FIELDS = frozenset({"creationTimeUnix", "id", "lastUpdateTimeUnix", "vect
 SCORES = frozenset({"explainScore", "score"})
 DISTANCES = frozenset({"certainty", "distance"})
 """Fields of `_additional`: those of every object, those of every result, and those of vector searches."""
+
+
+@dataclass(frozen=True, slots=True)
+class Generated:
+    """A filled prompt, and the generator's text for it or an error."""
+
+    prompt: str
+    text: str | None = None
+    error: str | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,6 +45,9 @@ class Row:
     """Returned in place of the object's own vector."""
     has_additional: bool = False
     """True if `_additional` is an object even without values."""
+    rerank_score: float | None = None
+    generated: Mapping[str, Generated] | None = None
+    """`singleResult` and `groupedResult`."""
 
     def target(self, type_name: str, id: str) -> Iterator[Row]:
         """Yield the object of a type if it exists."""

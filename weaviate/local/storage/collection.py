@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate.class_parts import has_tenants
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import mapping, objects
+from weaviate.local.modules import TEXT_VECTORIZERS
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.storage.partition import tokens_of
 from weaviate.local.tokenization import Analyzer, stopwords_of
@@ -19,10 +20,6 @@ if TYPE_CHECKING:
 
     from weaviate.local.storage.partition import Partition, StoredObject
 
-TEXT_MODULES = "text2vec-"
-"""The beginning of the names of vectorizers for texts. The function that the client was given stands in for each."""
-MODULE = f"{TEXT_MODULES}local"
-"""The vectorizer of classes that do not name one, if the client was given a function."""
 ONLY = ""
 """The tenant name under which a class without multi-tenancy keeps its partition."""
 SHARD_LETTERS = string.ascii_letters + string.digits
@@ -120,7 +117,7 @@ class Collection:
         """The vectors that are made from texts: their vectorizers by name."""
         modules = {"": self.document.get("vectorizer") or "none"}
         modules |= {name: next(iter(index["vectorizer"])) for name, index in self.vector_indexes.items() if name}
-        return {name: module for name, module in modules.items() if module.startswith(TEXT_MODULES)}
+        return {name: module for name, module in modules.items() if module.startswith(TEXT_VECTORIZERS)}
 
     @property
     def unindexed_vectors(self) -> frozenset[str]:

@@ -1,0 +1,83 @@
+"""Generative search and reranking, by GraphQL and by messages."""
+
+import pytest
+
+import weaviate
+from weaviate.local import echo_generator, serve
+
+ARTICLES = [{"title": "Bread & salt", "year": 1962}, {"title": "The sea", "tags": ["a", "b"]}, {"title": "Sea tides"}]
+RERANK = 'rerank(property: "title", query: "sea tides") { score }'
+
+
+def articles(client):
+    for number, article in enumerate(ARTICLES):
+        client.data_object.create(article, "Article", vector=[1, number])
+    return client.query.get("Article", ["title"]).with_near_vector({"vector": [1, 0]})
+
+
+def additional(query, name):
+    return [(row["_additional"] or {}).get(name) for row in query.do()["data"]["Get"]["Article"]]
+
+
+@pytest.fixture(params=["graphql", "search"])
+def query(request):
+    config = weaviate.Config(query_api=request.param)
+    with serve(grpc_port=None) as server, weaviate.Client(server.url, additional_config=config) as client:
+        yield articles(client)
+
+
+def test_a_server_returns_the_filled_prompts(query):
+    generated = additional(query.with_limit(2).with_generate("Explain {title}", "Compare"), "generate")
+
+    assert [each["singleResult"] for each in generated] == ["Explain Bread & salt", "Explain The sea"]
+    assert generated[0]["groupedResult"] == (
+        r'Compare: [{"title":"Bread \u0026 salt","year":"1962"},{"tags":"[\"a\",\"b\"]","title":"The sea"}]'
+    )
+
+
+def test_a_task_gets_the_chosen_properties(query):
+    generated = additional(query.with_generate(grouped_task="When?", grouped_properties=["year"]), "generate")
+
+    assert generated[0]["groupedResult"] == 'When?: [{"year":"1962"}]'
+
+
+def test_reranking_sorts_the_page(query):
+    rows = query.with_limit(2).with_additional(RERANK).do()["data"]["Get"]["Article"]
+
+    assert [(row["title"], row["_additional"]["rerank"]) for row in rows] == [
+        ("The sea", [{"score": 0.5}]),
+        ("Bread & salt", [{"score": 0}]),
+    ]
+
+
+def test_an_object_without_the_property_has_an_error_of_its_own():
+    query = articles(weaviate.Client(":memory:", generator=echo_generator))
+
+    first, second, _ = additional(query.with_generate("In {year}"), "generate")
+
+    assert first == {"singleResult": "In 1962", "error": None}
+    assert second["singleResult"] is None
+    assert "'year'" in second["error"]
+
+
+@pytest.mark.parametrize(
+    ("functions", "message"),
+    [
+        ({}, "pass a function as reranker="),
+        ({"reranker": lambda query, texts: [1]}, "for each of 3 texts"),
+        ({"reranker": lambda query, texts: 1 / 0}, "ZeroDivisionError"),
+        ({"reranker": lambda query, texts: map(len, texts)}, "pass a function as generator="),
+        ({"reranker": lambda query, texts: map(len, texts), "generator": len}, "must return a string, not int"),
+    ],
+)
+def test_a_missing_or_failing_function_is_named(functions, message):
+    query = articles(weaviate.Client(":memory:", **functions))
+
+    assert message in str(query.with_additional(RERANK).with_generate("{title}").do())
+
+
+def test_wrong_arguments_are_refused_at_once():
+    with pytest.raises(TypeError, match="generator must be a function, str was given"):
+        weaviate.Client(":memory:", generator="a-model")
+    with pytest.raises(TypeError, match="reranker is only for local mode"):
+        weaviate.Client("http://127.0.0.1:1", reranker=max)

@@ -1,0 +1,82 @@
+"""The modules of the server version that local mode behaves like. Functions of the user stand in for them."""
+
+from __future__ import annotations
+
+from difflib import get_close_matches
+from typing import TYPE_CHECKING, Any
+
+from weaviate.local.errors import Refusal
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+# https://github.com/weaviate/weaviate/tree/v1.39.0/modules, with former names. Only local mode has "local".
+PROVIDERS = {
+    "generative": "anthropic anyscale aws cohere contextualai databricks deepseek dummy friendliai google mistral"
+    " nvidia octoai ollama openai palm xai",
+    "img2vec": "neural",
+    "multi2multivec": "jinaai weaviate",
+    "multi2vec": "aws bind clip cohere dummy google jinaai nvidia palm twelvelabs voyageai",
+    "ner": "transformers",
+    "qna": "openai transformers",
+    "ref2vec": "centroid",
+    "reranker": "cohere contextualai dummy jinaai local nvidia transformers voyageai",
+    "sum": "transformers",
+    "text": "spellcheck",
+    "text2colbert": "jinaai",
+    "text2multivec": "jinaai",
+    "text2vec": "aws bigram cohere contextionary databricks digitalocean google gpt4all huggingface jinaai local"
+    " mistral model2vec morph nvidia octoai ollama openai palm transformers voyageai weaviate",
+}
+MULTI_VECTORIZERS = ("text2multivec-", "text2colbert-", "multi2multivec-")
+TEXT_VECTORIZERS = ("text2vec-", "multi2vec-", *MULTI_VECTORIZERS)
+"""The beginnings of the names of modules that make vectors of texts."""
+MODULE = "text2vec-local"
+"""The vectorizer of classes that do not name one, if the client was given a function."""
+
+
+def module_names(*kinds: str) -> list[str]:
+    """Return the names of the modules of some kinds."""
+    return [f"{kind}-{provider}" for kind in kinds for provider in PROVIDERS[kind].split()]
+
+
+def check_module(name: str) -> None:
+    """Refuse a module that does not exist."""
+    known = module_names(*PROVIDERS)
+    if name not in known:
+        guess = "".join(f" Did you mean {each}?" for each in get_close_matches(name, known, 1))
+        raise Refusal(f"there is no module '{name}'.{guess} For modules of other servers, set production_schema=True")
+
+
+class ModuleFunction:
+    """A function of the user. `role` is the argument that it was given as. Its failures have status 500."""
+
+    def __init__(self, role: str, function: Callable[..., Any]) -> None:
+        if isinstance(function, type) and "__call__" in vars(function):
+            raise TypeError(f"{role} is a class: add parentheses, as in {function.__name__}()")
+        if not callable(function):
+            raise TypeError(f"{role} must be a function, {type(function).__name__} was given")
+        self.role = role
+        self.function: Callable[..., Any] = function
+        self.name: str = getattr(function, "__qualname__", type(function).__qualname__)
+
+    def call(self, convert: Callable[[Any], Any], *arguments: Any) -> Any:
+        """Call the function, and convert its result."""
+        try:
+            return convert(self.function(*arguments))
+        except Exception as error:
+            raise self.error(f"failed: {type(error).__name__}: {error}") from error
+
+    def error(self, problem: str) -> Refusal:
+        """Return an error that names the function."""
+        return Refusal(f"the {self.role} {self.name} {problem}", 500)
+
+
+def require_function(function: ModuleFunction | None, role: str, stand_in: str) -> ModuleFunction:
+    """Return the generator or the reranker, or refuse the request."""
+    if function is None:
+        raise Refusal(
+            f"this query needs a {role} in local mode: pass a function as {role}= to weaviate.Client, in tests"
+            f" weaviate.local.{stand_in}"
+        )
+    return function

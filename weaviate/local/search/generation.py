@@ -1,0 +1,107 @@
+"""What modules do with the results of a search: rerank them, and generate texts from them."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from math import isfinite
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from weaviate.local.errors import Refusal
+from weaviate.local.modules import require_function
+from weaviate.local.objects.beacons import is_reference
+from weaviate.local.search.grouping import RowGroup
+from weaviate.local.search.result_rows import Generated, Row
+from weaviate.local.value_texts import json_text, value_text
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from weaviate.local.modules import ModuleFunction
+    from weaviate.local.server import Server
+
+ResultT = TypeVar("ResultT", bound=Row | RowGroup)
+# Prompts are filled by the rules of the server:
+# https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modulecomponents/generative/generative.go
+PLACEHOLDER = re.compile(r"\{([\w\s]*)\}", re.ASCII)
+
+
+def rerank(server: Server, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
+    """Sort results by the scores of the reranker. A value that is no string counts as an empty one."""
+    reranker = require_function(server.reranker, "reranker", "word_reranker")
+    if not results:
+        return []
+    if not (name := argument.get("property")):
+        raise Refusal("rerank needs a property")
+    values = [_first_row(each).stored.properties.get(name) for each in results]
+    texts = [value if isinstance(value, str) else "" for value in values]
+    scores: list[float] = reranker.call(lambda given: list(map(float, given)), argument.get("query") or "", texts)
+    if len(scores) != len(results) or not all(map(isfinite, scores)):
+        raise reranker.error(f"must return a finite number for each of {len(results)} texts, it returned {scores[:10]}")
+    ranked = sorted(zip(scores, results, strict=True), key=lambda pair: -pair[0])
+    return [replace(result, rerank_score=score) for score, result in ranked]
+
+
+def generate(server: Server, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
+    """Add a text to each result for `singleResult`, and one to the first result for `groupedResult`."""
+    generator = require_function(server.generator, "generator", "echo_generator")
+    single: Mapping[str, Any] = argument.get("singleResult") or {}
+    grouped: Mapping[str, Any] = argument.get("groupedResult") or {}
+    extended: list[ResultT] = []
+    for position, result in enumerate(results):
+        texts: dict[str, Generated] = {}
+        if position == 0 and grouped.get("task") is not None:
+            objects = [_property_texts(_first_row(each), grouped.get("properties") or ()) for each in results]
+            texts["groupedResult"] = _answer(generator, _filled_task(grouped["task"], objects))
+        if single.get("prompt") is not None:
+            texts["singleResult"] = _single_result(generator, single["prompt"], _property_texts(_first_row(result)))
+        extended.append(replace(result, generated=texts))
+    return extended
+
+
+def _first_row(result: Row | RowGroup) -> Row:
+    """Return the object that modules see of a result."""
+    return result.hits[0] if isinstance(result, RowGroup) else result
+
+
+def _property_texts(row: Row, chosen: Sequence[str] = ()) -> dict[str, str]:
+    """Return the properties of an object as prompts have them."""
+    definitions = row.collection.properties
+    return {
+        name: json_text(value) if is_list(value) or is_object(value) else value_text(value)
+        for name, value in row.stored.properties.items()
+        if (not chosen or name in chosen)
+        and not is_reference(definitions[name])
+        and not definitions[name]["dataType"][0].startswith("blob")
+    }
+
+
+def _filled_task(task: str, objects: Sequence[Mapping[str, str]]) -> str:
+    """Return a task followed by all objects. A placeholder gets the value of the first object that has one."""
+    filled = PLACEHOLDER.sub(
+        lambda found: next((each[found[1]] for each in objects if found[1] in each), found[1]), task
+    )
+    return f"{filled}: {json_text([each for each in objects if each])}"
+
+
+def _single_result(generator: ModuleFunction, prompt: str, texts: Mapping[str, str]) -> Generated:
+    for found in PLACEHOLDER.finditer(prompt):
+        name = found[1].strip()
+        if not texts.get(name):
+            return Generated(prompt, error=f"the prompt needs the property '{name}', which is missing or empty")
+        prompt = prompt.replace(found[0], texts[name])
+    return _answer(generator, prompt)
+
+
+def _answer(generator: ModuleFunction, prompt: str) -> Generated:
+    try:
+        return Generated(prompt, generator.call(_checked_text, prompt))
+    except Refusal as refusal:
+        return Generated(prompt, error=refusal.message)
+
+
+def _checked_text(result: object) -> str:
+    if not isinstance(result, str):
+        raise TypeError(f"it must return a string, not {type(result).__name__}")
+    return result
