@@ -124,9 +124,8 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, RestT_co, ApiT]):
         self._connection.trace_queries = self._config.trace_queries
         self._connection.apis.choice = self._config.query_api
         self._connection.message_tables = message_tables(self._generated.messages)
-        # Local mode has no messages, and tests with a transport of their own expect queries at /v1/graphql.
-        is_server = transport is None and not self._is_local
-        self._connection.apis.has_messages = is_server or self._config.query_api == "search"
+        # Tests with a transport of their own expect queries at /v1/graphql, and local mode gains nothing by messages.
+        self._connection.apis.prefers_messages = transport is None and not self._is_local
 
     @abstractmethod
     def _open(self, server: ServerArguments, auth: ClientAuth, timeouts: Timeouts, startup_period: int | None) -> None:

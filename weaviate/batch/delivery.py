@@ -15,7 +15,7 @@ from weaviate.batch.item_encoding import batch_request, is_message
 from weaviate.batch.queue import State
 from weaviate.batch.settings import WeaviateErrorRetryConf
 from weaviate.connect.flow import Pause, Together, respond
-from weaviate.connect.message_api import batch_errors, is_from_message_api, may_have_stored, needs_rest
+from weaviate.connect.message_api import batch_errors, may_have_stored, needs_rest
 from weaviate.connect.operations import unexpected_status
 from weaviate.connect.retry import TRANSIENT_STATUSES, RetryPolicy, will_pass
 from weaviate.connect.transport import Timeouts
@@ -40,6 +40,7 @@ if TYPE_CHECKING:
     from weaviate.batch.sizing import Sizer
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
+    from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
@@ -76,12 +77,16 @@ _AFTER_STORING = re.compile(
 
 @dataclass
 class Chunk:
-    """Items that are sent in one request, and the retries that they had."""
+    """Items that are sent in one request, and the retries that they had.
+
+    `failed_message` is the outcome of a message after which the items go to the REST API.
+    """
 
     items: list[Item]
     timeouts: int = 0
     connection_errors: int = 0
     rejections: int = 0
+    failed_message: Outcome | None = None
 
     @property
     def context(self) -> str:
@@ -131,17 +136,16 @@ class Delivery:
             chunk = chunks.pop()
             chunk.items = _still_sent(chunk.items)
             following: list[Chunk] = []
-            lost: WeaviateConnectionError | None = None
+            lost: SendError | None = None
             started = self._connection.clock()
             try:
                 if chunk.items and chunk.items[0].kind == "reference":
                     yield from self._drop_references(chunk)
                 if chunk.items:
                     following = yield from self._send(chunk)
-            except WeaviateConnectionError as error:
-                lost = error
-            except WeaviateBaseError as error:  # the login failed, for example
-                self._give_up(chunk, error)
+            except WeaviateBaseError as error:  # also of the login, or of a look-up: references then stay doubtful
+                if (lost := _passing(error)) is None:
+                    self._give_up(chunk, error)
             if lost is not None:
                 following = yield from self._retry(chunk, lost, self._connection.clock() - started)
             for next_chunk in following:
@@ -150,9 +154,10 @@ class Delivery:
             chunks += following
         return self._result
 
-    def _send(self, chunk: Chunk, *, as_message: bool = True) -> Steps[list[Chunk]]:
+    def _send(self, chunk: Chunk) -> Steps[list[Chunk]]:
         """Send a chunk once. Returns the chunks to send next, in reverse order."""
-        as_message = as_message and self._connection.apis.has_messages and not self._read_all
+        apis = self._connection.apis
+        as_message = chunk.failed_message is None and apis.has_messages and not self._read_all
         as_message = as_message and all(is_message(item.payload) for item in chunk.items)
         connection = self._limited_connection(self._until)
         started = connection.clock()
@@ -162,16 +167,26 @@ class Delivery:
         except ResponseCannotBeDecodedException as error:  # larger than `max_response_bytes`
             _doubt(chunk.items)
             return self._split(chunk, error)
-        except WeaviateBaseError:
+        except WeaviateBaseError as error:
+            if as_message and isinstance(error, WeaviateConnectionError) and apis.needs_fallback(error):
+                chunk.failed_message = error
             raise
         except BaseException:
             _doubt(chunk.items)
             raise
         if as_message and needs_rest(response, len(chunk.items)):
             return (yield from self._send_by_rest(chunk, response))
+        if as_message and apis.needs_fallback(response):
+            chunk.failed_message = response
+        return (yield from self._receive(chunk, response, connection.clock() - started))
+
+    def _receive(self, chunk: Chunk, response: Response, seconds: float) -> Steps[list[Chunk]]:
+        """Act on the status of a response that took so many seconds."""
         status = response.status_code
         if 200 <= status < 300:
-            self._sizer.succeeded(chunk.items[0].kind, len(chunk.items), connection.clock() - started)
+            if chunk.failed_message is not None:
+                self._connection.apis.saw_fallback_work(chunk.failed_message)
+            self._sizer.succeeded(chunk.items[0].kind, len(chunk.items), seconds)
             return (yield from self._read(chunk, response))
         rejection = unexpected_status(response, chunk.context)
         if status == 413:
@@ -183,13 +198,12 @@ class Delivery:
 
     def _send_by_rest(self, chunk: Chunk, response: Response) -> Steps[list[Chunk]]:
         """Send a chunk that the message API refused as a whole. The REST API has a result for each item."""
-        if not is_from_message_api(response):
-            self._connection.apis.has_messages = False
+        chunk.failed_message = response
         if may_have_stored(response):
             _doubt(chunk.items)
         if chunk.items[0].kind == "reference":
             yield from self._drop_references(chunk)
-        return (yield from self._send(chunk, as_message=False)) if chunk.items else []
+        return (yield from self._send(chunk)) if chunk.items else []
 
     def _read(self, chunk: Chunk, response: Response) -> Steps[list[Chunk]]:
         """Read the result of each item. Items that the response says nothing about are sent again."""
@@ -270,10 +284,11 @@ class Delivery:
         else:
             chunk.connection_errors += 1
             exhausted = chunk.connection_errors > self._settings.connection_error_retries
-        if exhausted:
-            return None
         outcome = error if isinstance(error, WeaviateConnectionError) else cast("Response", error.response)
-        return self._retries.wait_before(chunk.timeouts + chunk.connection_errors, outcome)
+        number = chunk.timeouts + chunk.connection_errors
+        wait = None if exhausted else self._retries.wait_before(number, outcome)
+        # The REST API gets its turn also where retries are off.
+        return 0.0 if exhausted and number == 1 and outcome is chunk.failed_message else wait
 
     def _split(self, chunk: Chunk, error: SendError) -> list[Chunk]:
         """Return two halves of a chunk that was too large. A single item has failed."""
@@ -372,12 +387,7 @@ def _source(reference: Item) -> Source:
 
 
 def _properties(item: Item, consistency_level: str | None) -> Flow[JsonObject]:
-    try:
-        stored = yield from get_object(
-            item.uuid, item.class_name, consistency_level=consistency_level, tenant=item.tenant
-        )
-    except UnexpectedStatusCodeException:
-        return {}
+    stored = yield from get_object(item.uuid, item.class_name, consistency_level=consistency_level, tenant=item.tenant)
     return (stored or {}).get("properties") or {}
 
 
@@ -407,6 +417,13 @@ def extend_message(error: WeaviateBaseError, text: str) -> None:
 def _doubt(items: Sequence[Item]) -> None:
     for item in items:
         item.doubtful = True
+
+
+def _passing(error: WeaviateBaseError) -> SendError | None:
+    """Return the error if a retry may help."""
+    if isinstance(error, UnexpectedStatusCodeException):
+        return error if will_pass(cast("Response", error.response), _RETRIED_STATUSES) else None
+    return error if isinstance(error, WeaviateConnectionError) else None
 
 
 def _may_be_stored(error: SendError) -> bool:

@@ -13,11 +13,14 @@ from urllib.parse import urljoin, urlsplit
 
 from weaviate.arguments import check_type, release_numbers
 from weaviate.connect.encoding import ServerUrl, check_call_path, check_headers, encode_json, encode_query, render_path
-from weaviate.connect.flow import Pause, Send, drive, drive_async, respond
-from weaviate.connect.message_api import MESSAGE_HEADERS, ServerApis
+from weaviate.connect.flow import Concurrent, Pause, Send, Together, drive, drive_async, respond
+from weaviate.connect.grpc_web import framed, unframed
+from weaviate.connect.message_api import MESSAGE_HEADERS, is_from_message_api
 from weaviate.connect.message_tables import INSTALLED
-from weaviate.connect.operations import decode_object
+from weaviate.connect.operations import decode_object, unexpected_status
+from weaviate.connect.paid_queries import TIMEOUT_ADVICE, is_paid, may_be_timeout, may_have_run
 from weaviate.connect.protobuf import encode
+from weaviate.connect.server_apis import ServerApis
 from weaviate.connect.startup import META, wait_until_ready
 from weaviate.connect.transport import Request, Timeouts, connection_error
 from weaviate.exceptions import (
@@ -54,6 +57,7 @@ _REST_STATUSES = {
 }
 """For the statuses of the message API: texts of errors for which the REST API has another status."""
 
+_SCHEMA_PATHS = ("/schema", "/aliases", "/backups")
 _REPEATABLE_WRITES = frozenset(
     {
         ("PUT", "/objects/{className}/{id}"),
@@ -92,7 +96,7 @@ class BaseConnection:
         self.clock = clock
         self.tracing = True
         self.trace_queries = False
-        self.apis = ServerApis()
+        self.apis = ServerApis(clock)
         self.message_tables = INSTALLED
         self._owns_transport = True
 
@@ -152,7 +156,10 @@ class BaseConnection:
                     step = next(flow)
                     continue
                 try:
-                    response = yield from self.request(step)
+                    if isinstance(step, Concurrent):
+                        response = yield Together([self.steps(each) for each in step.flows], step.limit)
+                    else:
+                        response = yield from self.request(step)
                 except WeaviateBaseError as error:
                     step = flow.throw(error)
                 else:
@@ -169,17 +176,26 @@ class BaseConnection:
 
     def request(self, request: Request | Operation[Any]) -> Steps[Response]:
         """Return the steps of `Connection.send`."""
+        send, is_paid_query = self._attempt, False
         if isinstance(request, Request):
             request = replace(request, headers=(*self.headers, *request.headers))
         else:
-            request = self._encode(request)
+            operation, request = request, self._encode(request)
+            is_paid_query = not request.repeatable and is_paid(operation)
+            if operation.path.startswith("/grpc-web/"):
+                send = self._attempt_message
         deadline = self.timeouts.deadline(self.clock)
         attempt = 0
         while True:
             attempt += 1
-            outcome = yield from self._attempt(request, deadline, attempt)
+            outcome = yield from send(request, deadline, attempt)
+            if request.method != "GET" and request.template.startswith(_SCHEMA_PATHS):
+                self.apis.saw_schema_change()
+            if is_paid_query and may_be_timeout(outcome):
+                raise _timeout_of_paid_query(outcome)
+            judged = replace(request, repeatable=True) if is_paid_query and not may_have_run(outcome) else request
             is_lasting = isinstance(outcome, WeaviateConnectionError) and outcome.is_lasting
-            wait = None if is_lasting else self.retry_policy.wait_after(attempt, request, outcome, deadline)
+            wait = None if is_lasting else self.retry_policy.wait_after(attempt, judged, outcome, deadline)
             if wait is not None:
                 yield Pause(wait)
             elif isinstance(outcome, WeaviateConnectionError):
@@ -205,7 +221,7 @@ class BaseConnection:
         body: Any = operation.body
         if operation.path.startswith("/grpc-web/"):  # neither its path nor its headers have values of the user
             content = body if isinstance(body, bytes) else self._encode_message(operation.operation_id, body)
-            headers = (*self.headers, *MESSAGE_HEADERS)
+            headers = (*[header for header in self.headers if header[0] != "content-type"], *MESSAGE_HEADERS)
             return Request("POST", f"/v1{operation.path}", headers, content, operation.path, is_repeatable(operation))
         headers = self.headers
         if operation.headers:
@@ -225,6 +241,17 @@ class BaseConnection:
             return encode(f"{method}Request", message, self._server_version, self.message_tables)
         except ValueError as error:
             raise QueryValueError(str(error)) from error
+
+    def _attempt_message(self, request: Request, deadline: Deadline, attempt: int) -> Steps[Outcome]:
+        """Send a message in the framing that worked last, and in the other one if a proxy refuses that."""
+        by_grpc_web = self.apis.uses_grpc_web
+        outcome = yield from self._attempt(framed(request) if by_grpc_web else request, deadline, attempt)
+        if self.apis.needs_other_framing(outcome, repeatable=request.repeatable):
+            other = yield from self._attempt(request if by_grpc_web else framed(request), deadline, attempt)
+            if is_from_message_api(other) or may_have_run(other):
+                outcome, by_grpc_web = other, not by_grpc_web
+        self.apis.saw_message(outcome, by_grpc_web=by_grpc_web)
+        return outcome
 
     def _attempt(self, request: Request, deadline: Deadline, attempt: int) -> Steps[Outcome]:
         """Send a request with the current authorization. After status 401, refresh the token and send it again."""
@@ -437,7 +464,8 @@ def is_repeatable(operation: Operation[Any]) -> bool:
     """Return True if sending an operation twice has the same result as sending it once.
 
     That is true for reads, for writes of a whole object by uuid, for objects with a uuid, and for the batches of this
-    package, whose objects always have one. It is not for PATCH, references, schema, backups and classifications.
+    package, whose objects always have one. It is not for PATCH, references, schema, backups and classifications,
+    nor for queries that generate or rerank.
     """
     if operation.method in {"GET", "HEAD"}:
         return True
@@ -446,7 +474,13 @@ def is_repeatable(operation: Operation[Any]) -> bool:
         return is_object(body) and bool(body.get("id"))
     if operation.method == "POST" and operation.path == "/batch/objects":
         return isinstance(body, bytes)
-    return (operation.method, operation.path) in _REPEATABLE_WRITES
+    return (operation.method, operation.path) in _REPEATABLE_WRITES and not is_paid(operation)
+
+
+def _timeout_of_paid_query(outcome: Outcome) -> WeaviateBaseError:
+    error = outcome if isinstance(outcome, WeaviateConnectionError) else unexpected_status(outcome, "Query")
+    error.message = f"{error.message.rstrip('.')}. {TIMEOUT_ADVICE}"
+    return error
 
 
 def _is_unknown_endpoint(response: HasStatusAndBody) -> bool:
@@ -460,6 +494,7 @@ def _with_rest_status(request: Request, response: Response) -> Response:
     Messages get 500 for refused credentials, and 429 if they or their replies are too large.
     """
     if request.template.startswith("/grpc-web/"):
+        response = unframed(response)
         for text, status in _REST_STATUSES.get(response.status_code, ()):
             if text in response.content:
                 return replace(response, status_code=status)

@@ -60,13 +60,28 @@ class Together:
         yield from [None] * min(self.limit, len(self.steps))
 
 
-Flow: TypeAlias = "Generator[Operation[Any] | Request | Pause, Response, T]"
+@dataclass(frozen=True, slots=True)
+class Concurrent:
+    """`Together` for flows. See `concurrently`."""
+
+    flows: Sequence[Flow[Any]]
+    limit: int
+
+
+Flow: TypeAlias = "Generator[Operation[Any] | Request | Pause | Concurrent, Response, T]"
 Steps: TypeAlias = "Generator[Send | Pause | Together, Any, T]"
 
 
 def respond(request: Operation[Any] | Request) -> Flow[Response]:
     """Send a request, and return its response whatever the status."""
     return (yield request)
+
+
+def concurrently(flows: Sequence[Flow[T]], limit: int) -> Flow[list[T]]:
+    """Run flows at the same time, at most `limit`, and return their results."""
+    if len(flows) == 1:
+        return [(yield from flows[0])]
+    return cast("list[T]", (yield Concurrent(flows, limit)))
 
 
 def drive(steps: Steps[T], sleep: Callable[[float], object] = time.sleep) -> T:

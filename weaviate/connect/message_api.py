@@ -2,48 +2,45 @@
 
 from __future__ import annotations
 
-import re
-from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.operations import message_call, object_or_none, unexpected_status
 from weaviate.connect.protobuf import decode
 from weaviate.connect.retry import TRANSIENT_STATUSES
-from weaviate.exceptions import ResponseCannotBeDecodedException
+from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateConnectionError
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import Shortcuts
+    from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
 FIRST_WITH_MESSAGES = (1, 38, 3)
+MESSAGE_PATH = "/v1/grpc-web/"
 MESSAGE_HEADERS = (("connect-protocol-version", "1"), ("content-type", "application/proto"))
-_PASSING = TRANSIENT_STATUSES | {413}
 
-
-@dataclass
-class ServerApis:
-    """The APIs of a server that a client uses. All its connections, queries, batches and exports share what one learns.
-
-    `choice` is `Config.query_api`, `release` the numbers of the server's version.
-    """
-
-    choice: Literal["auto", "graphql", "search"] = "auto"
-    has_graphql: bool = True
-    release: tuple[int, ...] = ()
-    _has_messages: bool = True
-
-    @property
-    def has_messages(self) -> bool:
-        """True if the server takes messages and the client is to use them. Set it to what a response showed."""
-        return self._has_messages and self.choice != "graphql" and self.release >= FIRST_WITH_MESSAGES
-
-    @has_messages.setter
-    def has_messages(self, value: bool) -> None:
-        self._has_messages = value
+ERROR_STATUSES = {
+    "canceled": 499,
+    "unknown": 500,
+    "invalid_argument": 400,
+    "deadline_exceeded": 504,
+    "not_found": 404,
+    "already_exists": 409,
+    "permission_denied": 403,
+    "resource_exhausted": 429,
+    "failed_precondition": 400,
+    "aborted": 409,
+    "out_of_range": 400,
+    "unimplemented": 501,
+    "internal": 500,
+    "unavailable": 503,
+    "data_loss": 500,
+    "unauthenticated": 401,
+}
+"""The error codes of messages with their statuses, in the order of their numbers in gRPC."""
 
 
 class RefusedCall(Exception):
@@ -51,12 +48,11 @@ class RefusedCall(Exception):
 
 
 class MessagesUnavailableError(Exception):
-    """The response is not from the message API. `is_lasting` is False for temporary errors."""
+    """The response is neither a reply nor the server's reason to reject the call."""
 
     def __init__(self, response: Response) -> None:
         super().__init__(response.status_code)
         self.response = response
-        self.is_lasting = response.status_code not in _PASSING
 
 
 class ReplyTooLargeError(MessagesUnavailableError):
@@ -86,7 +82,7 @@ def error_of(response: Response) -> Exception:
     content = object_or_none(response) or {}
     if response.status_code == 500 and content.get("code") == "unknown":
         return RefusedCall(str(content.get("message")))
-    if response.status_code in {401, 403} and isinstance(content.get("code"), str):
+    if response.status_code in {401, 403} and is_from_message_api(response):
         return unexpected_status(response, "Query")
     return (ReplyTooLargeError if response.status_code == 413 else MessagesUnavailableError)(response)
 
@@ -107,15 +103,24 @@ def needs_rest(response: Response, count: int) -> bool:
 
     REST has a result for each item where messages are refused as a whole, and a status for missing permissions.
     """
+    if response.status_code == 413:  # a proxy may allow larger requests for /v1/batch only
+        return not is_from_message_api(response)
     if response.status_code != 200:
-        return response.status_code not in _PASSING
+        return response.status_code not in TRANSIENT_STATUSES
     errors = batch_errors(response)
     return errors is None or (len(errors) == count and all("forbidden action" in item["error"] for item in errors))
 
 
-def is_from_message_api(response: Response) -> bool:
-    """Return False if something else answered, because the message API is off or behind a proxy."""
-    return batch_errors(response) is not None or isinstance((object_or_none(response) or {}).get("code"), str)
+def is_from_message_api(outcome: Outcome) -> bool:
+    """Return False if nothing or something else answered, because the message API is off or behind a proxy."""
+    if isinstance(outcome, WeaviateConnectionError):
+        return False
+    if outcome.status_code == 200:
+        return _is_reply(outcome)
+    # Proxies have errors with a code too. The server's name the forbidden action, and it has no status 404.
+    if outcome.status_code == 404 or (outcome.status_code == 403 and b"forbidden action" not in outcome.content):
+        return False
+    return str((object_or_none(outcome) or {}).get("code")) in ERROR_STATUSES
 
 
 def may_have_stored(response: Response) -> bool:
@@ -123,18 +128,6 @@ def may_have_stored(response: Response) -> bool:
 
     The exceptions are a panic, a reply that can't be read, and errors of something between client and server.
     """
-    if is_from_message_api(response):
+    if is_from_message_api(response) and (response.status_code != 200 or batch_errors(response) is not None):
         return b"panic" in response.content
     return response.status_code == 200 or response.status_code >= 500
-
-
-TOO_MANY_RESULTS = "query maximum results exceeded"
-"""Part of a server's error for a limit that is above its setting QUERY_MAXIMUM_RESULTS."""
-
-_MAXIMUM = re.compile(rf"{TOO_MANY_RESULTS}.*QUERY_MAXIMUM_RESULTS '(\d+)'", re.DOTALL)
-
-
-def maximum_results(error: str) -> int | None:
-    """Return the number that an error for a limit that is too high names, else None. The REST API names none."""
-    found = _MAXIMUM.search(error)
-    return None if found is None else int(found[1])

@@ -10,12 +10,12 @@ import orjson
 from weaviate.arguments import PRIMITIVE_TYPES, check_count, check_type, class_name_of
 from weaviate.class_parts import UNNAMED, properties_by_name
 from weaviate.connect import operations
-from weaviate.connect.message_api import TOO_MANY_RESULTS, MessagesUnavailableError, RefusedCall, maximum_results
+from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall
 from weaviate.connect.operations import decode_object
 from weaviate.data.arrow_columns import ArrowColumns
 from weaviate.data.objects import next_objects, reading_context
 from weaviate.data.uuid_ranges import END, boundary, prefixes, rounded, uuid_number, uuid_text
-from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, WeaviateGraphQLError
 from weaviate.search.filters import filter_message, uuid_filter
 from weaviate.search.replies import packed_vector, search
 
@@ -26,6 +26,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
+    from weaviate.connect.retry import Outcome
     from weaviate.data.uuid_ranges import UuidRange
     from weaviate.gql.aggregate import AggregateQuery
     from weaviate.gql.argument_checker import Where
@@ -79,6 +80,7 @@ class ObjectReader:
         self._properties = None if properties is None else _names(properties, "properties")
         self._vectors = vectors if isinstance(vectors, bool) else _names(vectors, "vectors")
         self._tenant = tenant
+        self._failed_message: Outcome | None = None
         self._batch_size = min(batch_size, _MOST_OBJECTS)
 
     def include_vectors(self) -> None:
@@ -90,20 +92,23 @@ class ObjectReader:
         """Return the first objects of a range, ordered by uuid."""
         if self.columns is None:
             self.columns = yield from self._read_columns()
-        columns = self.columns
+        columns, size = self.columns, self._batch_size
         try:
             if self._where is None:
                 page = yield from self._read_all(part, columns)
             else:
                 page = yield from self._read_matches(part, self._where, columns)
         except (RefusedCall, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
-            if TOO_MANY_RESULTS in str(error) and self._batch_size > 1:
-                maximum = maximum_results(str(error)) or self._batch_size // 2 + 1
-                self._batch_size = maximum - 1  # the matches of a filter take one more
+            # The matches of a filter take one more.
+            if (maximum := self._connection.apis.lower_limit(size + 1, error)) and size > 1:
+                self._batch_size = max(maximum - 1, 1)
                 return (yield from self.read(part))
             if isinstance(error, RefusedCall):
                 raise WeaviateGraphQLError([{"message": str(error)}], None) from None
             raise
+        if (failure := self._failed_message) is not None:
+            self._failed_message = None
+            self._connection.apis.saw_fallback_work(failure)
         return page._replace(objects=[self._selected(item) for item in page.objects])
 
     def count(self) -> Flow[int | None]:
@@ -222,7 +227,12 @@ class ObjectReader:
         try:
             results: list[FoundObject] = (yield from search(message | which))["results"]
         except MessagesUnavailableError as error:
-            self._connection.apis.has_messages = not error.is_lasting
+            self._failed_message = error.response
+            return None
+        except WeaviateConnectionError as error:
+            if not self._connection.apis.needs_fallback(error):
+                raise
+            self._failed_message = error
             return None
         return None if _has_large_integers(results) else [_rest_object(self.name, found) for found in results]
 

@@ -18,8 +18,8 @@ from weaviate.class_parts import (
     vectors_by_name,
 )
 from weaviate.connect import operations
-from weaviate.connect.message_api import TOO_MANY_RESULTS
 from weaviate.connect.operations import decode_list, decode_object, expect
+from weaviate.connect.server_apis import ServerApis
 from weaviate.data.objects import next_objects
 from weaviate.data.uuid_ranges import uuid_number, uuid_text
 from weaviate.exceptions import UnexpectedStatusCodeException
@@ -58,9 +58,9 @@ class ObjectAccess:
             try:
                 items = yield from next_objects(self.name, after, limit=self.limit, include=include, tenant=self.tenant)
             except UnexpectedStatusCodeException as error:
-                if TOO_MANY_RESULTS not in str(error) or self.limit == 1:
+                if (lower := ServerApis.lower_limit(self.limit, error)) is None:
                     raise
-                self.limit //= 2
+                self.limit = lower
             else:
                 return {item["id"]: item for item in items}
 

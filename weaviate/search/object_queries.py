@@ -6,7 +6,8 @@ from copy import copy
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, Unpack, cast
 
-from weaviate.connect.message_api import TOO_MANY_RESULTS, RefusedCall, ReplyTooLargeError, maximum_results
+from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
+from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.ranking import MESSAGE_ARGUMENTS
 from weaviate.search.fields import Content
@@ -158,8 +159,8 @@ class GetTranslation:
             try:
                 reply = yield from self._reply(sent)
             except RefusedCall as refused:
-                if self._asks_for_all and limit and TOO_MANY_RESULTS in str(refused):
-                    lower = (maximum_results(str(refused)) or (limit + offset) // 2) - offset
+                if self._asks_for_all and (total := ServerApis.lower_limit(limit + offset, refused)):
+                    lower = total - offset
                     if lower <= 0:
                         raise
                     untried = [lower] if lower > len(reply.get("results", ())) else []

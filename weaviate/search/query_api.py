@@ -46,22 +46,23 @@ class QueryApi:
         if self._apis.choice == "search":
             return (yield from self._answer(query, operation_name, _NO_MESSAGES))
         translation = self._preferred_translation(query, operation_name)
+        failure = None
         if translation is not None:
             try:
                 return (yield from translation.answer(self._names))
             except MessagesUnavailableError as error:
-                self._apis.has_messages = not error.is_lasting
+                failure = error.response
         response = yield from post_graphql(query, operation_name)
         reason = graphql_refusal(response)
-        self._apis.has_graphql = reason is None
+        self._apis.saw_graphql(is_on=reason is None)
         if reason is None or (response.status_code == 403 and self._apis.release < FIRST_WITH_MESSAGES):
             answer = decode_object(response, "Query")
+            if failure is not None:
+                self._apis.saw_fallback_work(failure)
             return (yield from self._whole(query, answer, operation_name))
         if self._apis.choice == "graphql":
             raise unexpected_status(response, f'Query: {reason}, and query_api="graphql" needs it')
-        answer = yield from self._answer(query, operation_name, f"{reason}, and {_NO_MESSAGES}")
-        self._apis.has_messages = True
-        return answer
+        return (yield from self._answer(query, operation_name, f"{reason}, and {_NO_MESSAGES}"))
 
     def _answer(self, query: QueryLike, operation_name: str | None, reason: str) -> Flow[JsonObject]:
         return answer_by_messages(query, self._names, operation_name=operation_name, reason=reason)
@@ -127,6 +128,6 @@ def answer_by_messages(
     except MessagesUnavailableError as error:
         if error.response.status_code == 413:
             reason = "the answer is larger than the server's GRPC_MAX_MESSAGE_SIZE: lower the limit or select less"
-        elif error.is_lasting:
+        else:
             reason += ", which need server 1.38.3 or later and its setting grpc_web_enabled"
         raise unexpected_status(error.response, f"Query: {reason}") from None

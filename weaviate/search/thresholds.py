@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from graphql.language import FieldNode, Visitor, visit
 
-from weaviate.connect.message_api import TOO_MANY_RESULTS, maximum_results
+from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.document import argument_node, int_node
 from weaviate.gql.execute import QueryDocument
@@ -75,10 +75,10 @@ def _read_limited(
     while maximum > known:
         answer = yield from send(_limited(document, {key: maximum - offset for key, offset in offsets.items()}))
         if reason := str(answer.get("errors") or ""):
-            if TOO_MANY_RESULTS not in reason:
+            if (lower := ServerApis.lower_limit(maximum, reason)) is None:
                 return rows
             was_refused = True
-            maximum = maximum_results(reason) or maximum // 2  # servers before 1.39 don't name it
+            maximum = lower
             continue
         rows = cast("JsonObject", answer["data"]["Get"])
         if all(len(rows[key]) + offset < maximum for key, offset in offsets.items()):

@@ -1,0 +1,60 @@
+"""Paid queries: those that run a language model or a reranker. They are sent again only if they surely did not run."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, Any
+
+from weaviate.connect.message_api import is_from_message_api
+from weaviate.exceptions import WeaviateConnectionError
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from weaviate.connect.operations import Operation
+    from weaviate.connect.retry import Outcome
+
+PAID_FIELDS = frozenset({"answer", "generate", "rerank", "summary", "tokens"})
+"""The fields of `_additional` for which a module calls a model."""
+
+TIMEOUT_ADVICE = (
+    "The query was not sent again, because the model may have run. If it needs more time, raise timeout_config of "
+    "the client, --write-timeout and MODULES_CLIENT_TIMEOUT of the server, and the read timeout of any proxy."
+)
+
+_WORDS = ("ask", "generate", "rerank", "summary", "tokens")
+_STRING_OR_COMMENT = r'(?s)"""(?:[^"\\]|\\.|"(?!""))*"""|"(?:[^"\\]|\\.)*"|#[^\n]*'
+_CLAUSE = r"\b(?:(?:generate|rerank|summary|tokens)[\s,]*\(|ask[\s,]*:)"
+
+
+def is_paid(operation: Operation[Any]) -> bool:
+    """Return True for a search message or a GraphQL query that runs a model for its results."""
+    body = operation.body
+    if operation.operation_id == "Search":
+        return is_object(body) and bool(body.get("generative") or body.get("rerank"))
+    if operation.path != "/graphql":
+        return False
+    text = str(body.get("query") if is_object(body) else getattr(body, "query", ""))
+    return any(word in text for word in _WORDS) and bool(re.search(_CLAUSE, re.sub(_STRING_OR_COMMENT, "", text)))
+
+
+def may_have_run(outcome: Outcome) -> bool:
+    """Return False if an outcome proves that the server did not begin to answer a query."""
+    if isinstance(outcome, WeaviateConnectionError):
+        return outcome.sent
+    status, content = outcome.status_code, outcome.content
+    if status in {200, 500}:
+        # The whole message has to be the server's, because errors of providers can contain the same words.
+        is_overloaded = re.search(rb'"message": ?"429 Too many requests"', content) is not None
+        return not is_overloaded or b"[" in content.partition(b'"errors":')[0]
+    if status == 413:
+        return is_from_message_api(outcome)  # the reply was too large
+    if status == 503:
+        return b"connection termination" in content  # Envoy's words for a connection that it lost
+    return status in {408, 499} or not (300 <= status < 500 or status in {501, 505})
+
+
+def may_be_timeout(outcome: Outcome) -> bool:
+    """Return True if the client, a proxy or the server may have stopped waiting for the answer."""
+    if isinstance(outcome, WeaviateConnectionError):
+        return outcome.sent
+    return outcome.status_code in {408, 502, 504, 524}

@@ -1,0 +1,137 @@
+"""Which APIs a server has: the one place that decides it, from what callers report."""
+
+from __future__ import annotations
+
+import logging
+import re
+import time
+from math import inf
+from typing import TYPE_CHECKING, Literal
+
+from weaviate.connect.grpc_web import is_framing_refused
+from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_PATH, is_from_message_api
+from weaviate.connect.retry import backoff
+from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from weaviate.connect.retry import Outcome
+
+MEMORY_SECONDS = 60.0
+"""How long a client relies on what it learned about a server's settings and classes."""
+
+_FIRST_PAUSE, _LONGEST_PAUSE = 30.0, 600.0
+_TOO_MANY = re.compile(r"query maximum results exceeded(?:.*QUERY_MAXIMUM_RESULTS '(\d+)')?", re.DOTALL)
+_LOG = logging.getLogger("weaviate")
+
+
+class ServerApis:
+    """The APIs of a server that a client uses. All its connections, queries, batches and exports share what one learns.
+
+    `choice` is `Config.query_api`, `release` the numbers of the server's version. Without `prefers_messages`, messages
+    are sent only where GraphQL can't answer. "The fallback" is GraphQL for queries, and REST for batches and exports.
+    """
+
+    def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
+        self.choice: Literal["auto", "graphql", "search"] = "auto"
+        self.release: tuple[int, ...] = ()
+        self.prefers_messages = True
+        self.uses_grpc_web = False
+        self._clock = clock
+        self._doubts = 1  # messages in a row that did not arrive, and one more until the first did
+        self._pauses = 0
+        self._paused_until = -inf
+        self._graphql_off_until = -inf
+        self._schema_changes = 0
+
+    @property
+    def has_graphql(self) -> bool:
+        """False for a while after the GraphQL API refused to answer."""
+        return self._clock() >= self._graphql_off_until
+
+    @property
+    def has_messages(self) -> bool:
+        """True if messages are the first choice. Set it only to what is known before the first request."""
+        if self.choice == "graphql" or self.release < FIRST_WITH_MESSAGES or self._clock() < self._paused_until:
+            return False
+        return self.prefers_messages or self.choice == "search" or (self.messages_arrive and not self.has_graphql)
+
+    @has_messages.setter
+    def has_messages(self, value: bool) -> None:
+        self.prefers_messages, self._doubts = value, 0 if value else 1
+
+    @property
+    def messages_arrive(self) -> bool:
+        """True if the message API answered the last message."""
+        return not self._doubts
+
+    def needs_fallback(self, failure: Outcome) -> bool:
+        """Return True if a message that failed is not worth a retry: none has arrived yet, or two in a row did not."""
+        return self._doubts > 1 and _is_lost(failure)
+
+    def needs_other_framing(self, outcome: Outcome, *, repeatable: bool) -> bool:
+        """Return True if a message is worth sending by gRPC-Web in place of Connect, or the other way around."""
+        if not _is_lost(outcome) or isinstance(outcome, WeaviateTimeoutError):
+            return False
+        is_last_chance = self.choice == "search" or not self.has_graphql
+        return is_framing_refused(outcome) or (repeatable and is_last_chance)
+
+    def saw_message(self, outcome: Outcome, *, by_grpc_web: bool) -> None:
+        """Report the outcome of a message."""
+        if is_from_message_api(outcome):
+            self._doubts, self._pauses, self._paused_until, self.uses_grpc_web = 0, 0, -inf, by_grpc_web
+        elif _is_lost(outcome):
+            self._doubts += 1
+
+    def saw_fallback_work(self, failure: Outcome) -> None:
+        """Report that the fallback answered after a message failed. Messages pause, each time for twice as long."""
+        if not _is_lost(failure) or self.messages_arrive or self._clock() < self._paused_until:
+            return
+        self._pauses += 1
+        seconds = backoff(self._pauses, _FIRST_PAUSE, _LONGEST_PAUSE)
+        self._paused_until = self._clock() + seconds
+        _LOG.log(
+            logging.WARNING if self._pauses == 1 else logging.INFO,
+            "a request to %s got %s: using GraphQL and REST for %.0f s. If there is a proxy, let it pass that path",
+            MESSAGE_PATH,
+            "no response" if isinstance(failure, WeaviateConnectionError) else f"status {failure.status_code}",
+            seconds,
+        )
+
+    def saw_graphql(self, *, is_on: bool) -> None:
+        """Report whether the GraphQL API takes queries."""
+        self._graphql_off_until = -inf if is_on else self._clock() + MEMORY_SECONDS
+
+    def saw_schema_change(self) -> None:
+        """Report a request that may have changed classes or aliases."""
+        self._schema_changes += 1
+
+    def stamp(self) -> tuple[int, float]:
+        """Return the stamp for class definitions that are fetched now."""
+        return self._schema_changes, self._clock()
+
+    def is_current(self, stamp: tuple[int, float]) -> bool:
+        """Return False if definitions with this stamp have expired, or if the client has changed the schema since."""
+        return stamp[0] == self._schema_changes and 0 <= self._clock() - stamp[1] < MEMORY_SECONDS
+
+    def __getstate__(self) -> dict[str, object]:
+        """Leave out the times, which mean nothing on another machine."""
+        return {**vars(self), "_paused_until": -inf, "_graphql_off_until": -inf}
+
+    @staticmethod
+    def lower_limit(refused: int, error: object) -> int | None:
+        """Return the limit to try after an error for one above QUERY_MAXIMUM_RESULTS. None for other errors.
+
+        The limits include the offset. The REST API and servers before 1.39 don't name their maximum. It is not
+        remembered, because a number that is out of date would cut results off.
+        """
+        found = _TOO_MANY.search(str(error))
+        if found is None:
+            return None
+        return (int(found[1]) if found[1] and int(found[1]) < refused else refused // 2) or None
+
+
+def _is_lost(outcome: Outcome) -> bool:
+    """Return True if a message left, and the message API did not answer."""
+    return outcome.sent if isinstance(outcome, WeaviateConnectionError) else not is_from_message_api(outcome)
