@@ -5,13 +5,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, overload
+from typing import TYPE_CHECKING, Any, Literal, overload
 
-from weaviate.arguments import check_count, check_type, class_name_of, get_valid_uuid
+from weaviate.arguments import check_count, class_name_of, get_valid_uuid
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object_async
 from weaviate.data import objects
 from weaviate.data.crud_data import ExportOptions, ListOptions, PageOptions, ReadOptions, WriteOptions
+from weaviate.data.cursor import Cursor
 from weaviate.data.objects import change_references
 from weaviate.data.references.crud_references import _beacons, _source
 from weaviate.data.replication import ConsistencyLevel, consistency_value
@@ -334,25 +335,20 @@ class AsyncDataObject:
         *,
         tenant: str | None = None,
         include: Sequence[str] | None = None,
-        batch_size: int = 100,
+        batch_size: int | Literal["auto"] = "auto",
         after: UUID | None = None,
     ) -> AsyncIterator[Any]:
-        """Iterate over all objects of a class, in the order of their uuids. Each request reads `batch_size` of them.
+        """Iterate over all objects of a class, in the order of their uuids.
 
+        Each request reads `batch_size` of them. "auto" starts with 100, and grows to 2,000 or about 4 MB.
         `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
         """
         name, parts = class_name_of(class_name), objects.include_value(include, "include")
-        limit = check_type(batch_size, int, "batch_size")
-        check_count(limit, "batch_size", 1)
-        return self._iterate(class_name, name, "" if after is None else get_valid_uuid(after), limit, parts, tenant)
+        cursor = Cursor(name, "" if after is None else get_valid_uuid(after), batch_size, parts, tenant)
+        return self._iterate(class_name, cursor)
 
-    async def _iterate(
-        self, class_name: ClassName, name: str, after: str, limit: int, include: str | None, tenant: str | None
-    ) -> AsyncIterator[Any]:
-        while page := await self._connection.run(
-            objects.next_objects(name, after, limit=limit, include=include, tenant=tenant)
-        ):
-            after = page[-1]["id"]
+    async def _iterate(self, class_name: ClassName, cursor: Cursor) -> AsyncIterator[Any]:
+        while page := await self._connection.run(cursor.next_page()):
             for item in objects.typed_page(class_name, page):
                 yield item
 

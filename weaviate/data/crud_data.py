@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, TypedDict, overload
+from typing import TYPE_CHECKING, Any, Literal, TypedDict, overload
 
-from weaviate.arguments import check_count, check_type, class_name_of, get_valid_uuid
+from weaviate.arguments import check_count, class_name_of, get_valid_uuid
 from weaviate.connect.json_source import json_object
 from weaviate.data import objects
+from weaviate.data.cursor import Cursor
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.types import resource
@@ -54,7 +55,7 @@ class PageOptions(TypedDict, total=False):
 
     tenant: str | None
     include: Sequence[str] | None
-    batch_size: int
+    batch_size: int | Literal["auto"]
     after: UUID | None
 
 
@@ -331,11 +332,12 @@ class DataObject:
         *,
         tenant: str | None = None,
         include: Sequence[str] | None = None,
-        batch_size: int = 100,
+        batch_size: int | Literal["auto"] = "auto",
         after: UUID | None = None,
     ) -> Iterator[Any]:
-        """Iterate over all objects of a class, in the order of their uuids. Each request reads `batch_size` of them.
+        """Iterate over all objects of a class, in the order of their uuids.
 
+        Each request reads `batch_size` of them. "auto" starts with 100, and grows to 2,000 or about 4 MB.
         `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
 
         >>> import weaviate
@@ -346,17 +348,11 @@ class DataObject:
         ['Currents', 'Tides']
         """
         name, parts = class_name_of(class_name), objects.include_value(include, "include")
-        limit = check_type(batch_size, int, "batch_size")
-        check_count(limit, "batch_size", 1)
-        return self._iterate(class_name, name, "" if after is None else get_valid_uuid(after), limit, parts, tenant)
+        cursor = Cursor(name, "" if after is None else get_valid_uuid(after), batch_size, parts, tenant)
+        return self._iterate(class_name, cursor)
 
-    def _iterate(
-        self, class_name: ClassName, name: str, after: str, limit: int, include: str | None, tenant: str | None
-    ) -> Iterator[Any]:
-        while page := self._connection.run(
-            objects.next_objects(name, after, limit=limit, include=include, tenant=tenant)
-        ):
-            after = page[-1]["id"]
+    def _iterate(self, class_name: ClassName, cursor: Cursor) -> Iterator[Any]:
+        while page := self._connection.run(cursor.next_page()):
             yield from objects.typed_page(class_name, page)
 
     @overload

@@ -364,6 +364,11 @@ def next_objects(
     response = yield operations.objects_list.build(
         after=after, class_=class_name, include=include, limit=limit, tenant=tenant
     )
+    return (yield from listed_objects(class_name, after, response))
+
+
+def listed_objects(class_name: str, after: str, response: Response) -> Flow[list[JsonObject]]:
+    """Return the objects in the response to a request for those that follow a uuid."""
     context = yield from reading_context(class_name, response)
     objects: list[JsonObject] = decode_object(response, context).get("objects") or []
     if objects and objects[-1].get("id", after) == after:

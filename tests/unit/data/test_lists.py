@@ -104,6 +104,41 @@ def test_iterate_resumes_after_an_object(seen):
     assert ids(client.data_object.iterate("Article", after=IDS[seen].upper(), batch_size=2)) == IDS[seen + 1 :]
 
 
+def large_library(count, text="", refusal=None):
+    def answer(request):
+        after, limit = request.url.params["after"], int(request.url.params["limit"])
+        if refusal is not None and limit > 500:
+            return refusal()
+        numbers = range(uuid.UUID(after).int + 1 if after else 0, count)[:limit]
+        objects = [{"id": str(uuid.UUID(int=number)), "properties": {"text": text}} for number in numbers]
+        return httpx.Response(200, json={"objects": objects})
+
+    return answer
+
+
+def page_sizes(count, batch_size="auto", **library_options):
+    client, server = client_by(large_library(count, **library_options))
+    found = ids(client.data_object.iterate("Article", batch_size=batch_size))
+    assert found == [str(uuid.UUID(int=number)) for number in range(count)]
+    return [int(request.url.params["limit"]) for request in server.requests]
+
+
+def test_pages_of_iterate_grow_unless_their_size_is_given():
+    assert page_sizes(5000) == [100, 400, 1600, 2000, 2000, 2000]
+    assert page_sizes(300, batch_size=100) == [100] * 4
+
+
+def test_pages_of_large_objects_stay_small():
+    assert page_sizes(101, text="x" * 50_000) == [100] * 3
+
+
+@pytest.mark.parametrize(
+    "refusal", [lambda: httpx.Response(500, text="query maximum results exceeded"), lambda: httpx.Response(200)]
+)
+def test_iterate_goes_on_with_small_pages_if_a_large_one_fails(refusal):
+    assert page_sizes(700, refusal=refusal) == [100, 400, 1600, 100, 100, 100]
+
+
 def test_iterate_requests_pages_when_they_are_needed():
     client, server = client_by(library)
 
