@@ -18,6 +18,7 @@ if TYPE_CHECKING:
     from weaviate_codegen.output import Files
 
 Namespace = argparse.Namespace
+_PROTO = "the folder grpc/proto of Weaviate's source code, or a wheel of weaviate-client 4"
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
@@ -26,12 +27,46 @@ def main(arguments: Sequence[str] | None = None) -> int:
     commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND")
     for name, (purpose, add_arguments, _) in _COMMANDS.items():
         add_arguments(commands.add_parser(name, help=purpose, description=f"{purpose[0].upper()}{purpose[1:]}."))
-    args = parser.parse_args(arguments)
+    args, others = parser.parse_known_args(arguments)
+    if args.command == "diff" and args.second is None and others and not others[0].startswith("-"):
+        args.second = others.pop(0)  # argparse of Python 3.11 misses an optional positional behind an option
+    if others:
+        parser.error(f"unrecognized arguments: {' '.join(others)}")
     try:
         return _COMMANDS[args.command][2](args)
     except (CodegenError, OSError) as error:
         sys.stderr.write(f"weaviate-codegen {args.command}: {error}\n")
         return 1
+
+
+def _add_all(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("--url", metavar="URL", required=True, help="a running server, such as http://localhost:8080")
+    parser.add_argument("--proto", metavar="PATH", type=Path, help=f"{_PROTO}; by default the installed definitions")
+    add_source_arguments(parser)
+    parser.add_argument("--out", metavar="DIR", type=Path, required=True, help="folder that becomes the package")
+    parser.add_argument("--check", action="store_true", help="change nothing; exit 1 and list what differs")
+
+
+def _all(args: Namespace) -> int:
+    from weaviate_codegen import whole_api
+    from weaviate_codegen.news import news
+    from weaviate_codegen.rest.generate import check_tools
+
+    out: Path = args.out
+    check_package_name(out)
+    check_tools()
+    api = whole_api.describe(args.url, access(args), args.proto)
+    sys.stderr.writelines(f"{note}\n" for note in api.notes)
+    if args.check:
+        described = tuple(f"{part}/{start}" for part, starts in _API.items() for start in starts)
+        return _report(outdated(out, whole_api.generate(api, like=out), described))
+    files = whole_api.generate(api)
+    replace_folder(out, files)
+    sys.stdout.writelines(f"{line}\n" for line in news(api))
+    sys.stderr.write(
+        f"{out}: {len(files)} files for Weaviate {api.version}. Use Client(url, api={out.absolute().name})\n"
+    )
+    return 0
 
 
 def _add_rest(parser: argparse.ArgumentParser) -> None:
@@ -48,8 +83,8 @@ def _rest(args: Namespace) -> int:
     _check_output(args)
     if args.out is not None:
         generate.check_tools()
-    document = openapi.load(args.url or args.spec, access(args))
-    files = {} if args.out is None else generate.generate(document)
+    document, served = openapi.load_both(args.url or args.spec, access(args))
+    files = {} if args.out is None else generate.generate(document, served)
     return _write(args, files, openapi.dumps(document).encode(), document["info"]["version"])
 
 
@@ -111,9 +146,7 @@ def _server_document(args: Namespace, known: Sequence[Document]) -> Document:
 
 
 def _add_messages(parser: argparse.ArgumentParser) -> None:
-    parser.add_argument(
-        "--proto", metavar="DIR", type=Path, required=True, help="the folder grpc/proto of Weaviate's source code"
-    )
+    parser.add_argument("--proto", metavar="PATH", type=Path, required=True, help=_PROTO)
     parser.add_argument("--version", metavar="VERSION", required=True, help="the server version, such as 1.39.0")
     _add_output(parser)
 
@@ -179,15 +212,21 @@ def _classes(args: Namespace) -> int:
 
 
 def _add_diff(parser: argparse.ArgumentParser) -> None:
-    for name in ("old", "new"):
-        parser.add_argument(name, metavar=name.upper(), help="a file written by --document, or for REST a server's URL")
+    source = "a file written by --document, or for REST a server's URL"
+    parser.add_argument(
+        "first", metavar="SOURCE", help=f"{source}; alone, it is compared with the installed description"
+    )
+    parser.add_argument("second", metavar="NEW", nargs="?", help="a newer file or server to compare SOURCE with")
     add_source_arguments(parser)
 
 
 def _diff(args: Namespace) -> int:
-    from weaviate_codegen.diff import compare_sources
+    from weaviate_codegen.diff import compare_sources, compare_with_installed
 
-    text, breaks = compare_sources(args.old, args.new, access(args))
+    if args.second is None:
+        text, breaks = compare_with_installed(args.first, access(args))
+    else:
+        text, breaks = compare_sources(args.first, args.second, access(args))
     sys.stdout.write(text)
     return 1 if breaks else 0
 
@@ -238,6 +277,7 @@ def _report(differences: Sequence[str]) -> int:
 
 
 _COMMANDS: dict[str, tuple[str, Callable[[argparse.ArgumentParser], None], Callable[[Any], int]]] = {
+    "all": ("generate one package for all APIs of a server, for Client(url, api=...)", _add_all, _all),
     "rest": ("generate a package for the REST API", _add_rest, _rest),
     "graphql": ("generate the types of GraphQL queries", _add_graphql, _graphql),
     "messages": ("generate the types of search and batch messages", _add_messages, _messages),

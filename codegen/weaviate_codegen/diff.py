@@ -10,12 +10,14 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.graphql.document import shipped_folder, version_numbers
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.openapi import operations, resolve
 from weaviate_codegen.source import is_url, read_json
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator, Mapping, Sequence
+    from pathlib import Path
 
     from weaviate_codegen.source import Access
 
@@ -44,6 +46,7 @@ class Direction:
 
 
 REST = "REST API"
+_SNAPSHOTS = {REST: "openapi", "GraphQL API": "graphql", "messages": "messages"}
 ANYTHING = "anything"
 SENT, RECEIVED = Direction(sent=True, received=False), Direction(sent=False, received=True)
 
@@ -57,13 +60,26 @@ def compare_sources(old: str, new: str, access: Access) -> tuple[str, bool]:
     return _markdown(f"{kinds[0]}: {versions[0]} -> {versions[1]}", changes), any(change.breaks for change in changes)
 
 
+def compare_with_installed(source: str, access: Access) -> tuple[str, bool]:
+    """Compare a file or a server's REST API with the newest description of its kind that this package has."""
+    kind, version, document = _load(source, access)
+    _, known, installed = _load(str(newest_snapshot(_SNAPSHOTS[kind])), access)
+    changes = diff(installed, document) if kind == REST else diff_facts(installed, document)
+    return _markdown(f"{kind}: {known} -> {version}", changes), any(change.breaks for change in changes)
+
+
+def newest_snapshot(api: str) -> Path:
+    """Return the newest installed description of "openapi", "graphql" or "messages"."""
+    return max(shipped_folder().glob(f"{api}-*.json"), key=lambda path: version_numbers(path.stem.partition("-")[2]))
+
+
 def _load(source: str, access: Access) -> tuple[str, str, Any]:
     """Return the kind, the server version and the content of a description."""
     content: Any = None if is_url(source) else read_json(source)
     if isinstance(content, dict) and "facts" in content:
         found = cast("Json", content)
         return ("GraphQL API" if "classes" in found else "messages"), found["weaviate"], found["facts"]
-    document = openapi.load(source, access)
+    document = openapi.load_both(source, access, strict=False)[0]
     return REST, document["info"]["version"], document
 
 

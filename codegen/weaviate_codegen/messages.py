@@ -25,6 +25,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.version import install_command
 from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.official_client import descriptors_in, is_official_client
 from weaviate_codegen.output import braces, constant, header, strings, table
 from weaviate_codegen.source import read_json
 
@@ -67,18 +68,16 @@ class Description:
 
 
 def compile_files(folder: Path, version: str) -> Description:
-    """Compile the .proto files of a server version."""
+    """Compile the .proto files of a server version, or read them from a wheel of weaviate-client 4."""
     if not re.fullmatch(r"\d+\.\d+\.\d+", version):
         raise CodegenError(f"--version {version}: expected three numbers, such as 1.39.0")
+    if is_official_client(folder):
+        return Description(version, describe(_used_by_main([_descriptor(data) for data in descriptors_in(folder)])))
+    if (folder / "grpc" / "proto").is_dir():
+        folder = folder / "grpc" / "proto"
     if not (folder / MAIN_FILE).is_file():
         raise CodegenError(f"expected the folder grpc/proto of Weaviate's source code, with {MAIN_FILE} in it", folder)
-    try:
-        import_module("grpc_tools")
-        json_format, descriptors = (
-            import_module(f"google.protobuf.{name}") for name in ("json_format", "descriptor_pb2")
-        )
-    except ModuleNotFoundError as error:
-        raise CodegenError(f"the package {error.name} is missing: {install_command('messages')}") from error
+    _tool("grpc_tools")
     with tempfile.TemporaryDirectory(prefix="weaviate-codegen-") as temporary:
         target = Path(temporary) / "descriptors"
         options = [f"--proto_path={folder}", f"--descriptor_set_out={target}", "--include_imports", MAIN_FILE]
@@ -86,8 +85,30 @@ def compile_files(folder: Path, version: str) -> Description:
         done = subprocess.run(command, capture_output=True, text=True, check=False)  # noqa: S603 - no shell
         if done.returncode:
             raise CodegenError(f"protoc: {' '.join(done.stderr.split())}", folder)
-        found = descriptors.FileDescriptorSet.FromString(target.read_bytes())
-    return Description(version, describe(json_format.MessageToDict(found)["file"]))
+        found = _tool("google.protobuf.descriptor_pb2").FileDescriptorSet.FromString(target.read_bytes())
+    return Description(version, describe(_tool("google.protobuf.json_format").MessageToDict(found)["file"]))
+
+
+def _tool(name: str) -> Any:
+    try:
+        return import_module(name)
+    except ModuleNotFoundError as error:
+        raise CodegenError(f"the package {error.name} is missing: {install_command('messages')}") from error
+
+
+def _descriptor(data: bytes) -> Json:
+    """Return the descriptor of a .proto file in protobuf's JSON form."""
+    invalid = _tool("google.protobuf.message").DecodeError
+    try:
+        found = _tool("google.protobuf.descriptor_pb2").FileDescriptorProto.FromString(data)
+    except invalid as error:
+        raise CodegenError(f"a message definition of weaviate-client is damaged: {error}") from error
+    return cast("Json", _tool("google.protobuf.json_format").MessageToDict(found))
+
+
+def _used_by_main(files: Sequence[Json]) -> list[Json]:
+    """Leave out the files of other services, such as the health check."""
+    return [file for file in files if file["name"] == MAIN_FILE or "service" not in file]
 
 
 def describe(files: Sequence[Json]) -> dict[str, str]:
@@ -146,7 +167,9 @@ def _facts_of(place: str, types: Mapping[str, Json]) -> Iterator[tuple[str, str,
             kind += "" if item["type"] == "TYPE_MESSAGE" else "?"
         elif "oneofIndex" in item:
             group = f" {type_['oneofDecl'][item['oneofIndex']]['name']}"
-        yield item["jsonName"], f"{item['number']} {kind}{group}", used
+        # Descriptors in Python modules have a JSON name only if it is not the default.
+        name = item.get("jsonName") or re.sub("_+(.?)", lambda match: match[1].upper(), item["name"])
+        yield name, f"{item['number']} {kind}{group}", used
 
 
 def _kind(field: Json, types: Mapping[str, Json]) -> tuple[str, list[str]]:
@@ -213,7 +236,7 @@ def generate(descriptions: Sequence[Description]) -> Files:
 
 def _tables(ordered: Sequence[Description]) -> Tables:
     """Unite descriptions, the oldest first."""
-    tables = Tables([description.version for description in ordered])
+    tables = Tables(list(dict.fromkeys(description.version for description in ordered)))
     since = {name: description.version for description in reversed(ordered) for name in description.facts}
     facts = {name: fact for description in ordered for name, fact in description.facts.items()}
     for place, fact in sorted(facts.items()):

@@ -85,7 +85,7 @@ def outdated(folder: Path, files: Mapping[str, bytes], api: tuple[str, ...]) -> 
 
 
 def _code(source: bytes) -> str:
-    """Return the code of a module without comments and docstrings."""
+    """Return the code of a module without comments, docstrings, and the underscores in names of methods."""
     try:
         tree = ast.parse(source)
     except (SyntaxError, ValueError):
@@ -93,6 +93,11 @@ def _code(source: bytes) -> str:
     for node in ast.walk(tree):
         if isinstance(node, (ast.Module, ast.ClassDef, ast.FunctionDef, ast.AsyncFunctionDef)):
             node.body = [each for each in node.body if not _is_text(each)]
+        # Until 0.3.0, names of operations were split before digits: `bm_25`.
+        if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
+            node.name = node.name.replace("_", "")
+        elif isinstance(node, ast.ImportFrom) and node.module:
+            node.module = node.module.replace("_", "")
     return ast.dump(tree)
 
 

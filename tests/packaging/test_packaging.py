@@ -23,8 +23,8 @@ PACKAGES = {
     "weaviate_codegen": ROOT / "codegen" / "weaviate_codegen",
 }
 
-# The descriptions of server versions that `weaviate-codegen graphql` adds to a server's own.
-SNAPSHOTS = sorted((ROOT / "codegen" / "snapshots").glob("graphql-*.json"))
+# The descriptions of server versions that `weaviate-codegen` adds to a server's own, and compares it with.
+SNAPSHOTS = sorted((ROOT / "codegen" / "snapshots").glob("*-*.json"))
 
 # Modules that need an extra or pytest, and modules of weaviate-client 4, whose import explains what to install.
 NOT_IMPORTABLE = {

@@ -6,6 +6,7 @@ What exists keeps its GraphQL name, because programs use it. What is new gets th
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from os.path import commonprefix
 from typing import TYPE_CHECKING
 
@@ -16,7 +17,7 @@ from weaviate_codegen.graphql.history import document_at
 from weaviate_codegen.graphql.introspection import JSON
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Collection, Mapping, Sequence
     from pathlib import Path
 
     from weaviate_codegen.graphql.introspection import Facts
@@ -35,13 +36,24 @@ _ROOTS = (
 )
 """Messages, and the paths that have their fields."""
 
+_MORE_ROOTS = (
+    ("GenerativeMetadata", "_additional.generate"),
+    ("GenerativeSearchGrouped", "_additional.generate(groupedResult)"),
+    ("GenerativeSearchSingle", "_additional.generate(singleResult)"),
+    ("Rerank", "_additional.rerank()"),
+    ("SearchReply", "_additional"),
+)
+"""`graphql --messages` leaves these out, so that `--check` accepts the packages that 0.3.0 wrote."""
+
 _RENAMED = {
     "AggregateRequest.filters": "where",
     "AggregateRequest.nearImu": "nearIMU",
     "Filters.filters": "operands",
     "Filters.valueGeo": "valueGeoRange",
+    "Hybrid.alphaParam": "alpha",
     "Hybrid.nearText": "searches.nearText",
     "Hybrid.nearVector": "searches.nearVector",
+    "Hybrid.vectorDistance": "maxVectorDistance",
     "NearTextSearch.moveAway": "moveAwayFrom",
     "SearchRequest.bm25Search": "bm25",
     "SearchRequest.filters": "where",
@@ -50,8 +62,12 @@ _RENAMED = {
     "SearchRequest.sortBy": "sort",
     "Targets.combination": "combinationMethod",
 }
-"""Fields with a message or an enum that GraphQL calls otherwise."""
+"""Fields that GraphQL calls otherwise."""
 
+_SUPERSEDED = re.compile(r"Hybrid\.alpha|(Hybrid|Near\w+|MetadataResult)\.(vector|vectorPerTarget|targetVectors)")
+"""Deprecated fields. The keys with their names travel in other fields, so they stay if a server drops these."""
+
+_CALL_RESULTS = "_additional.generate."
 _LEAVES = {
     **dict.fromkeys(("int32", "int64", "uint32", "uint64"), "Int"),
     **dict.fromkeys(("double", "float"), "Float"),
@@ -71,9 +87,9 @@ def all_documents(folder: Path) -> list[Document]:
     """Return the documents of a folder of snapshots, with those of the versions that only have messages."""
     documents = {each.version: each for each in read_all(folder)}
     last = max(map(version_numbers, documents))
-    for description in _descriptions(folder):
+    for description in descriptions_in(folder):
         if version_numbers(description.version) > last:
-            document = from_messages(description, folder)
+            document = with_messages(from_messages(description, folder), description, folder)[0]
             documents[document.version] = document
     return list(documents.values())
 
@@ -85,26 +101,60 @@ def from_messages(description: Description, folder: Path) -> Document:
             "not a description of search messages: write one with `weaviate-codegen messages --document`"
         )
     version = ".".join(description.version.split(".")[:2])
-    documents, known = read_all(folder), _descriptions(folder)
+    documents = read_all(folder)
     last = documents[-1]
     if version_numbers(version) < version_numbers(last.version):
         return document_at(version, documents)
-    then = next((each for each in known if each.version.startswith(f"{last.version}.")), None)
-    if then is None:
-        raise CodegenError(f"graphql-{last.version}.json needs messages-{last.version}.0.json beside it", folder)
-    facts = _Additions(last.facts, then.facts, description.facts).facts
+    facts = _Additions(last.facts, _last_with_graphql(folder).facts, description.facts, _ROOTS).facts
     return Document(version, 0, dict(sorted(facts.items())), last.where, last.names)
 
 
-def _descriptions(folder: Path) -> list[Description]:
+def with_messages(document: Document, description: Description, folder: Path) -> tuple[Document, set[str]]:
+    """Return a document with what the messages have gained, and the paths of the fields that they have lost."""
+    found = _Additions(document.facts, _last_with_graphql(folder).facts, description.facts, _ROOTS + _MORE_ROOTS)
+    return replace(document, facts=dict(sorted(found.facts.items()))), found.lost
+
+
+def without(document: Document, paths: Collection[str]) -> Document:
+    """Return a document without these paths, what is below them, and what has their type."""
+    starts = tuple(f"{path}{sign}" for path in paths for sign in ".(")
+    facts = {
+        path: type_
+        for path, type_ in document.facts.items()
+        if not f"{path}.".startswith(starts) and not f"{type_.strip('[]^!')}.".startswith(starts)
+    }
+    return replace(document, facts=facts)
+
+
+def _last_with_graphql(folder: Path) -> Description:
+    """Return the messages of the newest version that has an introspection."""
+    version = read_all(folder)[-1].version
+    found = next((each for each in descriptions_in(folder) if each.version.startswith(f"{version}.")), None)
+    if found is None:
+        raise CodegenError(f"graphql-{version}.json needs messages-{version}.0.json beside it", folder)
+    return found
+
+
+def descriptions_in(folder: Path) -> list[Description]:
+    """Return the descriptions of messages in a folder of snapshots, the oldest first."""
     return sorted(map(messages.read, folder.glob("messages-*.json")), key=lambda each: version_numbers(each.version))
+
+
+def _below(path: str, place: str) -> str:
+    """Return the path for a field of the message at `path`. The fields below "name()" are its arguments."""
+    name = _RENAMED.get(place, place.partition(".")[2])
+    return f"{path[:-1]}{name})" if path.endswith("()") else f"{path}.{name}"
 
 
 class _Additions:
     """Adds to GraphQL facts what the `new` messages have and the `old` ones lack."""
 
-    def __init__(self, facts: Facts, old: Mapping[str, str], new: Mapping[str, str]) -> None:
+    def __init__(
+        self, facts: Facts, old: Mapping[str, str], new: Mapping[str, str], roots: Sequence[tuple[str, str]]
+    ) -> None:
         self.facts = dict(facts)
+        self.lost: set[str] = set()
+        self._gone = [place for place in old.keys() - new.keys() if not _SUPERSEDED.fullmatch(place)]
         self._old = old
         self._fields: dict[str, dict[str, str]] = {}
         self._enums: dict[str, list[str]] = {}
@@ -116,16 +166,17 @@ class _Additions:
                 self._enums.setdefault(owner, []).append(name)
             elif name and not _OF_THE_PROTOCOL.fullmatch(name):
                 self._fields.setdefault(owner, {})[name] = fact.split()[1].removesuffix("?")
-        for message, path in _ROOTS:
+        for message, path in roots:
             self._compare(message, path)
         # Only now all messages have their paths, so that a filter in a new argument is written like `where`.
         for path, kind in self._new:
-            self._add(path, kind, self._paths)
+            self._add(path, kind, {} if path.startswith(_CALL_RESULTS) else self._paths)
 
     def _compare(self, message: str, path: str) -> None:
+        self.lost |= {_below(path, place) for place in self._gone if place.startswith(f"{message}.")}
         for name, kind in self._fields.get(message, {}).items():
             place, inner = f"{message}.{name}", kind.strip("[]")
-            below = f"{path}.{_RENAMED.get(place, name)}"
+            below = _below(path, place)
             type_ = self.facts.get(below)
             if type_ is None:
                 if place not in self._old:
@@ -155,6 +206,10 @@ class _Additions:
         else:
             type_ = JSON
         self.facts[path] = kind.replace(inner, type_)
+        above, _, name = path.rpartition(".")
+        if path.startswith(_CALL_RESULTS) and above.endswith(".usage") and inner in _LEAVES:
+            # The providers that GraphQL has count `prompt_tokens`.
+            self.facts[f"{above}.{re.sub('(?=[A-Z])', '_', name).lower()}"] = self.facts[path]
 
     def _spelled(self, enum: str, values: Sequence[str], *, like: str) -> list[str]:
         """Spell values of an enum as GraphQL does: OPERATOR_CONTAINS_NONE is ContainsNone, if another one is And."""

@@ -10,6 +10,7 @@ import io
 import tempfile
 from collections import Counter
 from contextlib import redirect_stdout
+from functools import partial
 from importlib import metadata
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
@@ -20,6 +21,7 @@ from weaviate_codegen.output import Files, format_folder, header, read_tree
 from weaviate_codegen.rest.names import check_properties, name_operations, pascal_case
 from weaviate_codegen.rest.openapi import schemas
 from weaviate_codegen.rest.plain_json import plain_json_modules
+from weaviate_codegen.rest.summaries import summary
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
@@ -43,8 +45,13 @@ _RESERVED = (
 )
 
 
-def generate(document: Mapping[str, Any]) -> Files:
-    """Return the files of the package for a normalized OpenAPI document."""
+def generate(
+    document: Mapping[str, Any], served: Mapping[str, Any] | None = None, *, shares_unset: bool = False
+) -> Files:
+    """Return the files of the package for a normalized OpenAPI document.
+
+    `served` is the document as the server has it, with summaries. `shares_unset` uses the installed `UNSET`.
+    """
     check_tools()
     names = name_operations(document)
     check_properties(document)
@@ -52,6 +59,9 @@ def generate(document: Mapping[str, Any]) -> Files:
     with tempfile.TemporaryDirectory(prefix="weaviate-codegen-") as folder:
         package = Path(folder) / "package"
         project = _project(_prepare(document, names), package)
+        cast("Json", project.env.globals).update(
+            summary=partial(summary, served=served or {}), shares_unset=shares_unset
+        )
         views = _views(project, names)
         _build(project, views, version)
         _extra_modules(project, list(views.values()))

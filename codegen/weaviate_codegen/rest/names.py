@@ -15,7 +15,8 @@ from weaviate_codegen.rest.openapi import operations, schemas
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
-_WORD = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|[0-9]+")
+_WORD = re.compile(r"[A-Z]{2,}s(?![a-z])|[A-Z]+(?![a-z])[0-9]*|[A-Z]?[a-z][a-z0-9]*|[0-9]+")
+"""Digits and a plural stay with their word: BM25, text2vec, UUIDs."""
 _ID = re.compile(r"[\w.-]+", re.ASCII)
 _PATH = re.compile(r"/([\w.~:-]+|\{\w+\}|/)*", re.ASCII)
 # Builtin types that methods must not hide from the annotations of their class. `list` is handled by the template.

@@ -22,6 +22,11 @@ SWAGGER = "/v1/swagger.json"
 
 def load(source: str, access: Access = Access()) -> dict[str, Any]:  # noqa: B008 - immutable
     """Load the OpenAPI document of a server or a file and normalize it."""
+    return load_both(source, access)[0]
+
+
+def load_both(source: str, access: Access, *, strict: bool = True) -> tuple[Json, Json]:
+    """Return an OpenAPI document normalized, and as it was. See `patches.apply` for `strict`."""
     if is_url(source):
         where = endpoint(source, SWAGGER)
         found = fetch_json(where, access)
@@ -30,8 +35,9 @@ def load(source: str, access: Access = Access()) -> dict[str, Any]:  # noqa: B00
         found = read_json(source)
     if not isinstance(found, dict):
         raise CodegenError(f"expected an OpenAPI document, found a JSON {type(found).__name__}", where)
+    served = cast("Json", found)
     try:
-        return canonical(cast("Mapping[str, Any]", found))
+        return canonical(served, strict=strict), served
     except CodegenError as error:
         raise CodegenError(error.message, f"{where}#{error.where}") from error
 
@@ -255,14 +261,14 @@ MARK = "x-weaviate-codegen"
 _WHOLE = re.compile(r"u?int(8|16|32|64)?")
 
 
-def canonical(source: Mapping[str, Any]) -> Json:
+def canonical(source: Mapping[str, Any], *, strict: bool = True) -> Json:
     """Normalize a Swagger 2.0 document. A document that is normalized already is returned as it is."""
     if source.get(MARK) == "rest":
         _references_resolve(source)
         return dict(source)
     document = convert(source)
     document[MARK] = "rest"
-    patches.apply(document)
+    patches.apply(document, strict=strict)
     for at, schema in schemas(document):
         _whole_numbers(schema)
         _free_objects(schema)

@@ -57,11 +57,18 @@ PATCHES = (
 )
 
 
-def apply(document: Json) -> None:
-    """Apply the corrections for the server version of a document."""
+def apply(document: Json, *, strict: bool = True) -> None:
+    """Apply the corrections for the server version of a document.
+
+    Without `strict`, those that no longer fit are skipped: users of an installed package can't change this table.
+    """
     version: str = document["info"]["version"]
     release, _, stage = version.partition("-")
     numbers = tuple(int(number) for number in release.split(".")[:3] if number.isdigit())
     for patch in PATCHES:
         if numbers > patch.since or (numbers == patch.since and not stage):
-            patch.apply(document)
+            try:
+                patch.apply(document)
+            except CodegenError:
+                if strict:
+                    raise

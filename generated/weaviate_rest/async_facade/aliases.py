@@ -22,31 +22,46 @@ class AsyncAliasesApi:
         self._transport = transport
 
     async def create(self, *, body: Alias | Mapping[str, Any]) -> Alias:
-        """`POST /aliases`"""
+        """Give a class a second name.
+
+        `POST /aliases`
+        """
         from ..api.aliases.aliases_create import build
 
         return await self._transport.execute(build(body=body))
 
     async def delete(self, alias_name: str) -> None:
-        """`DELETE /aliases/{aliasName}`"""
+        """Delete an alias and keep its class.
+
+        `DELETE /aliases/{aliasName}`
+        """
         from ..api.aliases.aliases_delete import build
 
         return await self._transport.execute(build(alias_name))
 
     async def get(self, *, class_: str | None = None) -> AliasResponse:
-        """`GET /aliases`"""
+        """Return all aliases, or those of one class.
+
+        `GET /aliases`
+        """
         from ..api.aliases.aliases_get import build
 
         return await self._transport.execute(build(class_=class_))
 
     async def get_alias(self, alias_name: str) -> Alias:
-        """`GET /aliases/{aliasName}`"""
+        """Return an alias with its class.
+
+        `GET /aliases/{aliasName}`
+        """
         from ..api.aliases.aliases_get_alias import build
 
         return await self._transport.execute(build(alias_name))
 
     async def update(self, alias_name: str, *, body: AliasesUpdateBody | Mapping[str, Any]) -> Alias:
-        """`PUT /aliases/{aliasName}`"""
+        """Point an alias to another class.
+
+        `PUT /aliases/{aliasName}`
+        """
         from ..api.aliases.aliases_update import build
 
         return await self._transport.execute(build(alias_name, body=body))

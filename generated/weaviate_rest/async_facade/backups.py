@@ -28,13 +28,19 @@ class AsyncBackupsApi:
         self._transport = transport
 
     async def cancel(self, backend: str, id: str, *, bucket: str | None = None, path: str | None = None) -> None:
-        """`DELETE /backups/{backend}/{id}`"""
+        """Stop a running backup.
+
+        `DELETE /backups/{backend}/{id}`
+        """
         from ..api.backups.backups_cancel import build
 
         return await self._transport.execute(build(backend, id, bucket=bucket, path=path))
 
     async def create(self, backend: str, *, body: BackupCreateRequest | Mapping[str, Any]) -> BackupCreateResponse:
-        """`POST /backups/{backend}`"""
+        """Start a backup.
+
+        `POST /backups/{backend}`
+        """
         from ..api.backups.backups_create import build
 
         return await self._transport.execute(build(backend, body=body))
@@ -42,7 +48,10 @@ class AsyncBackupsApi:
     async def create_status(
         self, backend: str, id: str, *, bucket: str | None = None, path: str | None = None
     ) -> BackupCreateStatusResponse:
-        """`GET /backups/{backend}/{id}`"""
+        """Return the status of a backup.
+
+        `GET /backups/{backend}/{id}`
+        """
         from ..api.backups.backups_create_status import build
 
         return await self._transport.execute(build(backend, id, bucket=bucket, path=path))
@@ -50,7 +59,10 @@ class AsyncBackupsApi:
     async def list(
         self, backend: str, *, order: BackupsListOrder | None = None
     ) -> builtins.list[BackupListResponseItem]:
-        """`GET /backups/{backend}`"""
+        """Return the backups in a storage.
+
+        `GET /backups/{backend}`
+        """
         from ..api.backups.backups_list import build
 
         return await self._transport.execute(build(backend, order=order))
@@ -58,7 +70,10 @@ class AsyncBackupsApi:
     async def restore(
         self, backend: str, id: str, *, body: BackupRestoreRequest | Mapping[str, Any]
     ) -> BackupRestoreResponse:
-        """`POST /backups/{backend}/{id}/restore`"""
+        """Start to restore a backup.
+
+        `POST /backups/{backend}/{id}/restore`
+        """
         from ..api.backups.backups_restore import build
 
         return await self._transport.execute(build(backend, id, body=body))
@@ -66,7 +81,10 @@ class AsyncBackupsApi:
     async def restore_cancel(
         self, backend: str, id: str, *, bucket: str | None = None, path: str | None = None
     ) -> None:
-        """`DELETE /backups/{backend}/{id}/restore`"""
+        """Stop a running restore.
+
+        `DELETE /backups/{backend}/{id}/restore`
+        """
         from ..api.backups.backups_restore_cancel import build
 
         return await self._transport.execute(build(backend, id, bucket=bucket, path=path))
@@ -74,7 +92,10 @@ class AsyncBackupsApi:
     async def restore_status(
         self, backend: str, id: str, *, bucket: str | None = None, path: str | None = None
     ) -> BackupRestoreStatusResponse:
-        """`GET /backups/{backend}/{id}/restore`"""
+        """Return the status of a restore.
+
+        `GET /backups/{backend}/{id}/restore`
+        """
         from ..api.backups.backups_restore_status import build
 
         return await self._transport.execute(build(backend, id, bucket=bucket, path=path))

@@ -27,7 +27,10 @@ class AsyncBatchApi:
     async def objects_create(
         self, *, body: BatchObjectsCreateBody | Mapping[str, Any], consistency_level: str | None = None
     ) -> list[ObjectsGetResponse]:
-        """`POST /batch/objects`"""
+        """Create or replace many objects.
+
+        `POST /batch/objects`
+        """
         from ..api.batch.batch_objects_create import build
 
         return await self._transport.execute(build(body=body, consistency_level=consistency_level))
@@ -35,7 +38,10 @@ class AsyncBatchApi:
     async def objects_delete(
         self, *, body: BatchDelete | Mapping[str, Any], consistency_level: str | None = None, tenant: str | None = None
     ) -> BatchDeleteResponse:
-        """`DELETE /batch/objects`"""
+        """Delete the objects that match a filter.
+
+        `DELETE /batch/objects`
+        """
         from ..api.batch.batch_objects_delete import build
 
         return await self._transport.execute(build(body=body, consistency_level=consistency_level, tenant=tenant))
@@ -43,7 +49,10 @@ class AsyncBatchApi:
     async def references_create(
         self, *, body: Sequence[BatchReference | Mapping[str, Any]], consistency_level: str | None = None
     ) -> list[BatchReferenceResponse]:
-        """`POST /batch/references`"""
+        """Add many cross-references.
+
+        `POST /batch/references`
+        """
         from ..api.batch.batch_references_create import build
 
         return await self._transport.execute(build(body=body, consistency_level=consistency_level))

@@ -20,13 +20,19 @@ class AsyncClassificationsApi:
         self._transport = transport
 
     async def get(self, id: str) -> Classification:
-        """`GET /classifications/{id}`"""
+        """Return the status of a classification.
+
+        `GET /classifications/{id}`
+        """
         from ..api.classifications.classifications_get import build
 
         return await self._transport.execute(build(id))
 
     async def post(self, *, body: Classification | Mapping[str, Any]) -> Classification:
-        """`POST /classifications/`"""
+        """Start to classify objects.
+
+        `POST /classifications/`
+        """
         from ..api.classifications.classifications_post import build
 
         return await self._transport.execute(build(body=body))

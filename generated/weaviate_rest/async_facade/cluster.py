@@ -18,7 +18,10 @@ class AsyncClusterApi:
         self._transport = transport
 
     async def get_statistics(self) -> ClusterStatisticsResponse:
-        """`GET /cluster/statistics`"""
+        """Return the Raft state of each node.
+
+        `GET /cluster/statistics`
+        """
         from ..api.cluster.cluster_get_statistics import build
 
         return await self._transport.execute(build())

@@ -18,7 +18,10 @@ class AsyncDistributedTasksApi:
         self._transport = transport
 
     async def get(self) -> DistributedTasks:
-        """`GET /tasks`"""
+        """Return the background tasks of the cluster.
+
+        `GET /tasks`
+        """
         from ..api.distributed_tasks.distributed_tasks_get import build
 
         return await self._transport.execute(build())

@@ -22,19 +22,28 @@ class AsyncExportApi:
         self._transport = transport
 
     async def cancel(self, backend: str, id: str) -> None:
-        """`DELETE /export/{backend}/{id}`"""
+        """Stop a running export.
+
+        `DELETE /export/{backend}/{id}`
+        """
         from ..api.export.export_cancel import build
 
         return await self._transport.execute(build(backend, id))
 
     async def create(self, backend: str, *, body: ExportCreateRequest | Mapping[str, Any]) -> ExportCreateResponse:
-        """`POST /export/{backend}`"""
+        """Start an export that the server writes to a storage.
+
+        `POST /export/{backend}`
+        """
         from ..api.export.export_create import build
 
         return await self._transport.execute(build(backend, body=body))
 
     async def status(self, backend: str, id: str) -> ExportStatusResponse:
-        """`GET /export/{backend}/{id}`"""
+        """Return the status of an export.
+
+        `GET /export/{backend}/{id}`
+        """
         from ..api.export.export_status import build
 
         return await self._transport.execute(build(backend, id))

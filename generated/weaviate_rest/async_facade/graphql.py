@@ -21,13 +21,19 @@ class AsyncGraphqlApi:
         self._transport = transport
 
     async def batch(self, *, body: Sequence[GraphQLQuery | Mapping[str, Any]]) -> list[GraphQLResponse]:
-        """`POST /graphql/batch`"""
+        """Send several GraphQL queries.
+
+        `POST /graphql/batch`
+        """
         from ..api.graphql.graphql_batch import build
 
         return await self._transport.execute(build(body=body))
 
     async def post(self, *, body: GraphQLQuery | Mapping[str, Any]) -> GraphQLResponse:
-        """`POST /graphql`"""
+        """Send one GraphQL query.
+
+        `POST /graphql`
+        """
         from ..api.graphql.graphql_post import build
 
         return await self._transport.execute(build(body=body))

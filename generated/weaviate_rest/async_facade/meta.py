@@ -19,13 +19,19 @@ class AsyncMetaApi:
         self._transport = transport
 
     async def get(self) -> Meta:
-        """`GET /meta`"""
+        """Return the server's version and modules.
+
+        `GET /meta`
+        """
         from ..api.meta.meta_get import build
 
         return await self._transport.execute(build())
 
     async def root(self) -> WeaviateRootResponse200:
-        """`GET /`"""
+        """List links to the main endpoints.
+
+        `GET /`
+        """
         from ..api.meta.weaviate_root import build
 
         return await self._transport.execute(build())

@@ -24,37 +24,55 @@ class AsyncNamespacesApi:
     async def create_namespace(
         self, namespace_id: str, *, body: NamespaceCreateRequest | Mapping[str, Any] | None = None
     ) -> Namespace:
-        """`POST /namespaces/{namespace_id}`"""
+        """Add a namespace to the cluster.
+
+        `POST /namespaces/{namespace_id}`
+        """
         from ..api.namespaces.create_namespace import build
 
         return await self._transport.execute(build(namespace_id, body=body))
 
     async def delete_namespace(self, namespace_id: str) -> None:
-        """`DELETE /namespaces/{namespace_id}`"""
+        """Remove a namespace from the cluster.
+
+        `DELETE /namespaces/{namespace_id}`
+        """
         from ..api.namespaces.delete_namespace import build
 
         return await self._transport.execute(build(namespace_id))
 
     async def get_namespace(self, namespace_id: str) -> Namespace:
-        """`GET /namespaces/{namespace_id}`"""
+        """Return one namespace.
+
+        `GET /namespaces/{namespace_id}`
+        """
         from ..api.namespaces.get_namespace import build
 
         return await self._transport.execute(build(namespace_id))
 
     async def list_namespaces(self) -> list[Namespace]:
-        """`GET /namespaces`"""
+        """Return all namespaces.
+
+        `GET /namespaces`
+        """
         from ..api.namespaces.list_namespaces import build
 
         return await self._transport.execute(build())
 
     async def resume_namespace(self, namespace_id: str) -> None:
-        """`POST /namespaces/{namespace_id}/resume`"""
+        """Put a suspended namespace back into service.
+
+        `POST /namespaces/{namespace_id}/resume`
+        """
         from ..api.namespaces.resume_namespace import build
 
         return await self._transport.execute(build(namespace_id))
 
     async def suspend_namespace(self, namespace_id: str) -> None:
-        """`POST /namespaces/{namespace_id}/suspend`"""
+        """Take a namespace out of service.
+
+        `POST /namespaces/{namespace_id}/suspend`
+        """
         from ..api.namespaces.suspend_namespace import build
 
         return await self._transport.execute(build(namespace_id))
@@ -62,7 +80,10 @@ class AsyncNamespacesApi:
     async def update_namespace(
         self, namespace_id: str, *, body: NamespaceUpdateRequest | Mapping[str, Any]
     ) -> Namespace:
-        """`PUT /namespaces/{namespace_id}`"""
+        """Change the settings of a namespace.
+
+        `PUT /namespaces/{namespace_id}`
+        """
         from ..api.namespaces.update_namespace import build
 
         return await self._transport.execute(build(namespace_id, body=body))

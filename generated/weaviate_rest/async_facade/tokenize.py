@@ -21,7 +21,10 @@ class AsyncTokenizeApi:
         self._transport = transport
 
     async def tokenize(self, *, body: TokenizeRequest | Mapping[str, Any]) -> TokenizeResponse:
-        """`POST /tokenize`"""
+        """Split a string into tokens.
+
+        `POST /tokenize`
+        """
         from ..api.tokenize.tokenize import build
 
         return await self._transport.execute(build(body=body))

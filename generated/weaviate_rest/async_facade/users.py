@@ -24,13 +24,19 @@ class AsyncUsersApi:
         self._transport = transport
 
     async def activate_user(self, user_id: str) -> None:
-        """`POST /users/db/{user_id}/activate`"""
+        """Let a deactivated user authenticate again.
+
+        `POST /users/db/{user_id}/activate`
+        """
         from ..api.users.activate_user import build
 
         return await self._transport.execute(build(user_id))
 
     async def create_user(self, user_id: str, *, body: CreateUserBody | Mapping[str, Any] | None = None) -> UserApiKey:
-        """`POST /users/db/{user_id}`"""
+        """Create a database user, and return its API key.
+
+        `POST /users/db/{user_id}`
+        """
         from ..api.users.create_user import build
 
         return await self._transport.execute(build(user_id, body=body))
@@ -38,37 +44,55 @@ class AsyncUsersApi:
     async def deactivate_user(
         self, user_id: str, *, body: DeactivateUserBody | Mapping[str, Any] | None = None
     ) -> None:
-        """`POST /users/db/{user_id}/deactivate`"""
+        """Stop a user from authenticating.
+
+        `POST /users/db/{user_id}/deactivate`
+        """
         from ..api.users.deactivate_user import build
 
         return await self._transport.execute(build(user_id, body=body))
 
     async def delete_user(self, user_id: str) -> None:
-        """`DELETE /users/db/{user_id}`"""
+        """Delete a database user with its API key.
+
+        `DELETE /users/db/{user_id}`
+        """
         from ..api.users.delete_user import build
 
         return await self._transport.execute(build(user_id))
 
     async def get_own_info(self) -> UserOwnInfo:
-        """`GET /users/own-info`"""
+        """Return the name, groups and roles of the caller.
+
+        `GET /users/own-info`
+        """
         from ..api.users.get_own_info import build
 
         return await self._transport.execute(build())
 
     async def get_user_info(self, user_id: str, *, include_last_used_time: bool | None = None) -> DBUserInfo:
-        """`GET /users/db/{user_id}`"""
+        """Return one database user.
+
+        `GET /users/db/{user_id}`
+        """
         from ..api.users.get_user_info import build
 
         return await self._transport.execute(build(user_id, include_last_used_time=include_last_used_time))
 
     async def list_all_users(self, *, include_last_used_time: bool | None = None) -> list[DBUserInfo]:
-        """`GET /users/db`"""
+        """Return all database users.
+
+        `GET /users/db`
+        """
         from ..api.users.list_all_users import build
 
         return await self._transport.execute(build(include_last_used_time=include_last_used_time))
 
     async def rotate_user_api_key(self, user_id: str) -> UserApiKey:
-        """`POST /users/db/{user_id}/rotate-key`"""
+        """Replace the API key of a user, and return the new one.
+
+        `POST /users/db/{user_id}/rotate-key`
+        """
         from ..api.users.rotate_user_api_key import build
 
         return await self._transport.execute(build(user_id))

@@ -29,109 +29,163 @@ class AuthzApi:
         self._transport = transport
 
     def add_permissions(self, id: str, *, body: AddPermissionsBody | Mapping[str, Any]) -> None:
-        """`POST /authz/roles/{id}/add-permissions`"""
+        """Extend a role by more permissions.
+
+        `POST /authz/roles/{id}/add-permissions`
+        """
         from ..api.authz.add_permissions import build
 
         return self._transport.execute(build(id, body=body))
 
     def assign_role_to_group(self, id: str, *, body: AssignRoleToGroupBody | Mapping[str, Any]) -> None:
-        """`POST /authz/groups/{id}/assign`"""
+        """Give roles to the members of a group.
+
+        `POST /authz/groups/{id}/assign`
+        """
         from ..api.authz.assign_role_to_group import build
 
         return self._transport.execute(build(id, body=body))
 
     def assign_role_to_user(self, id: str, *, body: AssignRoleToUserBody | Mapping[str, Any]) -> None:
-        """`POST /authz/users/{id}/assign`"""
+        """Give roles to a user.
+
+        `POST /authz/users/{id}/assign`
+        """
         from ..api.authz.assign_role_to_user import build
 
         return self._transport.execute(build(id, body=body))
 
     def create_role(self, *, body: Role | Mapping[str, Any]) -> None:
-        """`POST /authz/roles`"""
+        """Create a role from a name and permissions.
+
+        `POST /authz/roles`
+        """
         from ..api.authz.create_role import build
 
         return self._transport.execute(build(body=body))
 
     def delete_role(self, id: str) -> None:
-        """`DELETE /authz/roles/{id}`"""
+        """Delete a role, and take it from its users and groups.
+
+        `DELETE /authz/roles/{id}`
+        """
         from ..api.authz.delete_role import build
 
         return self._transport.execute(build(id))
 
     def get_groups(self, group_type: str) -> list[str]:
-        """`GET /authz/groups/{groupType}`"""
+        """Return the names of the groups that have roles.
+
+        `GET /authz/groups/{groupType}`
+        """
         from ..api.authz.get_groups import build
 
         return self._transport.execute(build(group_type))
 
     def get_groups_for_role(self, id: str) -> list[GetGroupsForRoleResponse200Item]:
-        """`GET /authz/roles/{id}/group-assignments`"""
+        """Return the groups with a role.
+
+        `GET /authz/roles/{id}/group-assignments`
+        """
         from ..api.authz.get_groups_for_role import build
 
         return self._transport.execute(build(id))
 
     def get_role(self, id: str) -> Role:
-        """`GET /authz/roles/{id}`"""
+        """Return a role with its permissions.
+
+        `GET /authz/roles/{id}`
+        """
         from ..api.authz.get_role import build
 
         return self._transport.execute(build(id))
 
     def get_roles(self) -> list[Role]:
-        """`GET /authz/roles`"""
+        """Return all roles with their permissions.
+
+        `GET /authz/roles`
+        """
         from ..api.authz.get_roles import build
 
         return self._transport.execute(build())
 
     def get_roles_for_group(self, id: str, group_type: str, *, include_full_roles: bool | None = None) -> list[Role]:
-        """`GET /authz/groups/{id}/roles/{groupType}`"""
+        """Return the roles of a group.
+
+        `GET /authz/groups/{id}/roles/{groupType}`
+        """
         from ..api.authz.get_roles_for_group import build
 
         return self._transport.execute(build(id, group_type, include_full_roles=include_full_roles))
 
     def get_roles_for_user(self, id: str, user_type: str, *, include_full_roles: bool | None = None) -> list[Role]:
-        """`GET /authz/users/{id}/roles/{userType}`"""
+        """Return the roles of a database user or an OIDC user.
+
+        `GET /authz/users/{id}/roles/{userType}`
+        """
         from ..api.authz.get_roles_for_user import build
 
         return self._transport.execute(build(id, user_type, include_full_roles=include_full_roles))
 
     def get_roles_for_user_deprecated(self, id: str) -> list[Role]:
-        """`GET /authz/users/{id}/roles`, deprecated"""
+        """Return the roles of a user of any type.
+
+        `GET /authz/users/{id}/roles`, deprecated
+        """
         from ..api.authz.get_roles_for_user_deprecated import build
 
         return self._transport.execute(build(id))
 
     def get_users_for_role(self, id: str) -> list[GetUsersForRoleResponse200Item]:
-        """`GET /authz/roles/{id}/user-assignments`"""
+        """Return the users with a role, and their types.
+
+        `GET /authz/roles/{id}/user-assignments`
+        """
         from ..api.authz.get_users_for_role import build
 
         return self._transport.execute(build(id))
 
     def get_users_for_role_deprecated(self, id: str) -> list[str]:
-        """`GET /authz/roles/{id}/users`, deprecated"""
+        """Return the names of the users with a role.
+
+        `GET /authz/roles/{id}/users`, deprecated
+        """
         from ..api.authz.get_users_for_role_deprecated import build
 
         return self._transport.execute(build(id))
 
     def has_permission(self, id: str, *, body: Permission | Mapping[str, Any]) -> bool:
-        """`POST /authz/roles/{id}/has-permission`"""
+        """Return True if a role grants a permission.
+
+        `POST /authz/roles/{id}/has-permission`
+        """
         from ..api.authz.has_permission import build
 
         return self._transport.execute(build(id, body=body))
 
     def remove_permissions(self, id: str, *, body: RemovePermissionsBody | Mapping[str, Any]) -> None:
-        """`POST /authz/roles/{id}/remove-permissions`"""
+        """Take permissions away from a role.
+
+        `POST /authz/roles/{id}/remove-permissions`
+        """
         from ..api.authz.remove_permissions import build
 
         return self._transport.execute(build(id, body=body))
 
     def revoke_role_from_group(self, id: str, *, body: RevokeRoleFromGroupBody | Mapping[str, Any]) -> None:
-        """`POST /authz/groups/{id}/revoke`"""
+        """Take roles away from a group.
+
+        `POST /authz/groups/{id}/revoke`
+        """
         from ..api.authz.revoke_role_from_group import build
 
         return self._transport.execute(build(id, body=body))
 
     def revoke_role_from_user(self, id: str, *, body: RevokeRoleFromUserBody | Mapping[str, Any]) -> None:
-        """`POST /authz/users/{id}/revoke`"""
+        """Take roles away from a user.
+
+        `POST /authz/users/{id}/revoke`
+        """
         from ..api.authz.revoke_role_from_user import build
 
         return self._transport.execute(build(id, body=body))

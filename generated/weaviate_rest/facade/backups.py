@@ -28,13 +28,19 @@ class BackupsApi:
         self._transport = transport
 
     def cancel(self, backend: str, id: str, *, bucket: str | None = None, path: str | None = None) -> None:
-        """`DELETE /backups/{backend}/{id}`"""
+        """Stop a running backup.
+
+        `DELETE /backups/{backend}/{id}`
+        """
         from ..api.backups.backups_cancel import build
 
         return self._transport.execute(build(backend, id, bucket=bucket, path=path))
 
     def create(self, backend: str, *, body: BackupCreateRequest | Mapping[str, Any]) -> BackupCreateResponse:
-        """`POST /backups/{backend}`"""
+        """Start a backup.
+
+        `POST /backups/{backend}`
+        """
         from ..api.backups.backups_create import build
 
         return self._transport.execute(build(backend, body=body))
@@ -42,13 +48,19 @@ class BackupsApi:
     def create_status(
         self, backend: str, id: str, *, bucket: str | None = None, path: str | None = None
     ) -> BackupCreateStatusResponse:
-        """`GET /backups/{backend}/{id}`"""
+        """Return the status of a backup.
+
+        `GET /backups/{backend}/{id}`
+        """
         from ..api.backups.backups_create_status import build
 
         return self._transport.execute(build(backend, id, bucket=bucket, path=path))
 
     def list(self, backend: str, *, order: BackupsListOrder | None = None) -> builtins.list[BackupListResponseItem]:
-        """`GET /backups/{backend}`"""
+        """Return the backups in a storage.
+
+        `GET /backups/{backend}`
+        """
         from ..api.backups.backups_list import build
 
         return self._transport.execute(build(backend, order=order))
@@ -56,13 +68,19 @@ class BackupsApi:
     def restore(
         self, backend: str, id: str, *, body: BackupRestoreRequest | Mapping[str, Any]
     ) -> BackupRestoreResponse:
-        """`POST /backups/{backend}/{id}/restore`"""
+        """Start to restore a backup.
+
+        `POST /backups/{backend}/{id}/restore`
+        """
         from ..api.backups.backups_restore import build
 
         return self._transport.execute(build(backend, id, body=body))
 
     def restore_cancel(self, backend: str, id: str, *, bucket: str | None = None, path: str | None = None) -> None:
-        """`DELETE /backups/{backend}/{id}/restore`"""
+        """Stop a running restore.
+
+        `DELETE /backups/{backend}/{id}/restore`
+        """
         from ..api.backups.backups_restore_cancel import build
 
         return self._transport.execute(build(backend, id, bucket=bucket, path=path))
@@ -70,7 +88,10 @@ class BackupsApi:
     def restore_status(
         self, backend: str, id: str, *, bucket: str | None = None, path: str | None = None
     ) -> BackupRestoreStatusResponse:
-        """`GET /backups/{backend}/{id}/restore`"""
+        """Return the status of a restore.
+
+        `GET /backups/{backend}/{id}/restore`
+        """
         from ..api.backups.backups_restore_status import build
 
         return self._transport.execute(build(backend, id, bucket=bucket, path=path))

@@ -18,7 +18,10 @@ class ClusterApi:
         self._transport = transport
 
     def get_statistics(self) -> ClusterStatisticsResponse:
-        """`GET /cluster/statistics`"""
+        """Return the Raft state of each node.
+
+        `GET /cluster/statistics`
+        """
         from ..api.cluster.cluster_get_statistics import build
 
         return self._transport.execute(build())

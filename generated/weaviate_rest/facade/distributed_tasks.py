@@ -18,7 +18,10 @@ class DistributedTasksApi:
         self._transport = transport
 
     def get(self) -> DistributedTasks:
-        """`GET /tasks`"""
+        """Return the background tasks of the cluster.
+
+        `GET /tasks`
+        """
         from ..api.distributed_tasks.distributed_tasks_get import build
 
         return self._transport.execute(build())

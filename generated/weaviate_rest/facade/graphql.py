@@ -21,13 +21,19 @@ class GraphqlApi:
         self._transport = transport
 
     def batch(self, *, body: Sequence[GraphQLQuery | Mapping[str, Any]]) -> list[GraphQLResponse]:
-        """`POST /graphql/batch`"""
+        """Send several GraphQL queries.
+
+        `POST /graphql/batch`
+        """
         from ..api.graphql.graphql_batch import build
 
         return self._transport.execute(build(body=body))
 
     def post(self, *, body: GraphQLQuery | Mapping[str, Any]) -> GraphQLResponse:
-        """`POST /graphql`"""
+        """Send one GraphQL query.
+
+        `POST /graphql`
+        """
         from ..api.graphql.graphql_post import build
 
         return self._transport.execute(build(body=body))

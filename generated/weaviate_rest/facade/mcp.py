@@ -17,19 +17,28 @@ class McpApi:
         self._transport = transport
 
     def delete(self) -> None:
-        """`DELETE /mcp`"""
+        """End a session of the Model Context Protocol.
+
+        `DELETE /mcp`
+        """
         from ..api.mcp.mcp_delete import build
 
         return self._transport.execute(build())
 
     def get(self) -> None:
-        """`GET /mcp`"""
+        """Open the event stream of the Model Context Protocol.
+
+        `GET /mcp`
+        """
         from ..api.mcp.mcp_get import build
 
         return self._transport.execute(build())
 
     def post(self) -> None:
-        """`POST /mcp`"""
+        """Send a message of the Model Context Protocol.
+
+        `POST /mcp`
+        """
         from ..api.mcp.mcp_post import build
 
         return self._transport.execute(build())

@@ -19,13 +19,19 @@ class MetaApi:
         self._transport = transport
 
     def get(self) -> Meta:
-        """`GET /meta`"""
+        """Return the server's version and modules.
+
+        `GET /meta`
+        """
         from ..api.meta.meta_get import build
 
         return self._transport.execute(build())
 
     def root(self) -> WeaviateRootResponse200:
-        """`GET /`"""
+        """List links to the main endpoints.
+
+        `GET /`
+        """
         from ..api.meta.weaviate_root import build
 
         return self._transport.execute(build())

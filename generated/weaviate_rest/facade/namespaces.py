@@ -24,43 +24,64 @@ class NamespacesApi:
     def create_namespace(
         self, namespace_id: str, *, body: NamespaceCreateRequest | Mapping[str, Any] | None = None
     ) -> Namespace:
-        """`POST /namespaces/{namespace_id}`"""
+        """Add a namespace to the cluster.
+
+        `POST /namespaces/{namespace_id}`
+        """
         from ..api.namespaces.create_namespace import build
 
         return self._transport.execute(build(namespace_id, body=body))
 
     def delete_namespace(self, namespace_id: str) -> None:
-        """`DELETE /namespaces/{namespace_id}`"""
+        """Remove a namespace from the cluster.
+
+        `DELETE /namespaces/{namespace_id}`
+        """
         from ..api.namespaces.delete_namespace import build
 
         return self._transport.execute(build(namespace_id))
 
     def get_namespace(self, namespace_id: str) -> Namespace:
-        """`GET /namespaces/{namespace_id}`"""
+        """Return one namespace.
+
+        `GET /namespaces/{namespace_id}`
+        """
         from ..api.namespaces.get_namespace import build
 
         return self._transport.execute(build(namespace_id))
 
     def list_namespaces(self) -> list[Namespace]:
-        """`GET /namespaces`"""
+        """Return all namespaces.
+
+        `GET /namespaces`
+        """
         from ..api.namespaces.list_namespaces import build
 
         return self._transport.execute(build())
 
     def resume_namespace(self, namespace_id: str) -> None:
-        """`POST /namespaces/{namespace_id}/resume`"""
+        """Put a suspended namespace back into service.
+
+        `POST /namespaces/{namespace_id}/resume`
+        """
         from ..api.namespaces.resume_namespace import build
 
         return self._transport.execute(build(namespace_id))
 
     def suspend_namespace(self, namespace_id: str) -> None:
-        """`POST /namespaces/{namespace_id}/suspend`"""
+        """Take a namespace out of service.
+
+        `POST /namespaces/{namespace_id}/suspend`
+        """
         from ..api.namespaces.suspend_namespace import build
 
         return self._transport.execute(build(namespace_id))
 
     def update_namespace(self, namespace_id: str, *, body: NamespaceUpdateRequest | Mapping[str, Any]) -> Namespace:
-        """`PUT /namespaces/{namespace_id}`"""
+        """Change the settings of a namespace.
+
+        `PUT /namespaces/{namespace_id}`
+        """
         from ..api.namespaces.update_namespace import build
 
         return self._transport.execute(build(namespace_id, body=body))

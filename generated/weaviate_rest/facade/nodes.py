@@ -18,7 +18,10 @@ class NodesApi:
         self._transport = transport
 
     def get(self, *, output: str | None = None) -> NodesStatusResponse:
-        """`GET /nodes`"""
+        """Return the status of all nodes.
+
+        `GET /nodes`
+        """
         from ..api.nodes.nodes_get import build
 
         return self._transport.execute(build(output=output))
@@ -26,7 +29,10 @@ class NodesApi:
     def get_class(
         self, class_name: str, *, output: str | None = None, shard_name: str | None = None
     ) -> NodesStatusResponse:
-        """`GET /nodes/{className}`"""
+        """Return the status of the nodes for one class.
+
+        `GET /nodes/{className}`
+        """
         from ..api.nodes.nodes_get_class import build
 
         return self._transport.execute(build(class_name, output=output, shard_name=shard_name))

@@ -24,7 +24,10 @@ class ObjectsApi:
     def class_delete(
         self, class_name: str, id: str, *, consistency_level: str | None = None, tenant: str | None = None
     ) -> None:
-        """`DELETE /objects/{className}/{id}`"""
+        """Delete an object by class and uuid.
+
+        `DELETE /objects/{className}/{id}`
+        """
         from ..api.objects.objects_class_delete import build
 
         return self._transport.execute(build(class_name, id, consistency_level=consistency_level, tenant=tenant))
@@ -39,7 +42,10 @@ class ObjectsApi:
         node_name: str | None = None,
         tenant: str | None = None,
     ) -> Object:
-        """`GET /objects/{className}/{id}`"""
+        """Return an object by class and uuid.
+
+        `GET /objects/{className}/{id}`
+        """
         from ..api.objects.objects_class_get import build
 
         return self._transport.execute(
@@ -51,7 +57,10 @@ class ObjectsApi:
     def class_head(
         self, class_name: str, id: str, *, consistency_level: str | None = None, tenant: str | None = None
     ) -> None:
-        """`HEAD /objects/{className}/{id}`"""
+        """Check that a class has an object. Raises for status 404.
+
+        `HEAD /objects/{className}/{id}`
+        """
         from ..api.objects.objects_class_head import build
 
         return self._transport.execute(build(class_name, id, consistency_level=consistency_level, tenant=tenant))
@@ -64,7 +73,10 @@ class ObjectsApi:
         body: Object | Mapping[str, Any] | None = None,
         consistency_level: str | None = None,
     ) -> None:
-        """`PATCH /objects/{className}/{id}`"""
+        """Change some properties of an object.
+
+        `PATCH /objects/{className}/{id}`
+        """
         from ..api.objects.objects_class_patch import build
 
         return self._transport.execute(build(class_name, id, body=body, consistency_level=consistency_level))
@@ -72,7 +84,10 @@ class ObjectsApi:
     def class_put(
         self, class_name: str, id: str, *, body: Object | Mapping[str, Any], consistency_level: str | None = None
     ) -> Object:
-        """`PUT /objects/{className}/{id}`"""
+        """Replace all properties and vectors of an object.
+
+        `PUT /objects/{className}/{id}`
+        """
         from ..api.objects.objects_class_put import build
 
         return self._transport.execute(build(class_name, id, body=body, consistency_level=consistency_level))
@@ -87,7 +102,10 @@ class ObjectsApi:
         consistency_level: str | None = None,
         tenant: str | None = None,
     ) -> None:
-        """`POST /objects/{className}/{id}/references/{propertyName}`"""
+        """Add a cross-reference to a property.
+
+        `POST /objects/{className}/{id}/references/{propertyName}`
+        """
         from ..api.objects.objects_class_references_create import build
 
         return self._transport.execute(
@@ -104,7 +122,10 @@ class ObjectsApi:
         consistency_level: str | None = None,
         tenant: str | None = None,
     ) -> None:
-        """`DELETE /objects/{className}/{id}/references/{propertyName}`"""
+        """Remove a cross-reference from a property.
+
+        `DELETE /objects/{className}/{id}/references/{propertyName}`
+        """
         from ..api.objects.objects_class_references_delete import build
 
         return self._transport.execute(
@@ -121,7 +142,10 @@ class ObjectsApi:
         consistency_level: str | None = None,
         tenant: str | None = None,
     ) -> None:
-        """`PUT /objects/{className}/{id}/references/{propertyName}`"""
+        """Replace the cross-references of a property.
+
+        `PUT /objects/{className}/{id}/references/{propertyName}`
+        """
         from ..api.objects.objects_class_references_put import build
 
         return self._transport.execute(
@@ -129,25 +153,37 @@ class ObjectsApi:
         )
 
     def create(self, *, body: Object | Mapping[str, Any], consistency_level: str | None = None) -> Object:
-        """`POST /objects`"""
+        """Store a new object.
+
+        `POST /objects`
+        """
         from ..api.objects.objects_create import build
 
         return self._transport.execute(build(body=body, consistency_level=consistency_level))
 
     def delete(self, id: str, *, consistency_level: str | None = None, tenant: str | None = None) -> None:
-        """`DELETE /objects/{id}`, deprecated"""
+        """Delete an object by its uuid alone.
+
+        `DELETE /objects/{id}`, deprecated
+        """
         from ..api.objects.objects_delete import build
 
         return self._transport.execute(build(id, consistency_level=consistency_level, tenant=tenant))
 
     def get(self, id: str, *, include: str | None = None) -> Object:
-        """`GET /objects/{id}`, deprecated"""
+        """Return an object by its uuid alone.
+
+        `GET /objects/{id}`, deprecated
+        """
         from ..api.objects.objects_get import build
 
         return self._transport.execute(build(id, include=include))
 
     def head(self, id: str) -> None:
-        """`HEAD /objects/{id}`, deprecated"""
+        """Check that any class has an object. Raises for status 404.
+
+        `HEAD /objects/{id}`, deprecated
+        """
         from ..api.objects.objects_head import build
 
         return self._transport.execute(build(id))
@@ -164,7 +200,10 @@ class ObjectsApi:
         sort: str | None = None,
         tenant: str | None = None,
     ) -> ObjectsListResponse:
-        """`GET /objects`"""
+        """Return a page of objects.
+
+        `GET /objects`
+        """
         from ..api.objects.objects_list import build
 
         return self._transport.execute(
@@ -183,7 +222,10 @@ class ObjectsApi:
     def patch(
         self, id: str, *, body: Object | Mapping[str, Any] | None = None, consistency_level: str | None = None
     ) -> None:
-        """`PATCH /objects/{id}`, deprecated"""
+        """Change some properties of an object, by its uuid alone.
+
+        `PATCH /objects/{id}`, deprecated
+        """
         from ..api.objects.objects_patch import build
 
         return self._transport.execute(build(id, body=body, consistency_level=consistency_level))
@@ -191,7 +233,10 @@ class ObjectsApi:
     def references_create(
         self, id: str, property_name: str, *, body: SingleRef | Mapping[str, Any], tenant: str | None = None
     ) -> None:
-        """`POST /objects/{id}/references/{propertyName}`, deprecated"""
+        """Add a cross-reference, by the object's uuid alone.
+
+        `POST /objects/{id}/references/{propertyName}`, deprecated
+        """
         from ..api.objects.objects_references_create import build
 
         return self._transport.execute(build(id, property_name, body=body, tenant=tenant))
@@ -199,7 +244,10 @@ class ObjectsApi:
     def references_delete(
         self, id: str, property_name: str, *, body: SingleRef | Mapping[str, Any], tenant: str | None = None
     ) -> None:
-        """`DELETE /objects/{id}/references/{propertyName}`, deprecated"""
+        """Remove a cross-reference, by the object's uuid alone.
+
+        `DELETE /objects/{id}/references/{propertyName}`, deprecated
+        """
         from ..api.objects.objects_references_delete import build
 
         return self._transport.execute(build(id, property_name, body=body, tenant=tenant))
@@ -207,19 +255,28 @@ class ObjectsApi:
     def references_update(
         self, id: str, property_name: str, *, body: Sequence[SingleRef | Mapping[str, Any]], tenant: str | None = None
     ) -> None:
-        """`PUT /objects/{id}/references/{propertyName}`, deprecated"""
+        """Replace cross-references, by the object's uuid alone.
+
+        `PUT /objects/{id}/references/{propertyName}`, deprecated
+        """
         from ..api.objects.objects_references_update import build
 
         return self._transport.execute(build(id, property_name, body=body, tenant=tenant))
 
     def update(self, id: str, *, body: Object | Mapping[str, Any], consistency_level: str | None = None) -> Object:
-        """`PUT /objects/{id}`, deprecated"""
+        """Replace an object by its uuid alone.
+
+        `PUT /objects/{id}`, deprecated
+        """
         from ..api.objects.objects_update import build
 
         return self._transport.execute(build(id, body=body, consistency_level=consistency_level))
 
     def validate(self, *, body: Object | Mapping[str, Any]) -> None:
-        """`POST /objects/validate`"""
+        """Check an object against the schema without storing it.
+
+        `POST /objects/validate`
+        """
         from ..api.objects.objects_validate import build
 
         return self._transport.execute(build(body=body))

@@ -29,25 +29,37 @@ class ReplicationApi:
     def apply_replication_scale_plan(
         self, *, body: ReplicationScalePlan | Mapping[str, Any]
     ) -> ReplicationScaleApplyResponse:
-        """`POST /replication/scale`"""
+        """Carry out a plan that changes the replication factor.
+
+        `POST /replication/scale`
+        """
         from ..api.replication.apply_replication_scale_plan import build
 
         return self._transport.execute(build(body=body))
 
     def cancel_replication(self, id: str) -> None:
-        """`POST /replication/replicate/{id}/cancel`"""
+        """Stop a replica movement.
+
+        `POST /replication/replicate/{id}/cancel`
+        """
         from ..api.replication.cancel_replication import build
 
         return self._transport.execute(build(id))
 
     def delete_all_replications(self) -> None:
-        """`DELETE /replication/replicate`"""
+        """Cancel and remove all replica movements.
+
+        `DELETE /replication/replicate`
+        """
         from ..api.replication.delete_all_replications import build
 
         return self._transport.execute(build())
 
     def delete_replication(self, id: str) -> None:
-        """`DELETE /replication/replicate/{id}`"""
+        """Cancel and remove a replica movement.
+
+        `DELETE /replication/replicate/{id}`
+        """
         from ..api.replication.delete_replication import build
 
         return self._transport.execute(build(id))
@@ -55,7 +67,10 @@ class ReplicationApi:
     def force_delete_replications(
         self, *, body: ReplicationReplicateForceDeleteRequest | Mapping[str, Any] | None = None
     ) -> ReplicationReplicateForceDeleteResponse:
-        """`POST /replication/replicate/force-delete`"""
+        """Remove replica movements without cleaning up after them.
+
+        `POST /replication/replicate/force-delete`
+        """
         from ..api.replication.force_delete_replications import build
 
         return self._transport.execute(build(body=body))
@@ -63,13 +78,19 @@ class ReplicationApi:
     def get_collection_sharding_state(
         self, *, collection: str | None = None, shard: str | None = None
     ) -> ReplicationShardingStateResponse:
-        """`GET /replication/sharding-state`"""
+        """Return the nodes that hold each shard of a class.
+
+        `GET /replication/sharding-state`
+        """
         from ..api.replication.get_collection_sharding_state import build
 
         return self._transport.execute(build(collection=collection, shard=shard))
 
     def get_replication_scale_plan(self, *, collection: str, replication_factor: int) -> ReplicationScalePlan:
-        """`GET /replication/scale`"""
+        """Return a plan that changes the replication factor of a class.
+
+        `GET /replication/scale`
+        """
         from ..api.replication.get_replication_scale_plan import build
 
         return self._transport.execute(build(collection=collection, replication_factor=replication_factor))
@@ -82,7 +103,10 @@ class ReplicationApi:
         shard: str | None = None,
         target_node: str | None = None,
     ) -> list[ReplicationReplicateDetailsReplicaResponse]:
-        """`GET /replication/replicate/list`"""
+        """Return the replica movements.
+
+        `GET /replication/replicate/list`
+        """
         from ..api.replication.list_replication import build
 
         return self._transport.execute(
@@ -92,7 +116,10 @@ class ReplicationApi:
     def replicate(
         self, *, body: ReplicationReplicateReplicaRequest | Mapping[str, Any]
     ) -> ReplicationReplicateReplicaResponse:
-        """`POST /replication/replicate`"""
+        """Start to copy or move a shard replica to another node.
+
+        `POST /replication/replicate`
+        """
         from ..api.replication.replicate import build
 
         return self._transport.execute(build(body=body))
@@ -100,7 +127,10 @@ class ReplicationApi:
     def replication_details(
         self, id: str, *, include_history: bool | None = None
     ) -> ReplicationReplicateDetailsReplicaResponse:
-        """`GET /replication/replicate/{id}`"""
+        """Return the status of a replica movement.
+
+        `GET /replication/replicate/{id}`
+        """
         from ..api.replication.replication_details import build
 
         return self._transport.execute(build(id, include_history=include_history))

@@ -21,7 +21,10 @@ class SearchApi:
         self._transport = transport
 
     def near_text(self, collection: str, *, body: SearchNearTextRequest | Mapping[str, Any]) -> SearchResponse:
-        """`POST /search/{collection}/near-text`"""
+        """Search a class by meaning.
+
+        `POST /search/{collection}/near-text`
+        """
         from ..api.search.search_near_text import build
 
         return self._transport.execute(build(collection, body=body))

@@ -21,7 +21,10 @@ class TokenizeApi:
         self._transport = transport
 
     def tokenize(self, *, body: TokenizeRequest | Mapping[str, Any]) -> TokenizeResponse:
-        """`POST /tokenize`"""
+        """Split a string into tokens.
+
+        `POST /tokenize`
+        """
         from ..api.tokenize.tokenize import build
 
         return self._transport.execute(build(body=body))

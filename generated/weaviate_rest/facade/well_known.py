@@ -18,19 +18,28 @@ class WellKnownApi:
         self._transport = transport
 
     def liveness(self) -> None:
-        """`GET /.well-known/live`"""
+        """Check that the server process responds.
+
+        `GET /.well-known/live`
+        """
         from ..api.well_known.weaviate_wellknown_liveness import build
 
         return self._transport.execute(build())
 
     def openid_configuration(self) -> WellKnownOpenidConfigurationResponse200:
-        """`GET /.well-known/openid-configuration`"""
+        """Return the identity provider and client id for OIDC authentication.
+
+        `GET /.well-known/openid-configuration`
+        """
         from ..api.well_known.well_known_openid_configuration import build
 
         return self._transport.execute(build())
 
     def readiness(self) -> None:
-        """`GET /.well-known/ready`"""
+        """Check that the server can take requests.
+
+        `GET /.well-known/ready`
+        """
         from ..api.well_known.weaviate_wellknown_readiness import build
 
         return self._transport.execute(build())

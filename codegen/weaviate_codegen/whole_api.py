@@ -1,0 +1,177 @@
+"""`weaviate-codegen all`: REST operations, query types and messages of one server, as one package."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING, Any
+
+from weaviate_codegen import messages
+from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.graphql import document, package
+from weaviate_codegen.graphql.document import shipped_folder, version_numbers
+from weaviate_codegen.graphql.from_messages import all_documents, descriptions_in, with_messages, without
+from weaviate_codegen.graphql.history import document_at
+from weaviate_codegen.messages import Description
+from weaviate_codegen.official_client import is_official_client
+from weaviate_codegen.output import header
+from weaviate_codegen.rest import generate as rest
+from weaviate_codegen.rest import openapi
+from weaviate_codegen.source import endpoint
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+    from pathlib import Path
+
+    from weaviate_codegen.graphql.document import Document
+    from weaviate_codegen.output import Files
+    from weaviate_codegen.source import Access
+
+
+@dataclass(frozen=True, slots=True)
+class WholeApi:
+    """The descriptions of a server, and `notes` for the user on where they come from.
+
+    `served` is the OpenAPI document as the server has it. `known` are the installed query types, `lost` the paths in
+    them that the message definitions lack. The last of `messages` is the server's.
+    """
+
+    version: str
+    rest: Mapping[str, Any]
+    served: Mapping[str, Any]
+    queries: Document
+    known: Sequence[Document]
+    lost: frozenset[str]
+    messages: Sequence[Description]
+    notes: Sequence[str]
+
+
+def describe(url: str, access: Access, proto: Path | None) -> WholeApi:
+    """Ask a server for its descriptions. It has none of its messages: they come from `proto`, or are the installed."""
+    normalized, served = openapi.load_both(endpoint(url, openapi.SWAGGER), access, strict=False)
+    version = ".".join([*re.findall(r"\d+", normalized["info"]["version"].partition("-")[0]), "0"][:3])
+    folder = shipped_folder()
+    known, installed = all_documents(folder), descriptions_in(folder)
+    queries, note = _query_types(url, access, known)
+    notes, lost = [note], set[str]()
+    history = [each for each in installed if version_numbers(each.version) <= version_numbers(version)]
+    if not history:
+        notes.append(f"Messages: the installed definitions. Servers before {installed[0].version} get no messages.")
+    elif proto is None:
+        notes.append(_WITHOUT_PROTO.format(installed=history[-1].version, version=version))
+    else:
+        given = _given_messages(proto, version, history[-1])
+        notes += _notes_on(proto, given, history[-1], version)
+        queries, lost = with_messages(queries, given, folder)
+        history = [*(_within(each, given) for each in history), given]
+    return WholeApi(version, normalized, served, queries, known, frozenset(lost), history or installed[:1], notes)
+
+
+_WITHOUT_PROTO = """\
+Messages: the installed definitions of Weaviate {installed}, because servers do not publish theirs.
+For newer search fields, add --proto with one of these:
+  the folder grpc/proto of https://github.com/weaviate/weaviate/tree/v{version}
+  a wheel of the official client: pip download --no-deps weaviate-client"""
+
+
+def _query_types(url: str, access: Access, known: Sequence[Document]) -> tuple[Document, str]:
+    """Return the query types, also those that the server's classes and modules don't use today, and their origin."""
+    try:
+        found = document.fetch(url, access)
+    except document.NoIntrospectionError as error:
+        nearest = document_at(error.version, known)
+        note = f"Queries: the installed description of Weaviate {nearest.version}, because {error.message}."
+        return replace(nearest, version=error.version), note
+    facts = document_at(found.version, known).facts | found.facts
+    return replace(found, facts=facts), "Queries: the server's GraphQL schema."
+
+
+def _given_messages(proto: Path, version: str, installed: Description) -> Description:
+    """Return the definitions of `--proto`, with those installed fields that the client must still know.
+
+    A server's source says what requests may have. The official client may be older than the server, so it only adds.
+    Replies keep their fields, which then read as empty.
+    """
+    # Patch releases share a package: neither the client nor `--check` tells them apart.
+    first = max(f"{version.rpartition('.')[0]}.0", installed.version, key=version_numbers)
+    facts = messages.compile_files(proto, first).facts
+    if "Search" not in facts:
+        raise CodegenError("these message definitions have no method Search: are they Weaviate's?", proto)
+    taken = {_number(*item) for item in facts.items()}
+    free = {place: fact for place, fact in installed.facts.items() if _number(place, fact) not in taken}
+    if not is_official_client(proto):
+        replies = _types_in_replies(installed)
+        free = {place: fact for place, fact in free.items() if place.partition(".")[0] in replies}
+    return Description(first, {**free, **facts})
+
+
+def _number(place: str, fact: str) -> tuple[str, str]:
+    return place.partition(".")[0], fact.partition(" ")[0]
+
+
+def _types_in_replies(description: Description) -> set[str]:
+    found: set[str] = set()
+    more = {"AggregateReply", "BatchObjectsReply", "SearchReply"}
+    while more:
+        found |= more
+        facts = (fact for place, fact in description.facts.items() if place.partition(".")[0] in more)
+        more = set(re.findall(r"\b[A-Z]\w*", " ".join(facts))) - found
+    return found
+
+
+def _within(older: Description, given: Description) -> Description:
+    return Description(older.version, {place: fact for place, fact in older.facts.items() if place in given.facts})
+
+
+def _notes_on(proto: Path, given: Description, installed: Description, version: str) -> Iterator[str]:
+    yield f"Messages: the definitions in {proto}."
+    if given.facts.keys() <= installed.facts.keys():
+        return
+    if version == installed.version:
+        yield f"They are ahead of the server: Weaviate {version} ignores the new fields without an error."
+    elif is_official_client(proto):
+        yield "They may be ahead of the server, which ignores fields that it does not know without an error."
+
+
+def generate(api: WholeApi, like: Path | None = None) -> Files:
+    """Return the files of the package. `like` is a package to compare with: snapshots that it lacks are left out."""
+    known = api.known if like is None else package.known_to(like / "graphql", api.known)
+    parts = {
+        "rest": rest.generate(api.rest, api.served, shares_unset=True),
+        "graphql": package.generate([without(api.queries, api.lost)], [without(each, api.lost) for each in known]),
+        "messages": messages.generate(api.messages),
+    }
+    start = header("all").encode()
+    return {"__init__.py": start + _INIT.encode(), "py.typed": b""} | {
+        f"{part}/{name}": start + content.removeprefix(header(part).encode())
+        for part, files in parts.items()
+        for name, content in files.items()
+        if name != "py.typed"
+    }
+
+
+_INIT = '''"""The APIs of one Weaviate server. Pass this package to a client: `Client(url, api=my_api)`.
+
+`rest.models` has the models of `client.rest`, and `graphql.types` the types of the arguments of queries.
+"""
+
+from typing import TYPE_CHECKING
+
+from . import graphql, messages, rest
+
+__all__ = ["AsyncRestApi", "RestApi", "graphql", "messages", "rest"]
+
+if TYPE_CHECKING:
+    import weaviate_rest
+
+    # The second base class lets a client with this package pass wherever a plain client is expected.
+
+    class RestApi(rest.RestApi, weaviate_rest.RestApi):  # type: ignore  # pyright: ignore
+        """All operations of the server, by tag."""
+
+    class AsyncRestApi(rest.AsyncRestApi, weaviate_rest.AsyncRestApi):  # type: ignore  # pyright: ignore
+        """All operations of the server, by tag, for asyncio."""
+
+else:
+    from .rest import AsyncRestApi, RestApi
+'''
