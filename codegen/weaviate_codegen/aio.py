@@ -36,7 +36,11 @@ MODULES = {
 
 _WAITING = {
     *(f"self._connection.{name}" for name in ("close", "drive", "get_meta", "run", "send")),
-    *(f"self._engine.{name}" for name in ("flush", "send_all", "stop", "wait_for_room")),
+    *(
+        f"{engine}.{name}"
+        for engine in ("engine", "self._engine")
+        for name in ("flush", "send_all", "stop", "wait_for_room")
+    ),
     "import_objects",
     "json_object",
 }

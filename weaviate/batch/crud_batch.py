@@ -2,14 +2,13 @@
 
 from __future__ import annotations
 
-import threading
-import warnings
-from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self, TypeAlias, Unpack, overload
 
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid
 from weaviate.batch import maintenance
-from weaviate.batch.item_encoding import encode_object, encode_reference
+from weaviate.batch.blocks import Block, Blocks, calling_frame, only_for_block
+from weaviate.batch.failures import read, report_failures
+from weaviate.batch.item_encoding import content_keys, encode_object, encode_reference, without_uuid
 from weaviate.batch.maintenance import Shard
 from weaviate.batch.settings import (
     DEFAULT_BATCH_SIZE,
@@ -21,7 +20,6 @@ from weaviate.batch.settings import (
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.data.objects import class_and_properties, mark_stored, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.exceptions import BatchError
 from weaviate.files.identity import random_uuid
 from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
@@ -50,7 +48,7 @@ _NOT_ADDED = f"{_SEE_FAILED} The item of this call was not added. It is listed t
 
 
 class Batch:
-    """Sends objects and references in batches. Threads and tasks can share it.
+    """Sends objects and references in batches. Threads and tasks can share it, each with its own `with` block.
 
     Every item is stored, or reported with the reason: in `failed_objects` and `failed_references`, by a warning at the
     end of the `with` block, or by a `BatchError` if `raise_on_error` is set.
@@ -64,20 +62,18 @@ class Batch:
     0
     """
 
+    __slots__ = ("__dict__", "__weakref__", "_block")
+
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
-        self._engine = ThreadEngine(connection, BatchSettings(self._default_creation_time()))
+        self._blocks = Blocks(ThreadEngine(connection, BatchSettings(self._default_creation_time())))
+        self._block: Block | None = None
         self._shards: dict[Shard, None] = {}
         self._last_shard: tuple[str, str | None] = ("", None)
-        self._blocks: list[int] = []
-        self._blocks_lock = threading.Lock()
-        self._last_warned = 0
 
-    def __del__(self) -> None:
-        """Log how many items are lost with the batch. At the end of the program they are sent before."""
-        engine: ThreadEngine | None = getattr(self, "_engine", None)
-        if engine is not None:
-            engine.abandon()
+    @property
+    def _engine(self) -> ThreadEngine:
+        return self._blocks.engine(self._block)
 
     def configure(
         self,
@@ -122,11 +118,12 @@ class Batch:
             raise_on_error=raise_on_error,
             max_bytes=max_bytes,
         )
-        if num_workers != self._engine.settings.num_workers:
+        if self._blocks.configurable(self._block) and num_workers != self._engine.settings.num_workers:
             self.flush()
             self.shutdown()
             self.start()
-        self._engine.configure(settings)
+        if engine := self._blocks.configure(settings, self._block):
+            engine.send_full()
         return self
 
     if TYPE_CHECKING:
@@ -135,7 +132,8 @@ class Batch:
 
         def __call__(self, *args: Any, **kwargs: Any) -> Self:
             """Call `configure`, also if a subclass or a program has replaced it."""
-            return self.configure(*args, **kwargs)
+            with only_for_block():
+                return self.configure(*args, **kwargs)
 
     @overload
     def add_data_object(
@@ -167,20 +165,29 @@ class Batch:
 
         `vector` is a vector, or a dict of named vectors. An object that can't be sent raises at once, and later changes
         to `data_object` have no effect. If an earlier request or callback failed, its error is raised instead of adding
-        the object, which is then in `failed_objects` until you add it again with the same `uuid`.
+        the object, which is then in `failed_objects` until you add it again.
         """
-        self._engine.wait_for_room()
+        blocks = self._blocks
+        engine = blocks.engine_for_adding(self._block)
+        engine.wait_for_room()
         identity = random_uuid() if uuid is None else get_valid_uuid(uuid)
         name, properties = class_and_properties(data_object, class_name, tenant)
-        payload, plain = encode_object(properties, name, identity, vector, tenant, as_message=self._engine.as_message)
-        if self._engine.errors:
-            self._raise_instead_of_adding("object", name, identity, tenant, payload)
+        payload, plain = encode_object(properties, name, identity, vector, tenant, as_message=engine.as_message)
+        if blocks.have_overlapped and uuid is not None:
+            self._flush_others(blocks.sending([identity], tenant, self._block))
+        if engine.queue.refused:
+            engine.queue.withdraw(without_uuid(payload, identity) if uuid is None else (name, tenant, identity))
+        if engine.errors:
+            keys = content_keys(properties, name, identity, vector, tenant) if uuid is None else ()
+            self._refuse(engine, "object", name, identity, tenant, payload, (name, tenant, identity), *keys)
         if self._last_shard != (name, tenant):
             self._last_shard = (name, tenant)
             self._shards[Shard(name, tenant)] = None
-        self._engine.queue.add("object", name, identity, tenant, payload, None, plain)
+        engine.queue.add("object", name, identity, tenant, payload, None, plain)
+        if blocks.have_overlapped:
+            blocks.added(engine, self._block)
         mark_stored(data_object, identity)
-        self._engine.send_full()
+        engine.send_full()
         return identity
 
     def add_reference(
@@ -197,18 +204,25 @@ class Batch:
         If an earlier request or callback failed, its error is raised instead of adding the reference, which is then in
         `failed_references` until you add it again.
         """
-        self._engine.wait_for_room()
+        blocks = self._blocks
+        engine = blocks.engine_for_adding(self._block)
+        engine.wait_for_room()
         source, _ = uuid_and_class(from_object_uuid, from_object_class_name, tenant)
         name = class_name_of(from_object_class_name)
         to_uuid, to_class = uuid_and_class(to_object_uuid, to_object_class_name, tenant)
         target = (optional_class(to_class, "to_object_class_name"), to_uuid)
-        payload = encode_reference(
-            source, name, reference_name(from_property_name), target, tenant, as_message=self._engine.as_message
-        )
-        if self._engine.errors:
-            self._raise_instead_of_adding("reference", name, source, tenant, payload)
-        self._engine.queue.add("reference", name, source, tenant, payload, target)
-        self._engine.send_full()
+        key = (source, name, reference_name(from_property_name), target, tenant)
+        payload = encode_reference(*key, as_message=engine.as_message)
+        if blocks.have_overlapped:
+            self._flush_others(blocks.sending([source, to_uuid], tenant, self._block))
+        if engine.queue.refused:
+            engine.queue.withdraw(key)
+        if engine.errors:
+            self._refuse(engine, "reference", name, source, tenant, payload, key)
+        engine.queue.add("reference", name, source, tenant, payload, target)
+        if blocks.have_overlapped:
+            blocks.added(engine, self._block)
+        engine.send_full()
 
     def import_objects(
         self,
@@ -243,7 +257,7 @@ class Batch:
         """
         from weaviate.batch.bulk import BulkImport, import_objects
 
-        name, engine = class_name_of(class_name), ThreadEngine(self._connection, self._engine.settings)
+        name, engine = class_name_of(class_name), self._engine.with_settings(self.settings)
         self._shards[Shard(name, tenant)] = None
         return import_objects(engine, BulkImport(engine, objects, name, uuid, vector, tenant, progress, total, options))
 
@@ -315,9 +329,19 @@ class Batch:
         Returns None if nothing is left. If `timeout` seconds were not enough, returns the number of items that are
         still queued. Errors of requests are raised after everything was tried.
         """
-        left = self._engine.flush(None if timeout is None else self._connection.clock() + timeout)
-        self._raise_errors()
+        engine, until = self._engine, None if timeout is None else self._connection.clock() + timeout
+        left = self._flush_others(self._blocks.unowned(self._block), until)
+        left += engine.flush(until)
+        self._raise_errors(engine)
         return left or None
+
+    def _flush_others(self, engines: Sequence[ThreadEngine], until: float | None = None) -> int:
+        """Send the items of other blocks, which keep their errors. Return the number of items that are left."""
+        left = 0
+        for engine in engines:
+            engine.start()
+            left += engine.flush(until)
+        return 0 if until is None else left
 
     def start(self) -> Self:
         """Allow requests again after `shutdown`. A `with` block calls this."""
@@ -329,74 +353,69 @@ class Batch:
         self._engine.stop(None if timeout is None else self._connection.clock() + timeout)
 
     def __enter__(self) -> Self:
-        with self._blocks_lock:
-            if not self._blocks:
-                self._engine.forget_finished()
-            self._blocks.append(self._engine.queue.last_failure)
-        return self.start()
+        block = self._blocks.enter(calling_frame(), self._block)
+        if not self._blocks.have_overlapped:
+            return self.start()
+        bound = object.__new__(type(self))  # threads that get it add to this block, whichever others are open
+        bound.__dict__, bound._block = self.__dict__, block
+        return bound.start()
 
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, traceback: TracebackType | None
     ) -> None:
+        block, settings = self._blocks.resume(calling_frame(), self._block), self._engine.settings
+        try:
+            self._finish(error, is_outermost=len(block.levels) == 1)
+        finally:
+            own, unowned = self._blocks.leave(block)
+        if error is None:
+            report_failures(own, unowned, settings)
+
+    def _finish(self, error: BaseException | None, *, is_outermost: bool) -> None:
         try:
             if error is None:
                 self.flush()
             else:
-                self._flush_after(error)
+                self._flush_after(error, is_outermost=is_outermost)
         except BaseException as interruption:
             if not isinstance(interruption, Exception):
-                self._flush_after(interruption)
+                self._flush_after(interruption, is_outermost=is_outermost)
             raise
         finally:
-            last_failure = self._blocks.pop()
-            if not self._blocks:
+            if is_outermost:
                 self.shutdown(timeout=0)  # does not wait, because other threads may use the batch
-        if error is None:
-            self._report_failures(last_failure)
 
-    def _flush_after(self, error: BaseException) -> None:
+    def _flush_after(self, error: BaseException, *, is_outermost: bool) -> None:
         """Send what is left for a limited time, and mark the rest as failed. The error of the block is raised."""
         try:
             self.flush(timeout=self._engine.seconds_after(error))
         except Exception:  # noqa: BLE001 - the items are reported
             self._engine.drop_request_errors()
-        if len(self._blocks) == 1:
+        if is_outermost:
             self._engine.queue.give_up(f"the `with` block ended with {type(error).__name__}")
-
-    def _report_failures(self, after: int) -> None:
-        """Raise or warn of failures with higher numbers than `after`."""
-        queue, settings = self._engine.queue, self._engine.settings
-        if settings.raise_on_error and (failed := queue.read_failed(after=after)):
-            raise BatchError(failed)
-        unread = queue.number_unread(max(after, self._last_warned))
-        if unread and not settings.has_own_callback:
-            self._last_warned = queue.last_failure
-            warnings.warn(
-                f"{unread} item(s) of the batch were not stored: see batch.failed_objects and batch.failed_references",
-                stacklevel=3,
-            )
 
     @property
     def failed_objects(self) -> list[FailedItem]:
         """The objects that were not stored, or may not have been.
 
+        In and after a `with` block, these are the objects of this thread or task. Elsewhere, they are those of all.
         The next outermost `with` block forgets those that you have read here, or in a `BatchError`.
         """
-        return self._engine.queue.read_failed("object")
+        return read(self._blocks.results(self._block).failures(), "object")
 
     @property
     def failed_references(self) -> list[FailedItem]:
         """The references that were not stored, or may not have been. See `failed_objects`."""
-        return self._engine.queue.read_failed("reference")
+        return read(self._blocks.results(self._block).failures(), "reference")
 
     @property
     def number_errors(self) -> int:
         """The number of failed objects and references. Counts as reading them, see `failed_objects`."""
-        return self._engine.queue.read_number_failed()
+        return self._blocks.results(self._block).read_number()
 
     def snapshot(self) -> BatchSnapshot:
         """Return how many items were added, stored, failed and so on since the outermost `with` block began."""
-        return self._engine.queue.snapshot()
+        return self._blocks.results(self._block).counts()
 
     def num_objects(self) -> int:
         """Return the number of objects in the queue."""
@@ -438,66 +457,69 @@ class Batch:
     @property
     def settings(self) -> BatchSettings:
         """All arguments of `configure`."""
-        return self._engine.settings
+        return self._blocks.settings(self._block)
 
     @property
     def batch_size(self) -> int | None:
         """The number of items in a request, or None if requests are sent by hand. Can be set, as can what follows."""
-        return self._engine.settings.batch_size
+        return self.settings.batch_size
 
     @batch_size.setter
     def batch_size(self, value: int | None) -> None:
-        self._engine.configure(
-            replace(self._engine.settings, batch_size=value, dynamic=self.dynamic and value is not None)
-        )
+        self._resize(value, dynamic=self.dynamic and value is not None)
 
     @property
     def dynamic(self) -> bool:
         """True if the number of items in a request adapts to the server. Has no effect if requests are sent by hand."""
-        return self._engine.settings.dynamic
+        return self.settings.dynamic
 
     @dynamic.setter
     def dynamic(self, value: bool) -> None:
         if self.batch_size is not None:
-            self._engine.configure(replace(self._engine.settings, dynamic=value))
+            self._resize(self.batch_size, dynamic=value)
+
+    def _resize(self, batch_size: int | None, *, dynamic: bool) -> None:
+        engine = self._blocks.change(self._block, batch_size=batch_size, dynamic=dynamic)
+        engine.use(engine.settings)
+        engine.send_full()
 
     @property
     def creation_time(self) -> float:
         """The seconds that a dynamic request may take."""
-        return self._engine.settings.creation_time
+        return self.settings.creation_time
 
     @creation_time.setter
     def creation_time(self, value: float) -> None:
-        self._engine.settings = replace(self._engine.settings, creation_time=value)
+        self._blocks.change(self._block, creation_time=value)
         self._engine.sizer.rescale(value)
         self._engine.send_full()
 
     @property
     def timeout_retries(self) -> int:
         """The number of retries after a timeout."""
-        return self._engine.settings.timeout_retries
+        return self.settings.timeout_retries
 
     @timeout_retries.setter
     def timeout_retries(self, value: int) -> None:
-        self._engine.settings = replace(self._engine.settings, timeout_retries=value)
+        self._blocks.change(self._block, timeout_retries=value)
 
     @property
     def connection_error_retries(self) -> int:
         """The number of retries after a connection error or a transient status."""
-        return self._engine.settings.connection_error_retries
+        return self.settings.connection_error_retries
 
     @connection_error_retries.setter
     def connection_error_retries(self, value: int) -> None:
-        self._engine.settings = replace(self._engine.settings, connection_error_retries=value)
+        self._blocks.change(self._block, connection_error_retries=value)
 
     @property
     def consistency_level(self) -> str | None:
         """The consistency level of all requests."""
-        return self._engine.settings.consistency_level
+        return self.settings.consistency_level
 
     @consistency_level.setter
     def consistency_level(self, value: ConsistencyLevel | str | None) -> None:
-        self._engine.settings = replace(self._engine.settings, consistency_level=consistency_value(value))
+        self._blocks.change(self._block, consistency_level=consistency_value(value))
 
     @property
     def recommended_num_objects(self) -> int | None:
@@ -512,19 +534,19 @@ class Batch:
     def _default_creation_time(self) -> float:
         return min(self._connection.timeouts.read / 10, 2.0)
 
-    def _raise_instead_of_adding(
-        self, kind: Kind, class_name: str, uuid: str, tenant: str | None, payload: bytes
+    def _refuse(
+        self, engine: ThreadEngine, kind: Kind, name: str, uuid: str, tenant: str | None, payload: bytes, *keys: object
     ) -> None:
         """Raise earlier errors, and count the item as failed. Does nothing if a `BatchError` will report them."""
         try:
-            self._raise_errors(_NOT_ADDED)
+            self._raise_errors(engine, _NOT_ADDED)
         except Exception as error:
             reason = f"not sent, because the call that added it raised an earlier error ({type(error).__name__})"
-            self._engine.queue.refuse(kind, class_name, uuid, tenant, payload, reason)
+            engine.queue.refuse(kind, name, uuid, tenant, payload, reason, *keys)
             raise
 
-    def _raise_errors(self, hint: str = _SEE_FAILED) -> None:
+    def _raise_errors(self, engine: ThreadEngine, hint: str = _SEE_FAILED) -> None:
         """Raise errors of earlier requests, unless a `BatchError` at the end of the block reports their items."""
-        if self._blocks and self._engine.settings.raise_on_error:
-            self._engine.drop_request_errors()
-        self._engine.raise_errors(hint)
+        if engine.errors and engine.settings.raise_on_error and self._blocks.is_in_block(engine):
+            engine.drop_request_errors()
+        engine.raise_errors(hint)

@@ -224,7 +224,9 @@ class Delivery:
         for item, _, reason in final:
             if reason is not None:
                 item.doubtful = item.doubtful or _AFTER_STORING.search(reason) is not None
-                self._queue.mark_failed([item], reason, response.status_code)
+                self._queue.mark_failed(
+                    [item], reason, response.status_code, called_back=self._settings.has_own_callback
+                )
         if answers:
             self._retries.refund(1)
             self._result.by_item |= {item.sequence: result for item, result, _ in answers}

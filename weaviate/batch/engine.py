@@ -12,8 +12,9 @@ import sys
 import time
 import weakref
 from contextlib import contextmanager
+from contextvars import ContextVar
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Self
 
 from weaviate.batch.delivery import NO_RETRIES, Delivery, Result, extend_message
 from weaviate.batch.queue import Item, ItemQueue, State
@@ -26,6 +27,7 @@ from weaviate.warnings import Warnings
 if TYPE_CHECKING:
     from collections.abc import Callable, Generator, Sequence
 
+    from weaviate.batch.failures import Report
     from weaviate.batch.settings import BatchSettings
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Steps
@@ -42,6 +44,9 @@ INTERRUPT_SECONDS = 1.5
 
 MAX_PRINTED = 10
 """The number of failures that the default callback prints for each outermost `with` block."""
+
+calling_back: ContextVar[Engine | None] = ContextVar("weaviate_batch_callback", default=None)
+"""The engine whose callback is running. What the callback does with the batch belongs to the same block."""
 
 _LOG = logging.getLogger("weaviate")
 _engines: weakref.WeakSet[Engine] = weakref.WeakSet()
@@ -60,22 +65,23 @@ class Engine:
         """Start with an empty queue, as a forked child does. Its parent sends what was queued."""
         self.queue = ItemQueue()
         self.errors: list[Exception] = []
+        self.last_reported = 0
         self._flushing = 0
         self._printed = 0
         self._stopped = False
         self._next_poll: float | None = self.connection.clock() + POLL_SECONDS
-        self._use(self.settings)
+        self.use(self.settings)
 
-    def configure(self, settings: BatchSettings) -> None:
-        """Change all settings, and send what is full now. Sizes and the retry budget start anew."""
-        self._use(settings)
-        self.send_full()
+    def with_settings(self, settings: BatchSettings) -> Self:
+        """Return another engine of the same batch, with an empty queue."""
+        return type(self)(self.connection, settings)
 
     def send_full(self) -> None:
         """Send full requests. Errors go to `errors`."""
         raise NotImplementedError
 
-    def _use(self, settings: BatchSettings) -> None:
+    def use(self, settings: BatchSettings) -> None:
+        """Change all settings. Sizes and the retry budget start anew."""
         self.settings = settings
         self.sizer = Sizer(settings)
         self.retries = self.connection.retry_policy
@@ -90,10 +96,10 @@ class Engine:
         is_quiet = not self.settings.has_own_callback and self.settings.batch_size is not None
         return is_quiet and self.connection.apis.has_messages
 
-    def forget_finished(self) -> None:
-        """Start to count and print failures anew."""
-        self.queue.forget_finished()
+    def forget_finished(self) -> Report:
+        """Start to count and print failures anew, and return what is forgotten."""
         self._printed = 0
+        return self.queue.forget_finished()
 
     def start(self) -> None:
         """Allow requests again after the engine was stopped."""
@@ -217,6 +223,15 @@ class Engine:
             self._next_poll = None
         else:
             self.sizer.busy(seconds)
+
+    @contextmanager
+    def _calling_back(self) -> Generator[None]:
+        before = calling_back.get()
+        calling_back.set(self)
+        try:
+            yield
+        finally:
+            calling_back.set(before)
 
     def _call_back(self, results: list[Any]) -> object:
         """Call the callback with the results of a request. The next call of the user raises its errors."""

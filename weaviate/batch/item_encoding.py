@@ -63,6 +63,19 @@ def encode_object(
     return b"".join(parts), is_plain
 
 
+def without_uuid(payload: bytes, uuid: str) -> bytes:
+    """Return what two encodings of one object have in common if each got a random uuid."""
+    return payload.replace(uuid.encode(), b"")
+
+
+def content_keys(
+    properties: Mapping[str, Any], class_name: str, uuid: str, vector: VectorInput | None, tenant: str | None
+) -> list[bytes]:
+    """Return `without_uuid` of an object for both APIs: the batch may change the API before it is added again."""
+    forms = (encode_object(properties, class_name, uuid, vector, tenant, as_message=each) for each in (False, True))
+    return [without_uuid(payload, uuid) for payload, _ in forms]
+
+
 def _object_message(values: bytes, class_name: str, uuid: str, vectors: list[bytes], tenant: str | None) -> bytes:
     start, before_properties, before_values = _object_frame(class_name, tenant)
     content = encode_struct(orjson.loads(values))

@@ -4,10 +4,12 @@ from __future__ import annotations
 
 import threading
 from collections import deque
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum
+from itertools import takewhile
 from typing import TYPE_CHECKING
 
+from weaviate.batch.failures import Failure, Report
 from weaviate.batch.item_encoding import item_of
 from weaviate.batch.results import BatchSnapshot, FailedItem
 
@@ -17,10 +19,6 @@ if TYPE_CHECKING:
     from weaviate.batch.results import Kind
     from weaviate.batch.sizing import Sizer
     from weaviate.types import JsonObject
-
-
-MAX_UNREAD = 10_000
-"""The number of failures that are kept for a program that did not read them before the next `with` block."""
 
 
 class State(Enum):
@@ -102,17 +100,17 @@ class ItemQueue:
         self._unfinished: dict[int, Item] = {}
         self._chunks: dict[int, Sequence[Item]] = {}
         self._objects_sent: dict[str, Item] = {}
+        self._by_uuid: dict[tuple[str, str | None], int] = {}
+        self._last_indexed = 0
         self.is_abandoned = False
         self._start = 0
         self._older_indexes: dict[int, int] = {}
         self._stored = 0
         self._unknown = 0
-        self._failed: dict[int, FailedItem] = {}
-        self._number_older = 0
+        self._failed: dict[int, Failure] = {}
         self.last_failure = 0
         self._last_read = 0
-        self._read: set[int] = set()
-        self._refused: dict[object, int] = {}
+        self.refused: dict[object, Failure] = {}
         self._failed_uuids: dict[str, set[str]] = {}
 
     def add(
@@ -127,8 +125,6 @@ class ItemQueue:
     ) -> None:
         """Add an item."""
         with self._lock:
-            if self._refused:
-                self._failed.pop(self._refused.pop(_identity(kind, class_name, uuid, tenant, payload), 0), None)
             self.last_sequence += 1
             item = Item(self.last_sequence, kind, class_name, uuid, tenant, payload, target, plain)
             size = len(payload)
@@ -151,22 +147,59 @@ class ItemQueue:
             self._unfinished |= by_sequence
             self._waiting["object"] += items
 
-    def add_failed(self, item: FailedItem) -> int:
+    def add_failed(self, item: FailedItem, keys: tuple[object, ...] = ()) -> int:
         """Count an item that can't be sent as added and failed. Return the number of the failure."""
+        failure = Failure(item, keys)
         with self._lock:
             self.last_failure += 1
             self.last_sequence += 1
-            self._failed |= {self.last_failure: item}
+            self._failed |= {self.last_failure: failure}
             return self.last_failure
 
-    def refuse(self, kind: Kind, class_name: str, uuid: str, tenant: str | None, payload: bytes, reason: str) -> None:
-        """Count an item as failed that is not added, until the same item is added."""
+    def refuse(
+        self, kind: Kind, class_name: str, uuid: str, tenant: str | None, payload: bytes, reason: str, *keys: object
+    ) -> None:
+        """Count an item as failed that is not added, until `withdraw` is called with one of its keys."""
         with self._lock:
             index = self.last_sequence - self._start
             failed = FailedItem(kind, class_name, uuid, tenant, payload, reason, None, 0, stored=False, index=index)
-            self._refused[_identity(kind, class_name, uuid, tenant, payload)] = self.add_failed(failed)
+            self.expect_again([self._failed[self.add_failed(failed, keys)]])
             if kind == "object":
                 self._failed_uuids.setdefault(uuid, set()).add(class_name)
+
+    def expect_again(self, failures: Iterable[Failure]) -> None:
+        """Let `withdraw` find the refused items among these failures."""
+        with self._lock:
+            self.refused |= {key: failure for failure in failures for key in failure.keys}
+
+    def withdraw(self, key: object) -> None:
+        """Stop counting an item as failed that was refused, because it is added again."""
+        with self._lock:
+            if failure := self.refused.get(key):
+                failure.is_withdrawn = True
+                self._failed.pop(next((n for n, each in reversed(self._failed.items()) if each is failure), 0), None)
+                for each_key in failure.keys:
+                    self.refused.pop(each_key, None)
+
+    @property
+    def is_empty(self) -> bool:
+        """True if every item has a result."""
+        return not self._unfinished
+
+    def has_object(self, uuid: str, tenant: str | None) -> bool:
+        """Return True if an object is waiting or being sent. The index is built on demand: few programs need it."""
+        if self._last_indexed != self.last_sequence:
+            with self._lock:
+                if len(self._by_uuid) > 2 * len(self._unfinished):
+                    self._by_uuid, self._last_indexed = {}, 0
+                new = list(
+                    takewhile(lambda item: item.sequence > self._last_indexed, reversed(self._unfinished.values()))
+                )
+                self._by_uuid |= {
+                    (item.uuid, item.tenant): item.sequence for item in new[::-1] if item.kind == "object"
+                }
+                self._last_indexed = self.last_sequence
+        return self._by_uuid.get((uuid, tenant)) in self._unfinished
 
     def abandon(self) -> int:
         """Take nothing more from the queue, and return the number of items without a result. Needs no lock."""
@@ -274,33 +307,34 @@ class ItemQueue:
                 self._stored += 1
             self.changed.notify_all()
 
-    def mark_failed(self, items: Iterable[Item], reason: str, status: int | None = None) -> None:
+    def mark_failed(
+        self, items: Iterable[Item], reason: str, status: int | None = None, *, called_back: bool = False
+    ) -> None:
         """End items that were not stored. Those that may have been stored by an earlier request are unknown."""
         with self.changed:
             for item in items:
                 if item.state is State.SENT:
-                    self._fail(item, reason, status)
+                    self._fail(item, reason, status, called_back=called_back)
             self.changed.notify_all()
 
-    def _fail(self, item: Item, reason: str, status: int | None) -> None:
+    def _fail(self, item: Item, reason: str, status: int | None, *, called_back: bool = False) -> None:
         unknown = 1 if item.doubtful else 0
         state = State.UNKNOWN if unknown else State.FAILED
         stored = None if unknown else False
         number = self.last_failure + 1
-        failed = {
-            number: FailedItem(
-                kind=item.kind,
-                class_name=item.class_name,
-                uuid=item.uuid,
-                tenant=item.tenant,
-                payload=item.payload,
-                reason=reason,
-                status=status,
-                attempts=item.attempts,
-                stored=stored,
-                index=self._index(item.sequence),
-            )
-        }
+        failed_item = FailedItem(
+            kind=item.kind,
+            class_name=item.class_name,
+            uuid=item.uuid,
+            tenant=item.tenant,
+            payload=item.payload,
+            reason=reason,
+            status=status,
+            attempts=item.attempts,
+            stored=stored,
+            index=self._index(item.sequence),
+        )
+        failed = {number: Failure(failed_item, is_called_back=called_back)}
         if not unknown and item.kind == "object":
             self._failed_uuids.setdefault(item.uuid, set()).add(item.class_name)
         item.reason = reason
@@ -367,18 +401,18 @@ class ItemQueue:
             self.changed.notify_all()
         return len(items)
 
-    def forget_finished(self) -> None:
-        """Start to count anew. Items without a result stay, and so do failures that the program has not read."""
+    def forget_finished(self) -> Report:
+        """Start to count anew, and return what is forgotten. Items without a result stay."""
         with self._lock:
-            unread = [each for each in self._failed.items() if each[0] > self._last_read and each[0] not in self._read]
-            self._failed = dict(unread[-MAX_UNREAD:])
-            self._number_older = len(self._failed)
-            self._read = set()
-            self._refused = {}
+            counts = replace(self.snapshot(), added=self._stored + len(self._failed), pending=0, sent=0)
+            finished = Report(self.failures(), counts)
+            self._failed = {}
+            self.refused = {}
             self._failed_uuids = {}
             self._stored = self._unknown = 0
             self._older_indexes = {sequence: self._index(sequence) for sequence in self._unfinished}
             self._start = self.last_sequence
+            return finished
 
     def is_done_locked(self, sequence: int, *, in_callback: bool) -> bool:
         """Return True if nothing up to this sequence number is waiting or being sent.
@@ -400,40 +434,33 @@ class ItemQueue:
         """Return the number of items that were not stored, or may not have been."""
         return len(self._failed)
 
-    def failed(self, kind: Kind | None = None, after: int = 0) -> list[FailedItem]:
-        """Return the items that were not stored, or may not have been, oldest failure first.
-
-        `after` leaves out failures up to this number, see `last_failure`.
-        """
-        with self._lock:
-            return list(self._select(kind, after).values())
-
-    def read_failed(self, kind: Kind | None = None, after: int = 0) -> list[FailedItem]:
-        """Return what `failed` does to the program. The next block forgets these failures."""
-        with self._lock:
-            found = self._select(kind, after)
-            self._read |= found.keys()
-            return list(found.values())
-
     def read_number_failed(self) -> int:
         """Return what `number_failed` does to the program. The next block forgets all failures up to now."""
         with self._lock:
+            for number in takewhile(lambda number: number > self._last_read, reversed(self._failed)):
+                self._failed[number].is_read = True
             self._last_read = self.last_failure
             return len(self._failed)
 
-    def number_unread(self, after: int) -> int:
-        """Return the number of failures after this one that the program has not read."""
-        with self._lock:
-            return len(self._select(None, max(after, self._last_read)).keys() - self._read)
+    def failed(self) -> list[FailedItem]:
+        """Return the items that were not stored, or may not have been, oldest failure first."""
+        return [failure.item for failure in self.failures()]
 
-    def _select(self, kind: Kind | None, after: int) -> dict[int, FailedItem]:
-        return {number: item for number, item in self._failed.items() if number > after and kind in {None, item.kind}}
+    def failures(self, after: int = 0) -> tuple[Failure, ...]:
+        """Return the failures with higher numbers than `after`, see `last_failure`."""
+        with self._lock:
+            return tuple(each for n, each in self._failed.items() if n > after) if after else (*self._failed.values(),)
+
+    def report(self) -> Report:
+        """Return the failures and the counts at the same moment."""
+        with self._lock:
+            return Report(self.failures(), self.snapshot())
 
     def snapshot(self) -> BatchSnapshot:
         """Return all counts."""
         with self._lock:
             pending = sum(map(len, self._waiting.values()))
-            failed = len(self._failed) - self._number_older
+            failed = len(self._failed)
             return BatchSnapshot(
                 added=self._stored + failed + len(self._unfinished),
                 stored=self._stored,
@@ -442,8 +469,3 @@ class ItemQueue:
                 pending=pending,
                 sent=len(self._unfinished) - pending,
             )
-
-
-def _identity(kind: Kind, class_name: str, uuid: str, tenant: str | None, payload: bytes) -> object:
-    """Return what two calls that add the same item have in common."""
-    return (class_name, tenant, uuid) if kind == "object" else payload

@@ -145,10 +145,11 @@ class TaskEngine(Engine):
         result = await self.connection.drive(self._steps(items, keep_results=keep_results))
         self._in_callbacks.add(asyncio.current_task())
         try:
-            for results in result.lists:
-                called = self._call_back(results)
-                if isawaitable(called):
-                    await called
+            with self._calling_back():
+                for results in result.lists:
+                    called = self._call_back(results)
+                    if isawaitable(called):
+                        await called
         finally:
             self._in_callbacks.discard(asyncio.current_task())
         return result

@@ -138,7 +138,7 @@ class ThreadEngine(Engine):
         try:
             with self._delivery(items):
                 result = self.connection.drive(self._steps(items, until, keep_results=keep_results))
-                with self._callback_lock:
+                with self._callback_lock, self._calling_back():
                     for results in result.lists:
                         self._call_back(results)
         finally:

@@ -165,8 +165,8 @@ def test_adding_again_after_an_error_stores_nothing_twice():
     assert len(errors) == 1
     assert "The item of this call was not added" in errors[0]
     counts = batch.snapshot()
-    assert (counts.added, counts.stored) == (21, 18)  # without a uuid, nobody knows that it is the same object
-    assert [item.attempts for item in batch.failed_objects] == [1, 1, 0]
+    assert (counts.added, counts.stored) == (20, 18)
+    assert [item.attempts for item in batch.failed_objects] == [1, 1]
     batch.shutdown()
 
 

@@ -37,4 +37,5 @@ except WeaviateBaseError:
 failed = {each.item["properties"]["n"] for each in batch.failed_objects}
 
 assert len(stored) == len(set(stored)) == 15, stored
+assert not failed & set(stored), f"{failed & set(stored)} are stored and also in failed_objects"
 assert failed | set(stored) == set(range(20)), f"{stored} are stored, {failed} are in failed_objects"

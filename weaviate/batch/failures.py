@@ -1,0 +1,116 @@
+"""The failures that a batch keeps, and when it forgets them."""
+
+from __future__ import annotations
+
+import warnings
+from dataclasses import dataclass
+from functools import cached_property, reduce
+from itertools import chain
+from typing import TYPE_CHECKING, NamedTuple
+
+from weaviate.batch.results import BatchSnapshot
+from weaviate.exceptions import BatchError
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from weaviate.batch.queue import ItemQueue
+    from weaviate.batch.results import FailedItem, Kind
+    from weaviate.batch.settings import BatchSettings
+
+MAX_UNREAD = 10_000
+"""The number of failures of earlier blocks that are kept for a program that has not read them."""
+
+MAX_HANDLED = 100
+"""The number of failures of overlapping blocks that are kept although the program or its callback has seen them."""
+
+_NOTHING = BatchSnapshot(0, 0, 0, 0, 0, 0)
+
+
+@dataclass(slots=True, eq=False)
+class Failure:
+    """A failed item, and what the program knows of it.
+
+    `keys` identify an item whose call raised an earlier error. Adding that item again withdraws the failure.
+    """
+
+    item: FailedItem
+    keys: tuple[object, ...] = ()
+    is_read: bool = False
+    is_called_back: bool = False
+    is_warned_of: bool = False
+    is_withdrawn: bool = False
+
+
+@dataclass(frozen=True)
+class Report:
+    """The failures and counts of one or more blocks."""
+
+    failures: tuple[Failure, ...] = ()
+    counts: BatchSnapshot = _NOTHING
+
+    def __add__(self, other: Report) -> Report:
+        return Report(self.failures + other.failures, _sum(self.counts, other.counts))
+
+    def read_number(self) -> int:
+        """Return the number of failures, which counts as reading them. Only the first call looks at all."""
+        return len(self.failures) - sum(each.is_withdrawn for each in self._refusals_after_reading)
+
+    @cached_property
+    def _refusals_after_reading(self) -> list[Failure]:
+        read(self.failures)
+        return [each for each in self.failures if each.keys]
+
+    def unread(self) -> Report:
+        """Return what the next block starts with: no counts, and the failures that the program has not read."""
+        return Report(tuple(each for each in self.failures if not (each.is_read or each.is_withdrawn))[-MAX_UNREAD:])
+
+    def trimmed(self) -> Report:
+        """Return the same counts with only the latest failures."""
+        old = set([each for each in self.failures if each.is_read or each.is_called_back][:-MAX_HANDLED])
+        return Report(tuple(each for each in self.failures if each not in old)[-MAX_UNREAD:], self.counts)
+
+
+class Results(NamedTuple):
+    """What a caller sees of a batch: blocks that have ended, and queues that are in use."""
+
+    ended: Report
+    queues: Sequence[ItemQueue]
+
+    def failures(self) -> tuple[Failure, ...]:
+        """Return all failures."""
+        return tuple(chain(self.ended.failures, *(queue.failures() for queue in self.queues)))
+
+    def read_number(self) -> int:
+        """Return the number of failures, which counts as reading them. Programs ask after every item."""
+        return self.ended.read_number() + sum(queue.read_number_failed() for queue in self.queues)
+
+    def counts(self) -> BatchSnapshot:
+        """Return the number of items in each state."""
+        return reduce(_sum, (queue.snapshot() for queue in self.queues), self.ended.counts)
+
+
+def _sum(first: BatchSnapshot, second: BatchSnapshot) -> BatchSnapshot:
+    return BatchSnapshot(*(getattr(first, name) + getattr(second, name) for name in BatchSnapshot.__match_args__))
+
+
+def read(failures: Iterable[Failure], kind: Kind | None = None) -> list[FailedItem]:
+    """Return failed items to the program. The next block forgets them."""
+    found = [each for each in failures if not each.is_withdrawn and kind in {None, each.item.kind}]
+    for failure in found:
+        failure.is_read = True
+    return [failure.item for failure in found]
+
+
+def report_failures(own: Sequence[Failure], unowned: Sequence[Failure], settings: BatchSettings) -> None:
+    """Raise or warn at the end of a block. Items of no block are only counted: they may be somebody else's data."""
+    candidates = unowned if settings.raise_on_error or settings.has_own_callback else (*own, *unowned)
+    if new := [each for each in candidates if not (each.is_read or each.is_warned_of or each.is_called_back)]:
+        for failure in new:
+            failure.is_warned_of = True
+        warnings.warn(
+            f"{len(new)} item(s) of the batch were not stored: see batch.failed_objects and batch.failed_references",
+            stacklevel=3,
+        )
+    if settings.raise_on_error and own:
+        raise BatchError(read(own))
