@@ -246,3 +246,19 @@ def test_a_value_that_the_server_does_not_know_is_refused():
     assert encode("SearchRequest", message, "1.39.0")
     with pytest.raises(ValueError, match=r"OPERATOR_AND_CROSS.* needs Weaviate 1.38.8, the server has 1.38.3"):
         encode("SearchRequest", message, "1.38.3")
+
+
+@pytest.mark.parametrize(
+    ("name", "field", "fitting", "too_far"),
+    [
+        ("SearchRequest", "limit", 2**32 - 1, 2**32),
+        ("SearchRequest", "offset", 0, -1),
+        ("GroupBy", "numberOfGroups", 2**31 - 1, 2**31),
+        ("Filters", "valueInt", 2**63 - 1, 2**63),
+        ("Filters", "valueInt", -(2**63), -(2**63) - 1),
+    ],
+)
+def test_an_integer_outside_of_its_type_is_refused(name, field, fitting, too_far):
+    assert decode(name, encode(name, {field: fitting}))[field] == fitting
+    with pytest.raises(ValueError, match=f"{too_far} is no u?int"):
+        encode(name, {field: too_far})
