@@ -5,10 +5,12 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING
 
 from weaviate.arguments import check_type
 from weaviate.backup.backup import _check_place, _chosen_classes, _chosen_users, _run, _status
+from weaviate.backup.stored_names import names_in_backup, names_on_server, send_with_stored_names
 from weaviate.connect import operations
 
 if TYPE_CHECKING:
@@ -47,7 +49,7 @@ class AsyncBackup:
         body = {"id": name, **_chosen_classes(include_classes, exclude_classes)}
         if include_users is not None:
             body["includeUsers"] = _chosen_users(include_users, self._connection.server_version)
-        start = operations.backups_create.build(storage, body=body)
+        start = send_with_stored_names(partial(operations.backups_create.build, storage), body, names_on_server)
         status = operations.backups_create_status.build(storage, name)
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
         return await self._connection.run(_run(start, status, f"backup {name}", wait=wait))
@@ -73,7 +75,8 @@ class AsyncBackup:
         """
         name, storage = _check_place(backup_id, backend)
         body: JsonObject = {"config": {}, **_chosen_classes(include_classes, exclude_classes)}
-        start = operations.backups_restore.build(storage, name, body=body)
+        build = partial(operations.backups_restore.build, storage, name)
+        start = send_with_stored_names(build, body, partial(names_in_backup, storage, name))
         status = operations.backups_restore_status.build(storage, name)
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
         return await self._connection.run(_run(start, status, f"restore of backup {name}", wait=wait))

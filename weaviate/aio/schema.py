@@ -7,14 +7,18 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import check_type, class_name_of
+from weaviate.alias_mark import marked_alias, with_mark
+from weaviate.arguments import check_type, class_name_of, release_numbers
+from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, with_aliases
 from weaviate.connect.json_source import json_object_async
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.schema.crud_schema import (
     Tenant,
     _create_class,
     _create_tenants,
+    _delete_behind_alias,
     _delete_class,
+    _delete_own_alias,
     _delete_tenants,
     _exists,
     _get,
@@ -105,13 +109,20 @@ class AsyncSchema:
         await self._create([self._checked(await json_object_async(schema_class, "schema_class"))])
 
     async def delete_class(self, class_name: ClassName) -> None:
-        """Delete a class with all its objects. It is no error if the class does not exist."""
-        await self._connection.run(_delete_class(class_name_of(class_name)))
+        """Delete a class with all its objects. It is no error if the class does not exist.
+
+        An alias that `apply` made is deleted with its class. For any other alias, this warns and deletes nothing.
+        """
+        name = class_name_of(class_name)
+        await self._connection.run(_delete_class(name))
+        if release_numbers(self._connection.server_version) >= FIRST_WITH_ALIASES:
+            await self._connection.run(_delete_behind_alias(name))
 
     async def delete_all(self) -> None:
-        """Delete all classes with all their objects."""
+        """Delete all classes with all their objects, and the aliases that `apply` made for them."""
         for definition in (await self.get()).get("classes") or ():
             await self.delete_class(definition["class"])
+            await self._connection.run(_delete_own_alias(definition))
 
     async def exists(self, class_name: ClassName) -> bool:
         """Return True if the class exists."""
@@ -124,13 +135,24 @@ class AsyncSchema:
         """
         wanted = None if schema is None else await json_object_async(schema, "schema")
         stored = await self.get()
-        return bool(stored.get("classes")) if wanted is None else is_contained(wanted, stored)
+        if wanted is None:
+            return bool(stored.get("classes"))
+        if is_contained(wanted, stored):
+            return True
+        names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
+        return is_contained(wanted, await self._connection.run(with_aliases(stored, names)))
 
     async def update_config(self, class_name: ClassName, config: Mapping[str, Any]) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
         name = class_name_of(class_name)
         changes = await json_object_async(config, "config")
-        await self._connection.run(_replace(name, merged(await self.get(name), changes)))
+        stored = await self.get(name)
+        definition = merged(stored, changes)
+        if stored.get("class", name) != name:
+            name = definition["class"] = stored["class"]
+        if alias := marked_alias(stored):
+            definition = with_mark(definition, alias)
+        await self._connection.run(_replace(name, definition))
 
     async def diff(
         self,

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from weaviate.arguments import check_type, class_name_of, is_at_least
+from weaviate.backup.stored_names import names_in_backup, names_on_server, send_with_stored_names
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode, decode_object, expect
@@ -17,6 +19,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import Connection
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
+    from weaviate.connect.transport import Response
     from weaviate.types import ClassName, JsonObject
 
 STORAGE_NAMES = ("filesystem", "s3", "gcs", "azure")
@@ -52,7 +55,7 @@ class Backup:
         body = {"id": name, **_chosen_classes(include_classes, exclude_classes)}
         if include_users is not None:
             body["includeUsers"] = _chosen_users(include_users, self._connection.server_version)
-        start = operations.backups_create.build(storage, body=body)
+        start = send_with_stored_names(partial(operations.backups_create.build, storage), body, names_on_server)
         status = operations.backups_create_status.build(storage, name)
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
         return self._connection.run(_run(start, status, f"backup {name}", wait=wait))
@@ -76,7 +79,8 @@ class Backup:
         """
         name, storage = _check_place(backup_id, backend)
         body: JsonObject = {"config": {}, **_chosen_classes(include_classes, exclude_classes)}
-        start = operations.backups_restore.build(storage, name, body=body)
+        build = partial(operations.backups_restore.build, storage, name)
+        start = send_with_stored_names(build, body, partial(names_in_backup, storage, name))
         status = operations.backups_restore_status.build(storage, name)
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
         return self._connection.run(_run(start, status, f"restore of backup {name}", wait=wait))
@@ -88,10 +92,10 @@ class Backup:
         return self._connection.run(_status(status, f"restore of backup {name}"))
 
 
-def _run(start: Operation[Any], status: Operation[Any], name: str, *, wait: bool) -> Flow[JsonObject]:
+def _run(start: Flow[Response], status: Operation[Any], name: str, *, wait: bool) -> Flow[JsonObject]:
     """Start a backup or restore. With `wait`, ask for the status until it is final."""
     context = f"Start {name}"
-    started = decode_object(expect((yield start), context, 200), context)
+    started = decode_object(expect((yield from start), context, 200), context)
     while wait:
         current = yield from _status(status, name)
         match current.get("status"):

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import Enum
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import check_type, class_name_of
+from weaviate.alias_mark import marked_alias, with_mark
+from weaviate.arguments import check_type, class_name_of, release_numbers
 from weaviate.connect import operations
+from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, resolve, send_to_class, with_aliases
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_list, decode_object, expect
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
@@ -119,13 +122,20 @@ class Schema:
         self._create([self._checked(json_object(schema_class, "schema_class"))])
 
     def delete_class(self, class_name: ClassName) -> None:
-        """Delete a class with all its objects. It is no error if the class does not exist."""
-        self._connection.run(_delete_class(class_name_of(class_name)))
+        """Delete a class with all its objects. It is no error if the class does not exist.
+
+        An alias that `apply` made is deleted with its class. For any other alias, this warns and deletes nothing.
+        """
+        name = class_name_of(class_name)
+        self._connection.run(_delete_class(name))
+        if release_numbers(self._connection.server_version) >= FIRST_WITH_ALIASES:
+            self._connection.run(_delete_behind_alias(name))
 
     def delete_all(self) -> None:
-        """Delete all classes with all their objects."""
+        """Delete all classes with all their objects, and the aliases that `apply` made for them."""
         for definition in self.get().get("classes") or ():
             self.delete_class(definition["class"])
+            self._connection.run(_delete_own_alias(definition))
 
     def exists(self, class_name: ClassName) -> bool:
         """Return True if the class exists."""
@@ -138,7 +148,12 @@ class Schema:
         """
         wanted = None if schema is None else json_object(schema, "schema")
         stored = self.get()
-        return bool(stored.get("classes")) if wanted is None else is_contained(wanted, stored)
+        if wanted is None:
+            return bool(stored.get("classes"))
+        if is_contained(wanted, stored):
+            return True
+        names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
+        return is_contained(wanted, self._connection.run(with_aliases(stored, names)))
 
     def update_config(self, class_name: ClassName, config: Mapping[str, Any]) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are.
@@ -152,7 +167,13 @@ class Schema:
         """
         name = class_name_of(class_name)
         changes = json_object(config, "config")
-        self._connection.run(_replace(name, merged(self.get(name), changes)))
+        stored = self.get(name)
+        definition = merged(stored, changes)
+        if stored.get("class", name) != name:  # an alias
+            name = definition["class"] = stored["class"]
+        if alias := marked_alias(stored):
+            definition = with_mark(definition, alias)
+        self._connection.run(_replace(name, definition))
 
     def diff(
         self,
@@ -319,6 +340,25 @@ def _delete_class(class_name: str) -> Flow[None]:
     expect(response, f"Delete class {class_name}", 200)
 
 
+def _delete_behind_alias(name: str) -> Flow[None]:
+    """Finish the delete of a name that may be an alias. Servers ignore that delete, and answer as for a class."""
+    stored = yield from resolve(name)
+    if stored == name:
+        return
+    definition = (yield from _get(stored)) if (yield from _exists(stored)) else {}
+    if marked_alias(definition) == name:
+        yield from _delete_class(stored)
+        yield from _delete_own_alias(definition)
+    else:
+        Warnings.alias_not_deleted(name, stored)
+
+
+def _delete_own_alias(definition: JsonObject) -> Flow[None]:
+    alias = marked_alias(definition)
+    if alias is not None and (yield from resolve(alias)) == definition["class"]:
+        expect((yield operations.aliases_delete.build(alias)), f"Delete alias {alias}", 204, 404)
+
+
 def _exists(class_name: str) -> Flow[bool]:
     response = yield operations.schema_objects_get.build(class_name)
     return expect(response, f"Check if class {class_name} exists", 200, 404).status_code == 200
@@ -344,17 +384,20 @@ def _get_shards(class_name: str) -> Flow[list[Any]]:
 
 
 def _update_shard(class_name: str, shard_name: str, status: str) -> Flow[JsonObject]:
-    response = yield operations.schema_objects_shards_update.build(class_name, shard_name, body={"status": status})
+    response = yield from send_to_class(
+        class_name,
+        lambda name: operations.schema_objects_shards_update.build(name, shard_name, body={"status": status}),
+    )
     return decode_object(response, f"Update shard {shard_name} of class {class_name}")
 
 
 def _create_tenants(class_name: str, tenants: list[JsonObject]) -> Flow[None]:
-    response = yield operations.tenants_create.build(class_name, body=tenants)
+    response = yield from send_to_class(class_name, partial(operations.tenants_create.build, body=tenants))
     expect(response, f"Add tenants to class {class_name}", 200)
 
 
 def _delete_tenants(class_name: str, names: list[str]) -> Flow[None]:
-    response = yield operations.tenants_delete.build(class_name, body=names)
+    response = yield from send_to_class(class_name, partial(operations.tenants_delete.build, body=names))
     expect(response, f"Remove tenants of class {class_name}", 200)
 
 
@@ -368,7 +411,7 @@ def _update_tenants(class_name: str, tenants: list[JsonObject]) -> Flow[None]:
     # An empty list is sent too, so that the server reports a class without tenants.
     for start in range(0, len(tenants) or 1, TENANTS_PER_UPDATE):
         part = tenants[start : start + TENANTS_PER_UPDATE]
-        response = yield operations.tenants_update.build(class_name, body=part)
+        response = yield from send_to_class(class_name, partial(operations.tenants_update.build, body=part))
         expect(response, f"Update tenants of class {class_name}", 200)
 
 

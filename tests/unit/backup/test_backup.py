@@ -41,8 +41,8 @@ def test_create(chosen, include, exclude):
     client, server = client_of(httpx.Response(200, json=STARTED))
 
     assert client.backup.create("Nightly", "s3", **chosen) == STARTED
-    assert server.lines == ["POST /v1/backups/s3"]
-    assert server.bodies == [{"id": "nightly", "include": include, "exclude": exclude}]
+    assert server.lines == [*(f"GET /v1/aliases/{name}" for name in exclude), "POST /v1/backups/s3"]
+    assert server.bodies[-1] == {"id": "nightly", "include": include, "exclude": exclude}
 
 
 @pytest.mark.parametrize(("chosen", "include", "exclude"), CLASSES)
@@ -50,8 +50,8 @@ def test_restore(chosen, include, exclude):
     client, server = client_of(httpx.Response(200, json=STARTED))
 
     assert client.backup.restore("Nightly", "s3", **chosen) == STARTED
-    assert server.lines == ["POST /v1/backups/s3/nightly/restore"]
-    assert server.bodies == [{"config": {}, "include": include, "exclude": exclude}]
+    assert server.lines == ["GET /v1/backups/s3"] * bool(exclude) + ["POST /v1/backups/s3/nightly/restore"]
+    assert server.bodies[-1] == {"config": {}, "include": include, "exclude": exclude}
 
 
 @pytest.mark.parametrize("call", CALLS)

@@ -223,7 +223,6 @@ def test_a_list_of_classes_is_not_one_class():
 @pytest.mark.parametrize(
     ("call", "line"),
     [
-        (lambda schema: schema.delete_class("article"), "DELETE /v1/schema/Article"),
         (lambda schema: schema.exists("article"), "GET /v1/schema/Article"),
         (lambda schema: schema.get("article"), "GET /v1/schema/Article"),
         (lambda schema: schema.get(), "GET /v1/schema"),
@@ -236,6 +235,15 @@ def test_requests_without_a_body(call, line):
 
     assert server.lines == [line]
     assert server.bodies == [None]
+
+
+def test_a_delete_asks_afterwards_if_the_name_is_an_alias():
+    client, server = client_of(OK, httpx.Response(404))
+
+    client.schema.delete_class("article")
+
+    assert server.lines == ["DELETE /v1/schema/Article", "GET /v1/aliases/Article"]
+    assert server.bodies == [None, None]
 
 
 @pytest.mark.parametrize("name", ["../meta", "A/B", "A?x=1", "A#b", "Ä", "A b", "1A"])
@@ -323,7 +331,8 @@ def test_delete_all(given, deleted):
 
     client.schema.delete_all()
 
-    assert server.lines == ["GET /v1/schema", *(f"DELETE /v1/schema/{name}" for name in deleted)]
+    lines = [line for line in server.lines if not line.startswith("GET /v1/aliases/")]
+    assert lines == ["GET /v1/schema", *(f"DELETE /v1/schema/{name}" for name in deleted)]
 
 
 def test_delete_all_stops_at_what_can_t_be_deleted():

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.arguments import class_name_of
 from weaviate.connect import operations
+from weaviate.connect.alias_resolution import send_to_class
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import SchemaValidationException
@@ -77,5 +79,7 @@ def check_data_types(properties: Iterable[Mapping[str, Any]], new_classes: Colle
 
 
 def add_property(class_name: str, definition: Mapping[str, Any]) -> Flow[None]:
-    response = yield operations.schema_objects_properties_add.build(class_name, body=definition)
+    response = yield from send_to_class(
+        class_name, partial(operations.schema_objects_properties_add.build, body=definition)
+    )
     expect(response, f"Add property {definition.get('name')} to class {class_name}", 200)

@@ -1,0 +1,63 @@
+"""Find the class behind an alias. Servers do that for objects and reads, but not for changes of a class or backups.
+
+Nothing is remembered, because an alias can move at any time.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, Any
+
+from weaviate.alias_mark import is_later_version
+from weaviate.connect import operations
+from weaviate.connect.operations import object_or_none, unexpected_status
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Mapping
+
+    from weaviate.connect.flow import Flow
+    from weaviate.connect.operations import Operation
+    from weaviate.connect.transport import Response
+    from weaviate.types import JsonObject
+
+FIRST_WITH_ALIASES = (1, 32)
+
+_UNKNOWN = re.compile("not found|not exist")
+
+
+def resolve(name: str) -> Flow[str]:
+    """Return the class that an alias leads to. Any other name is returned as it is."""
+    response = yield operations.aliases_get_alias.build(name)
+    if response.status_code == 403:  # a role that may read the class learns its name from the definition
+        response = yield operations.schema_objects_get.build(name)
+    if response.status_code == 429 or response.status_code >= 500:
+        raise unexpected_status(response, f"Check if {name} is an alias")
+    found = object_or_none(response) if response.status_code == 200 else None
+    return (found or {}).get("class") or name
+
+
+def resolve_all(names: Iterable[str]) -> Flow[dict[str, str]]:
+    """Return the class for each name."""
+    classes: dict[str, str] = {}
+    for name in dict.fromkeys(names):
+        classes[name] = yield from resolve(name)
+    return classes
+
+
+def send_to_class(name: str, build: Callable[[str], Operation[Any]]) -> Flow[Response]:
+    """Send the operation for a class. If the server does not find an alias, send it for the class behind that."""
+    response = yield build(name)
+    is_unknown = response.status_code == 404 or (response.status_code == 422 and _UNKNOWN.search(response.text))
+    if not is_unknown or (stored := (yield from resolve(name))) == name:
+        return response
+    return (yield build(stored))
+
+
+def with_aliases(schema: Mapping[str, Any], names: Iterable[str]) -> Flow[JsonObject]:
+    """Return a schema that also lists those of `names` that are aliases of a later version, such as "Article_v2"."""
+    classes: dict[str, JsonObject] = {item.get("class", ""): item for item in schema.get("classes") or ()}
+    moved = [name for name in names if name not in classes and any(is_later_version(each, name) for each in classes)]
+    for name, stored in (yield from resolve_all(moved)).items():
+        if stored in classes:
+            classes[name] = classes[stored] | {"class": name}
+    return {"classes": list(classes.values())}
