@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from weaviate.gql.query import B, C
 
 
-class AsyncGetBuilder(GetQuery[JsonObject], AsyncGraphQL[JsonObject]):
+class AsyncGetBuilder(GetQuery[JsonObject, str], AsyncGraphQL[JsonObject]):
     """A query for objects of one class."""
 
     async def do(self) -> JsonObject:
@@ -35,7 +35,7 @@ class AsyncGetBuilder(GetQuery[JsonObject], AsyncGraphQL[JsonObject]):
         return await super().do()
 
 
-class AsyncAggregateBuilder(AggregateQuery[JsonObject], AsyncGraphQL[JsonObject]):
+class AsyncAggregateBuilder(AggregateQuery[JsonObject, str], AsyncGraphQL[JsonObject]):
     """A query for metrics of one class."""
 
     def with_fields(self, field: str | Sequence[str]) -> Self:

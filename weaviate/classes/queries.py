@@ -2,10 +2,9 @@
 
 from __future__ import annotations
 
-import uuid as uuid_lib
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Self, TypeAlias, TypeVar, Unpack, cast
 
-from weaviate.arguments import beacon_of, get_valid_uuid
+from weaviate.arguments import beacon_of
 from weaviate.classes.expressions import Condition, Filterable, Metric, Ordering, Selectable
 from weaviate.classes.record import A, Model, Ref, example_of, from_row, uuid_of
 from weaviate.exceptions import QueryAttributeError
@@ -21,7 +20,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.gql.argument_checker import NearObject, Sort, Where
     from weaviate.gql.execute import QuerySettings
-    from weaviate.gql.searches import HybridFusion, HybridOptions
+    from weaviate.gql.searches import HybridFusion, HybridOptions, SearchOptions
     from weaviate.types import UUID, AnyDict, JsonObject, Vector
 
 T = TypeVar("T")
@@ -30,21 +29,19 @@ Neighbor: TypeAlias = "Model | Ref[Any] | UUID | NearObject | AnyDict"
 """An object to search near: an object that was read or written, `Author.ref(uuid)`, a uuid, a beacon, or v3's dict."""
 
 
-class TypedClassQuery(ClassQuery[Answer], Generic[A, Answer]):
+class TypedClassQuery(ClassQuery[Answer, str], Generic[A, Answer]):
     """The clauses that queries for objects and for metrics of a typed class share."""
 
     _raise_errors = True
     _model: type[A]
 
-    def with_where(self, content: Condition[A] | Where | AnyDict) -> Self:
+    def with_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
         return super().with_where(content.content if isinstance(content, Condition) else content)
 
-    def with_near_object(
-        self, content: Neighbor, *, certainty: float | None = None, distance: float | None = None
-    ) -> Self:
+    def with_near_object(self, content: Neighbor, **options: Unpack[SearchOptions[str]]) -> Self:
         """Search near an object, which is given itself, or by `Author.ref(uuid)`, a uuid, a beacon or v3's dict."""
-        return super().with_near_object(_near_object(content, self._class_name, certainty, distance))
+        return super().with_near_object(_near_object(content, self._class_name), **options)
 
     def check_tenant(self) -> None:
         """Raise `QueryAttributeError` if the class is multi-tenant and the query has no tenant."""
@@ -52,7 +49,7 @@ class TypedClassQuery(ClassQuery[Answer], Generic[A, Answer]):
             raise QueryAttributeError(f"{self._model.__collection__} is multi-tenant: use with_tenant")
 
 
-class TypedGetQuery(TypedClassQuery[A, "list[A]"], GetQuery["list[A]"]):
+class TypedGetQuery(TypedClassQuery[A, "list[A]"], GetQuery["list[A]", str]):
     """A query for objects of a typed class, without `do`."""
 
     def __init__(
@@ -97,7 +94,7 @@ class TypedGetQuery(TypedClassQuery[A, "list[A]"], GetQuery["list[A]"]):
         vector: Vector | None = None,
         properties: Sequence[str | Filterable[A]] | None = None,
         fusion_type: HybridFusion | str | None = None,
-        **options: Unpack[HybridOptions],
+        **options: Unpack[HybridOptions[str]],
     ) -> Self:
         """Search by keywords and by vector. See `GetBuilder.with_hybrid`."""
         return super().with_hybrid(query, alpha, vector, _names(properties), fusion_type, **options)
@@ -111,9 +108,20 @@ class TypedGetQuery(TypedClassQuery[A, "list[A]"], GetQuery["list[A]"]):
         single_prompt: str | None = None,
         grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None,
+        *,
+        provider: str | None = None,
+        model: str | None = None,
+        options: AnyDict | None = None,
     ) -> Self:
         """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
-        return super().with_generate(single_prompt, grouped_task, _names(grouped_properties))
+        names = _names(grouped_properties)
+        return super().with_generate(
+            single_prompt, grouped_task, names, provider=provider, model=model, options=options
+        )
+
+    def with_rerank(self, property: str | Filterable[A], query: str | None = None) -> Self:
+        """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
+        return super().with_rerank(property if isinstance(property, str) else property.name, query)
 
     def rows(self, answer: JsonObject) -> list[A]:
         """Return the objects in the server's response."""
@@ -214,7 +222,7 @@ class Aggregated(Generic[A]):
         return f"Aggregated({self._data!r})"
 
 
-class TypedAggregateQuery(TypedClassQuery[A, "list[Aggregated[A]]"], AggregateQuery["list[Aggregated[A]]"]):
+class TypedAggregateQuery(TypedClassQuery[A, "list[Aggregated[A]]"], AggregateQuery["list[Aggregated[A]]", str]):
     """A query for metrics of a typed class, without `do`."""
 
     def __init__(self, model: type[A], connection: BaseConnection, *, settings: QuerySettings | None = None) -> None:
@@ -239,7 +247,7 @@ class TypedAggregateQuery(TypedClassQuery[A, "list[Aggregated[A]]"], AggregateQu
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[str | Filterable[A]] | None = None,
-        **options: Unpack[HybridOptions],
+        **options: Unpack[HybridOptions[str]],
     ) -> Self:
         """Aggregate the hits of a hybrid search. Needs `with_object_limit`."""
         return super().with_hybrid(query, alpha, vector, _names(properties), **options)
@@ -284,21 +292,10 @@ def _rows(answer: JsonObject, root: str, name: str) -> list[JsonObject]:
     return rows or []
 
 
-def _near_object(
-    neighbor: Neighbor, class_name: str, certainty: float | None, distance: float | None
-) -> NearObject | AnyDict:
-    """Return the `nearObject` clause of a query for `class_name`."""
-    clause: dict[str, Any]
-    if isinstance(neighbor, (Model, Ref)):
-        uuid = neighbor.id if isinstance(neighbor, Ref) else uuid_of(neighbor)
-        of = neighbor.collection if isinstance(neighbor, Ref) else type(neighbor).__collection__
-        clause = {"id": uuid} if of == class_name else {"beacon": beacon_of(uuid, of)}
-    elif isinstance(neighbor, str) and neighbor.startswith("weaviate://"):
-        clause = {"beacon": neighbor}
-    elif isinstance(neighbor, (str, uuid_lib.UUID)):
-        clause = {"id": get_valid_uuid(neighbor)}
-    else:
-        clause = cast("dict[str, Any]", neighbor)
-    thresholds = {"certainty": certainty, "distance": distance}
-    given = {name: value for name, value in thresholds.items() if value is not None}
-    return {**clause, **given} if given else clause
+def _near_object(neighbor: Neighbor, class_name: str) -> UUID | NearObject | AnyDict:
+    """Return the uuid of a typed object, or its beacon if the query is for another class."""
+    if not isinstance(neighbor, (Model, Ref)):
+        return neighbor
+    uuid = neighbor.id if isinstance(neighbor, Ref) else uuid_of(neighbor)
+    of = neighbor.collection if isinstance(neighbor, Ref) else type(neighbor).__collection__
+    return uuid if of == class_name else beacon_of(uuid, of)

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Self, Unpack
 
 from weaviate.exceptions import QueryAttributeError
 from weaviate.gql import searches
-from weaviate.gql.builder import Answer, ClassQuery, GraphQL
+from weaviate.gql.builder import Answer, ClassQuery, GraphQL, VectorName
 from weaviate.gql.document import field_node, query_document
 from weaviate.gql.selection import merge, parse_selection, property_nodes
 from weaviate.types import JsonObject
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from weaviate.types import Vector
 
 
-class AggregateQuery(ClassQuery[Answer]):
+class AggregateQuery(ClassQuery[Answer, VectorName]):
     """A query for metrics of one class, without `do`."""
 
     _argument_order: ClassVar[tuple[str, ...]] = (
@@ -65,10 +65,11 @@ class AggregateQuery(ClassQuery[Answer]):
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[str] | None = None,
-        **options: Unpack[HybridOptions],
+        **options: Unpack[HybridOptions[VectorName]],
     ) -> Self:
         """Aggregate the results of a hybrid search. Needs `with_object_limit`. See `GetBuilder.with_hybrid`."""
-        return self._set("hybrid", searches.hybrid_content(query, alpha, vector, properties, None, **options))
+        given = self._search_options(options)
+        return self._set("hybrid", searches.hybrid_content(query, alpha, vector, properties, None, **given))
 
     def ast(self) -> DocumentNode:
         """Return the query as a graphql-core document."""
@@ -84,7 +85,7 @@ class AggregateQuery(ClassQuery[Answer]):
         return self._settings.checker.tables.AGGREGATE_ARGUMENTS
 
 
-class AggregateBuilder(AggregateQuery[JsonObject], GraphQL[JsonObject]):
+class AggregateBuilder(AggregateQuery[JsonObject, str], GraphQL[JsonObject]):
     """A query for metrics of one class.
 
     >>> import weaviate

@@ -406,9 +406,6 @@ def _checker_of(tables: str, validation: str) -> ArgumentChecker:
 
 
 _EXAMPLES = {
-    "nearObject": '{"id": uuid}',
-    "nearText": '{"concepts": ["the sea"]}',
-    "nearVector": '{"vector": [0.1, 0.9]}',
     "sort": '{"path": ["title"], "order": "asc"}',
     "where": '{"path": ["title"], "operator": "Equal", "valueText": "Tides"}',
 }

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, ClassVar, Generic, NoReturn, Self, TypeVar, cast
+from typing import TYPE_CHECKING, Any, ClassVar, Generic, NoReturn, Self, TypeVar, Unpack, cast
 
 from weaviate.arguments import class_name_of
 from weaviate.exceptions import QueryAttributeError, QueryValueError, WeaviateQueryError
@@ -16,19 +16,21 @@ from weaviate.gql.document import argument_node, checked_name, print_node, print
 from weaviate.gql.execute import default_settings, run_query
 from weaviate.gql.selection import AdditionalSelection
 from weaviate.gql.where import where_node
-from weaviate.types import is_list
+from weaviate.types import is_list, is_list_or_tuple
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from graphql.language import ArgumentNode, DocumentNode, ValueNode
 
     from weaviate.gql.argument_checker import NearObject, NearText, NearVector, Where
     from weaviate.gql.execute import QuerySettings
-    from weaviate.types import AnyDict, JsonObject
+    from weaviate.gql.searches import Media, SearchOptions
+    from weaviate.types import UUID, AnyDict, JsonObject, Vector
 
 Answer = TypeVar("Answer")
+VectorName = TypeVar("VectorName", bound=str)
 
 
 class QueryBuilder(ABC, Generic[Answer]):
@@ -91,7 +93,7 @@ class GraphQL(QueryBuilder[Answer]):
         return self._read(self._connection.run(run_query(self, self._settings, raise_errors=self._raise_errors)))
 
 
-class ClassQuery(QueryBuilder[Answer]):
+class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
     """A query for one class, with the filters and searches of `Get` and `Aggregate`.
 
     Every `with_*` method checks its arguments, changes the builder and returns it. An error leaves it unchanged.
@@ -106,63 +108,88 @@ class ClassQuery(QueryBuilder[Answer]):
         )
         self._arguments: dict[str, ValueNode] = {}
 
-    def with_where(self, content: Where | AnyDict) -> Self:
+    def with_where(self, content: Where | AnyDict | None) -> Self:
         """Return only objects that match a filter.
 
         `{"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000}`, or
         `{"operator": "And", "operands": [...]}` to combine filters. A second call replaces the filter, with a warning.
+        None changes nothing.
         """
+        if content is None:
+            return self
         earlier = self._arguments.get("where")
         self._arguments["where"] = where_node(content, self._settings.checker)
         if earlier is not None and earlier != self._arguments["where"]:
             Warnings.filter_replaced()
         return self
 
-    def with_near_vector(self, content: NearVector | AnyDict) -> Self:
-        """Search by vector: `{"vector": [...], "distance": 0.3}`, or with `certainty` instead of `distance`.
+    def with_near_vector(
+        self, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName]]
+    ) -> Self:
+        """Search by vector: `with_near_vector(vector, target="body", distance=0.3)`.
 
-        The vector is a list or an array of numpy, torch and similar libraries. `targetVectors` names the vectors to
-        search in, `targets` combines several.
+        The vector is a list or an array of numpy, torch and similar libraries. `target` names the vector to search in,
+        or several. `distance` or `certainty` limits the results. All searches take these keywords, and v3's dict:
+        `{"vector": [...], "distance": 0.3}`. In the dict, `targets` says how several vectors are combined.
         """
-        return self._set_search("nearVector", searches.near_vector_content(content))
+        given = searches.with_keywords("nearVector", content, self._search_options(options))
+        return self._set_search("nearVector", searches.near_vector_content(given))
 
-    def with_near_object(self, content: NearObject | AnyDict) -> Self:
-        """Search for objects similar to another one: `{"id": uuid}` or `{"beacon": ...}`."""
-        checked = searches.near_object_content(content)
+    def with_near_object(
+        self, content: UUID | NearObject | AnyDict, **options: Unpack[SearchOptions[VectorName]]
+    ) -> Self:
+        """Search for objects similar to another one: its uuid, its beacon, `{"id": uuid}` or `{"beacon": ...}`."""
+        given = searches.with_keywords("nearObject", content, self._search_options(options))
+        checked = searches.near_object_content(given)
         if searches.has_beacon_without_class(checked):
             Warnings.beacon_without_class(checked["beacon"])
         return self._set_search("nearObject", checked)
 
-    def with_near_text(self, content: NearText | AnyDict) -> Self:
-        """Search by meaning: `{"concepts": ["the sea"]}`. The class needs a vectorizer.
+    def with_near_text(
+        self, content: str | Sequence[str] | NearText | AnyDict, **options: Unpack[SearchOptions[VectorName]]
+    ) -> Self:
+        """Search by meaning: "the sea", a list of strings, or `{"concepts": [...]}`. The class needs a vectorizer.
 
-        `moveTo` and `moveAwayFrom` move the search: `{"concepts": [...], "force": 0.5}`, or `objects` instead.
+        In the dict, `moveTo` and `moveAwayFrom` move the search: `{"concepts": [...], "force": 0.5}`, or `objects`.
         """
-        return self._set_search("nearText", searches.near_text_content(content))
+        given = searches.with_keywords("nearText", content, self._search_options(options))
+        return self._set_search("nearText", searches.near_text_content(given))
 
-    def with_near_image(self, content: AnyDict, encode: bool = True) -> Self:
-        """Search by image: `{"image": path or open file}`, or base64 text with `encode=False`."""
-        return self._set_media("nearImage", content, encode)
+    def with_near_image(
+        self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]]
+    ) -> Self:
+        """Search by image: a path, an open file or `{"image": ...}`. With `encode=False`, a base64 string."""
+        return self._set_media("nearImage", content, encode, options)
 
-    def with_near_audio(self, content: AnyDict, encode: bool = True) -> Self:
-        """Search by audio: `{"audio": path or open file}`, or base64 text with `encode=False`."""
-        return self._set_media("nearAudio", content, encode)
+    def with_near_audio(
+        self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]]
+    ) -> Self:
+        """Search by audio: a path, an open file or `{"audio": ...}`. With `encode=False`, a base64 string."""
+        return self._set_media("nearAudio", content, encode, options)
 
-    def with_near_video(self, content: AnyDict, encode: bool = True) -> Self:
-        """Search by video: `{"video": path or open file}`, or base64 text with `encode=False`."""
-        return self._set_media("nearVideo", content, encode)
+    def with_near_video(
+        self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]]
+    ) -> Self:
+        """Search by video: a path, an open file or `{"video": ...}`. With `encode=False`, a base64 string."""
+        return self._set_media("nearVideo", content, encode, options)
 
-    def with_near_depth(self, content: AnyDict, encode: bool = True) -> Self:
-        """Search by depth image: `{"depth": path or open file}`, or base64 text with `encode=False`."""
-        return self._set_media("nearDepth", content, encode)
+    def with_near_depth(
+        self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]]
+    ) -> Self:
+        """Search by depth image: a path, an open file or `{"depth": ...}`. With `encode=False`, a base64 string."""
+        return self._set_media("nearDepth", content, encode, options)
 
-    def with_near_thermal(self, content: AnyDict, encode: bool = True) -> Self:
-        """Search by thermal image: `{"thermal": path or open file}`, or base64 text with `encode=False`."""
-        return self._set_media("nearThermal", content, encode)
+    def with_near_thermal(
+        self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]]
+    ) -> Self:
+        """Search by thermal image: a path, an open file or `{"thermal": ...}`. With `encode=False`, a base64 string."""
+        return self._set_media("nearThermal", content, encode, options)
 
-    def with_near_imu(self, content: AnyDict, encode: bool = True) -> Self:
-        """Search by motion data: `{"imu": path or open file}`, or base64 text with `encode=False`."""
-        return self._set_media("nearIMU", content, encode)
+    def with_near_imu(
+        self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[VectorName]]
+    ) -> Self:
+        """Search by motion data: a path, an open file or `{"imu": ...}`. With `encode=False`, a base64 string."""
+        return self._set_media("nearIMU", content, encode, options)
 
     def with_tenant(self, tenant: str) -> Self:
         """Query the objects of one tenant. Multi-tenant classes need it."""
@@ -198,8 +225,14 @@ class ClassQuery(QueryBuilder[Answer]):
             raise QueryAttributeError(f"the query already has {', '.join(present)}: it can't have {name} too")
         return self._set(name, content)
 
-    def _set_media(self, name: str, content: AnyDict, encode: bool) -> Self:
-        return self._set_search(name, searches.near_media_content(content, name, encode=encode))
+    def _set_media(self, name: str, content: object, encode: bool, options: Mapping[str, Any]) -> Self:
+        given = searches.with_keywords(name, content, self._search_options(options))
+        return self._set_search(name, searches.near_media_content(given, name, encode=encode))
+
+    def _search_options(self, options: Mapping[str, Any]) -> Mapping[str, Any]:
+        """Return the keywords of a search, with a list as `target`."""
+        target = options.get("target")
+        return options if target is None or is_list_or_tuple(target) else {**options, "target": [target]}
 
 
 def _independent(value: Any) -> Any:

@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeAlias, Unpack
 
+from graphql.utilities import value_from_ast_untyped
+
 from weaviate.arguments import get_valid_uuid
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.exceptions import QueryAttributeError
 from weaviate.gql import searches
-from weaviate.gql.builder import Answer, ClassQuery, GraphQL
+from weaviate.gql.builder import Answer, ClassQuery, GraphQL, VectorName
 from weaviate.gql.document import checked_name, enum_node, field_node, print_node, query_document
 from weaviate.gql.ranking import ranking_node
 from weaviate.gql.searches import BM25, GroupBy, Hybrid, HybridFusion
@@ -31,7 +33,7 @@ __all__ = ["BM25", "PROPERTIES", "AdditionalProperties", "GetBuilder", "GroupBy"
 PROPERTIES: TypeAlias = Properties
 
 
-class GetQuery(ClassQuery[Answer]):
+class GetQuery(ClassQuery[Answer, VectorName]):
     """A query for objects of one class, without `do`."""
 
     _argument_order: ClassVar[tuple[str, ...]] = (
@@ -107,22 +109,23 @@ class GetQuery(ClassQuery[Answer]):
         vector: Vector | None = None,
         properties: Sequence[str] | None = None,
         fusion_type: HybridFusion | str | None = None,
-        **options: Unpack[HybridOptions],
+        **options: Unpack[HybridOptions[VectorName]],
     ) -> Self:
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
 
-        Newer servers also take `target_vectors`, `targets`, `searches`, `max_vector_distance` and
-        `bm25_search_operator`.
+        `target` names the vector to search in, or several, as `target_vectors` does. Newer servers also take
+        `targets`, `searches`, `max_vector_distance` and `bm25_search_operator`.
         """
-        return self._set("hybrid", searches.hybrid_content(query, alpha, vector, properties, fusion_type, **options))
+        given = self._search_options(options)
+        return self._set("hybrid", searches.hybrid_content(query, alpha, vector, properties, fusion_type, **given))
 
     def with_group_by(self, properties: Sequence[str], groups: int, objects_per_group: int) -> Self:
         """Group the results of a search by a property."""
         return self._set("groupBy", searches.group_by_content(properties, groups, objects_per_group))
 
-    def with_after(self, after_uuid: UUID) -> Self:
-        """Return the objects after this uuid. Use it with `with_limit` to read a whole class in pages."""
-        return self._set("after", get_valid_uuid(after_uuid))
+    def with_after(self, after_uuid: UUID | None) -> Self:
+        """Return the objects after this uuid, to read a whole class in pages of `with_limit`. None changes nothing."""
+        return self if after_uuid is None else self._set("after", get_valid_uuid(after_uuid))
 
     def with_consistency_level(self, consistency_level: ConsistencyLevel | str) -> Self:
         """Set how many replicas must answer: ONE, QUORUM or ALL."""
@@ -164,9 +167,27 @@ class GetQuery(ClassQuery[Answer]):
         single_prompt: str | None = None,
         grouped_task: str | None = None,
         grouped_properties: Sequence[str] | None = None,
+        *,
+        provider: str | None = None,
+        model: str | None = None,
+        options: AnyDict | None = None,
     ) -> Self:
-        """Generate text from the results: `single_prompt` for each object, `grouped_task` for all together."""
-        self._additional.add_node(searches.generate_field(single_prompt, grouped_task, grouped_properties))
+        """Generate text from the results: `single_prompt` for each object, `grouped_task` for all together.
+
+        `provider`, such as "openai", replaces the generative module of the class (server 1.30 and later). `model` and
+        `options`, such as `{"temperature": 0.2}`, are its settings.
+        """
+        chosen = searches.provider_entries(provider, model, options, self._settings.checker)
+        self._additional.add_node(searches.generate_field(single_prompt, grouped_task, grouped_properties, chosen))
+        return self
+
+    def with_rerank(self, property: str, query: str | None = None) -> Self:
+        """Sort the results by how well a text property answers `query`. The class needs a reranker module.
+
+        Without `query`, it is the text of the search, which then has to come first. The score of each object is in
+        `_additional`, as `{"rerank": [{"score": 0.9}]}`.
+        """
+        self._additional.add_node(searches.rerank_field(property, self._searched_text() if query is None else query))
         return self
 
     def with_alias(self, alias: str) -> Self:
@@ -196,11 +217,17 @@ class GetQuery(ClassQuery[Answer]):
             )
         return field_node(self._class_name, merge(selections), arguments=self._argument_nodes(), alias=self._alias)
 
+    def _searched_text(self) -> str:
+        for search, key in ("hybrid", "query"), ("bm25", "query"), ("nearText", "concepts"):
+            if search in self._arguments and (text := value_from_ast_untyped(self._arguments[search]).get(key)):
+                return text if isinstance(text, str) else " ".join(text)
+        raise QueryAttributeError("rerank needs a query: give one, or call with_rerank after a search by text")
+
     def _argument_types(self) -> Mapping[str, str]:
         return self._settings.checker.tables.GET_ARGUMENTS
 
 
-class GetBuilder(GetQuery[JsonObject], GraphQL[JsonObject]):
+class GetBuilder(GetQuery[JsonObject, str], GraphQL[JsonObject]):
     """A query for objects of one class.
 
     >>> import weaviate

@@ -6,22 +6,33 @@ caller's dicts stay as they are.
 
 from __future__ import annotations
 
+import os
+import uuid
 from collections.abc import Mapping
 from dataclasses import dataclass
 from enum import Enum
-from typing import TYPE_CHECKING, Any, TypedDict
+from io import BufferedReader
+from typing import TYPE_CHECKING, Any, Generic, TypeAlias, TypedDict, TypeVar
 
+from weaviate.arguments import get_valid_uuid
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError
-from weaviate.gql.argument_checker import checked_mapping, default_checker, did_you_mean, string_value, wrong_type
-from weaviate.gql.document import argument_node, field_node, list_node, object_node, print_node
+from weaviate.gql.argument_checker import (
+    checked_mapping,
+    default_checker,
+    did_you_mean,
+    json_value,
+    string_value,
+    wrong_type,
+)
+from weaviate.gql.document import argument_node, checked_name, field_node, list_node, object_node, print_node
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from graphql.language import ArgumentNode, FieldNode
+    from graphql.language import ArgumentNode, FieldNode, ValueNode
 
-    from weaviate.gql.argument_checker import HybridSearch, SearchOperator, Targets
+    from weaviate.gql.argument_checker import ArgumentChecker, HybridSearch, SearchOperator, Targets
     from weaviate.types import AnyDict, Vector
 
 MEDIA_KEYS = {
@@ -36,6 +47,45 @@ MEDIA_KEYS = {
 
 SEARCHES = frozenset({"ask", "nearObject", "nearText", "nearVector", *MEDIA_KEYS})
 """A query can have only one of these."""
+
+Media: TypeAlias = str | os.PathLike[str] | BufferedReader
+Name = TypeVar("Name", bound=str)
+
+
+class SearchOptions(TypedDict, Generic[Name], total=False):
+    """The keywords of a search: the named vectors to search in, and the largest distance or smallest certainty."""
+
+    target: Name | Sequence[Name] | None
+    distance: float | None
+    certainty: float | None
+
+
+_SEARCH_OPTIONS = {"target": "targetVectors", "distance": "distance", "certainty": "certainty"}
+
+
+def with_keywords(search: str, content: Any, options: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Return v3's dict for a search that is given by a value or a dict, and keywords. A keyword replaces its key."""
+    given = content if is_mapping(content) else _searched(search, content)
+    for name, value in options.items():
+        if name not in _SEARCH_OPTIONS:
+            raise QueryTypeError(f"{search} has no keyword {name!r}: use {', '.join(_SEARCH_OPTIONS)}")
+        if value is not None:
+            given = {**given, _SEARCH_OPTIONS[name]: value}
+    return given
+
+
+def _searched(search: str, value: Any) -> dict[str, Any]:
+    if value is None:
+        raise wrong_type(value, "a dict or the value to search for", search)
+    if search == "nearVector":
+        return {"vector": value}
+    if search == "nearText":
+        return {"concepts": [value] if isinstance(value, str) else value}
+    if search != "nearObject":
+        return {MEDIA_KEYS[search]: value}
+    if not isinstance(value, (str, uuid.UUID)):
+        raise wrong_type(value, "a dict, a uuid or a beacon", search)
+    return {"beacon": value} if str(value).startswith("weaviate://") else {"id": get_valid_uuid(value)}
 
 
 def near_content(content: Any, search: str) -> dict[str, Any]:
@@ -128,9 +178,10 @@ class HybridFusion(str, Enum):
     RELATIVE_SCORE = "relativeScoreFusion"
 
 
-class HybridOptions(TypedDict, total=False):
+class HybridOptions(TypedDict, Generic[Name], total=False):
     """Options of hybrid searches that v3 did not have."""
 
+    target: Name | Sequence[Name] | None
     target_vectors: Sequence[str]
     targets: Targets | AnyDict
     searches: Sequence[HybridSearch | AnyDict]
@@ -139,6 +190,7 @@ class HybridOptions(TypedDict, total=False):
 
 
 _HYBRID_OPTIONS = {
+    "target": "targetVectors",
     "target_vectors": "targetVectors",
     "targets": "targets",
     "searches": "searches",
@@ -168,7 +220,8 @@ def hybrid_content(
     for name, value in options.items():
         if name not in _HYBRID_OPTIONS:
             raise QueryTypeError(f"with_hybrid has no argument {name!r}{did_you_mean(name, _HYBRID_OPTIONS)}")
-        content[_HYBRID_OPTIONS[name]] = value
+        if value is not None:
+            content[_HYBRID_OPTIONS[name]] = value
     if query is None and vector is None and not content.get("searches"):  # pyright: ignore[reportUnnecessaryComparison]
         raise QueryTypeError("hybrid.query must be str, None was given: only a search with a vector needs no query")
     return content
@@ -197,22 +250,50 @@ def sort_content(content: Any) -> list[Any]:
     return entries
 
 
+def rerank_field(property: str, query: str) -> FieldNode:
+    """Return the field `rerank` of `_additional`."""
+    given = {"property": property, "query": query}
+    arguments = [argument_node(name, string_value(value, f"rerank.{name}")) for name, value in given.items()]
+    return field_node("rerank", [field_node("score")], arguments=arguments)
+
+
+def provider_entries(
+    provider: str | None, model: str | None, options: AnyDict | None, checker: ArgumentChecker
+) -> list[tuple[str, ValueNode]]:
+    """Return the entry of a prompt that chooses the provider and its settings, or none for those of the class."""
+    if provider is None:
+        if model is not None or options:
+            raise QueryTypeError('generate has a model or options, but no provider: add one, as in provider="openai"')
+        return []
+    inputs = checker.tables.INPUTS
+    known = {name: type_ for name, type_ in inputs.get("GenerateSingleResult", {}).items() if type_ in inputs}
+    if provider not in known and checker.strict:
+        hint = did_you_mean(str(provider), known) or f": the providers are {', '.join(known)}"
+        raise QueryValueError(f"generate has no provider {provider!r}{hint}")
+    settings = {**checked_mapping(options or {}, "options"), **({} if model is None else {"model": model})}
+    check = checker.check(known[provider]) if provider in known else json_value
+    return [(checked_name(provider, "a provider"), check(settings, f"generate.{provider}"))]
+
+
 def generate_field(
-    single_prompt: str | None, grouped_task: str | None, grouped_properties: Sequence[str] | None
+    single_prompt: str | None,
+    grouped_task: str | None,
+    grouped_properties: Sequence[str] | None,
+    provider: Sequence[tuple[str, ValueNode]] = (),
 ) -> FieldNode:
     """Return the field `generate` of `_additional`."""
     if single_prompt is None and grouped_task is None:
         raise QueryTypeError("generate needs single_prompt or grouped_task")
     arguments: list[ArgumentNode] = []
     if single_prompt is not None:
-        prompt = object_node([("prompt", string_value(single_prompt, "single_prompt"))])
+        prompt = object_node([("prompt", string_value(single_prompt, "single_prompt")), *provider])
         arguments.append(argument_node("singleResult", prompt))
     if grouped_task is not None:
         task = [("task", string_value(grouped_task, "grouped_task"))]
         if grouped_properties is not None:
             names = [string_value(name, "grouped_properties") for name in grouped_properties]
             task.append(("properties", list_node(names)))
-        arguments.append(argument_node("groupedResult", object_node(task)))
+        arguments.append(argument_node("groupedResult", object_node([*task, *provider])))
     results = ["error", *(argument.name.value for argument in arguments)]
     return field_node("generate", [field_node(name) for name in results], arguments=arguments)
 

@@ -192,7 +192,11 @@ class AdditionalSelection:
     def add(self, properties: Any) -> None:
         """Add to the selection. An `AdditionalProperties` replaces an earlier one and excludes the other forms."""
         if isinstance(properties, AdditionalProperties):
-            named = [node for node in self._nodes if getattr(getattr(node, "name", None), "value", "") != "generate"]
+            named = [
+                node
+                for node in self._nodes
+                if getattr(getattr(node, "name", None), "value", "") not in {"generate", "rerank"}
+            ]
             if named:
                 raise AdditionalPropertiesException(str(len(named)), str(properties))
             self._properties = properties

@@ -85,9 +85,9 @@ def test_an_alias():
         (lambda: article().with_offset(-1), QueryValueError, "at least 0"),
         (lambda: article().with_near_vector({}), QueryKeyError, "'vector'"),
         (
-            lambda: article().with_near_vector([0.1]),
+            lambda: article().with_near_vector("sea"),
             QueryTypeError,
-            "nearVector must be a dict such as .* list was given",
+            "nearVector.vector.* str was given",
         ),
         (
             lambda: article().with_near_vector({"vector": [1], "certainty": 0.7, "distance": 0.1}),
