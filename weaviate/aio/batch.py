@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self, Unpack, overload
 
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid
@@ -53,7 +54,8 @@ class AsyncBatch:
 
     __slots__ = ("__dict__", "__weakref__", "_block")
 
-    def __init__(self, connection: AsyncConnection) -> None:
+    def __init__(self, connection: AsyncConnection, *, use_messages: bool | None = None) -> None:
+        connection = connection.with_messages(use_messages)
         self._connection = connection
         self._blocks = Blocks(TaskEngine(connection, BatchSettings(self._default_creation_time())))
         self._block: Block | None = None
@@ -78,6 +80,7 @@ class AsyncBatch:
         *,
         raise_on_error: bool = False,
         max_bytes: int = MAX_BYTES,
+        objects_per_minute: float | None = None,
     ) -> Self:
         """Change the settings. Settings that are not given return to their defaults.
 
@@ -93,6 +96,7 @@ class AsyncBatch:
         `num_workers`: the number of requests that are sent at the same time.
         `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
         `max_bytes`: the maximum size of a request.
+        `objects_per_minute`: send no more objects than this, for the rate limit of a vectorizer.
         """
         settings = BatchSettings(
             creation_time=self._default_creation_time() if creation_time is None else creation_time,
@@ -106,6 +110,7 @@ class AsyncBatch:
             consistency_level=consistency_value(consistency_level),
             raise_on_error=raise_on_error,
             max_bytes=max_bytes,
+            objects_per_minute=objects_per_minute,
         )
         if engine := self._blocks.configure(settings, self._block):
             engine.send_full()
@@ -219,6 +224,7 @@ class AsyncBatch:
         tenant: str | None = None,
         progress: bool | None = None,
         total: int | None = None,
+        objects_per_minute: float | None = None,
         **options: Unpack[FileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. Memory does not grow with their number.
@@ -237,12 +243,16 @@ class AsyncBatch:
         Without `uuid` and `vector`, the keys `id`, `vector` and `vectors.NAME` are taken, as in tables of an export.
         `progress`: show a progress bar. By default on terminals, if `rich` is installed (extra "progress").
         `total`: the number of objects, for the progress bar.
+        `objects_per_minute`: replaces the setting of `configure` for this import.
         `options`: how to read a file: `detect_types`, `rename`, `columns`, `encoding`, `separator`, `decimal`, `null`
         and `skip_lines`. They are those of the command `weaviate import`.
         """
         from weaviate.batch.bulk import BulkImport, import_objects_async
 
-        name, engine = class_name_of(class_name), self._engine.with_settings(self.settings)
+        settings = self.settings
+        if objects_per_minute is not None:
+            settings = replace(settings, objects_per_minute=objects_per_minute)
+        name, engine = class_name_of(class_name), self._engine.with_settings(settings)
         self._shards[Shard(name, tenant)] = None
         return await import_objects_async(
             engine, BulkImport(engine, objects, name, uuid, vector, tenant, progress, total, options)

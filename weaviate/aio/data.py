@@ -100,7 +100,8 @@ class AsyncDataObject:
     `vector` is a list of floats, a numpy array or the like, or a dict of named vectors.
     """
 
-    def __init__(self, connection: AsyncConnection) -> None:
+    def __init__(self, connection: AsyncConnection, *, use_messages: bool | None = None) -> None:
+        connection = connection.with_messages(use_messages)
         self._connection = connection
 
     @resource

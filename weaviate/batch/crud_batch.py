@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self, TypeAlias, Unpack, overload
 
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid
@@ -64,7 +65,8 @@ class Batch:
 
     __slots__ = ("__dict__", "__weakref__", "_block")
 
-    def __init__(self, connection: Connection) -> None:
+    def __init__(self, connection: Connection, *, use_messages: bool | None = None) -> None:
+        connection = connection.with_messages(use_messages)
         self._connection = connection
         self._blocks = Blocks(ThreadEngine(connection, BatchSettings(self._default_creation_time())))
         self._block: Block | None = None
@@ -89,6 +91,7 @@ class Batch:
         *,
         raise_on_error: bool = False,
         max_bytes: int = MAX_BYTES,
+        objects_per_minute: float | None = None,
     ) -> Self:
         """Change the settings. Settings that are not given return to their defaults.
 
@@ -104,6 +107,7 @@ class Batch:
         `num_workers`: the number of requests that are sent at the same time.
         `raise_on_error`: raise `BatchError` at the end of a `with` block in which items failed.
         `max_bytes`: the maximum size of a request.
+        `objects_per_minute`: send no more objects than this, for the rate limit of a vectorizer.
         """
         settings = BatchSettings(
             creation_time=self._default_creation_time() if creation_time is None else creation_time,
@@ -117,6 +121,7 @@ class Batch:
             consistency_level=consistency_value(consistency_level),
             raise_on_error=raise_on_error,
             max_bytes=max_bytes,
+            objects_per_minute=objects_per_minute,
         )
         if self._blocks.configurable(self._block) and num_workers != self._engine.settings.num_workers:
             self.flush()
@@ -234,6 +239,7 @@ class Batch:
         tenant: str | None = None,
         progress: bool | None = None,
         total: int | None = None,
+        objects_per_minute: float | None = None,
         **options: Unpack[FileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. Memory does not grow with their number.
@@ -252,12 +258,16 @@ class Batch:
         Without `uuid` and `vector`, the keys `id`, `vector` and `vectors.NAME` are taken, as in tables of an export.
         `progress`: show a progress bar. By default on terminals, if `rich` is installed (extra "progress").
         `total`: the number of objects, for the progress bar.
+        `objects_per_minute`: replaces the setting of `configure` for this import.
         `options`: how to read a file: `detect_types`, `rename`, `columns`, `encoding`, `separator`, `decimal`, `null`
         and `skip_lines`. They are those of the command `weaviate import`.
         """
         from weaviate.batch.bulk import BulkImport, import_objects
 
-        name, engine = class_name_of(class_name), self._engine.with_settings(self.settings)
+        settings = self.settings
+        if objects_per_minute is not None:
+            settings = replace(settings, objects_per_minute=objects_per_minute)
+        name, engine = class_name_of(class_name), self._engine.with_settings(settings)
         self._shards[Shard(name, tenant)] = None
         return import_objects(engine, BulkImport(engine, objects, name, uuid, vector, tenant, progress, total, options))
 

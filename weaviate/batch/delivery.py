@@ -5,7 +5,8 @@ The rules are steps without I/O and without threads. `weaviate.connect.flow` run
 
 from __future__ import annotations
 
-import re
+import logging
+import math
 from collections import Counter
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
@@ -13,9 +14,11 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate.arguments import target_of
 from weaviate.batch.item_encoding import batch_request, is_message
 from weaviate.batch.queue import State
+from weaviate.batch.rejections import LONG_WAITS, SHORT_WAITS, is_after_storing, seconds_before, waits_for
+from weaviate.batch.responses import all_stored, item_results
 from weaviate.batch.settings import WeaviateErrorRetryConf
 from weaviate.connect.flow import Pause, Together, respond
-from weaviate.connect.message_api import batch_errors, may_have_stored, needs_rest
+from weaviate.connect.message_api import may_have_stored, needs_rest
 from weaviate.connect.operations import unexpected_status
 from weaviate.connect.retry import TRANSIENT_STATUSES, RetryPolicy, will_pass
 from weaviate.connect.transport import Timeouts
@@ -29,7 +32,7 @@ from weaviate.exceptions import (
     WeaviateTimeoutError,
     item_error,
 )
-from weaviate.types import is_list, is_object
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -44,6 +47,7 @@ if TYPE_CHECKING:
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
+    Answer: TypeAlias = tuple[Item, JsonObject, str | None]
     Source: TypeAlias = tuple[str, str, str | None]
     SendError: TypeAlias = WeaviateConnectionError | UnexpectedStatusCodeException | ResponseCannotBeDecodedException
 
@@ -52,10 +56,10 @@ LOOKUPS_AT_ONCE = 4
 
 NO_RETRIES = RetryPolicy(None)
 
+_LOG = logging.getLogger("weaviate")
+
 _CREATED_MEANWHILE = WeaviateErrorRetryConf(errors_to_include=["already exists"])
 """If requests create a class at the same time, servers from 1.30 reject the objects of all but one."""
-
-_STORED = b'"result":{"status":"SUCCESS"}'
 
 _RETRIED_STATUSES = TRANSIENT_STATUSES | frozenset(range(500, 600))
 
@@ -66,13 +70,6 @@ _WRITE_TIMEOUT = (
     "The connection was lost after {:.0f} s. Weaviate drops responses after its option --write-timeout, 60 s by "
     "default: send smaller batches, or raise it"
 )
-
-_AFTER_STORING = re.compile(
-    r"insert to (multi )?vector index|inconsistent vector lengths|^(target vector|geo prop) |prop-specific indices"
-    r"|inverted ind|in hashtree|end store object|queue not found|unexpected error occurred|context (deadline|canceled)"
-    r"|enough replicas|^replica "
-)
-"""Errors that servers can report for objects that they have stored, because an index or another node failed."""
 
 
 @dataclass
@@ -92,6 +89,12 @@ class Chunk:
     def context(self) -> str:
         """The operation, for error messages."""
         return f"Create {self.items[0].kind}s in batch"
+
+    def parts(self, size: int) -> list[Chunk]:
+        """Return chunks of at most `size` items, in reverse order."""
+        return [replace(self, items=self.items[start : start + size]) for start in range(0, len(self.items), size)][
+            ::-1
+        ]
 
 
 @dataclass
@@ -128,12 +131,16 @@ class Delivery:
         self._until = until
         self._read_all = keep_results or settings.has_own_callback
         self._result = Result()
+        self._items: list[Item] = []
+        self._waits = 0  # for rejected items, since the last one was stored
 
     def run(self, items: list[Item]) -> Steps[Result]:
         """Send items, in one request if possible."""
-        chunks = [Chunk(items)]
+        self._items = items
+        chunks = Chunk(items).parts(self._sizer.most(items[0].kind))
         while chunks:
             chunk = chunks.pop()
+            yield from self._pace(chunk)
             chunk.items = _still_sent(chunk.items)
             following: list[Chunk] = []
             lost: SendError | None = None
@@ -186,8 +193,10 @@ class Delivery:
         if 200 <= status < 300:
             if chunk.failed_message is not None:
                 self._connection.apis.saw_fallback_work(chunk.failed_message)
-            self._sizer.succeeded(chunk.items[0].kind, len(chunk.items), seconds)
-            return (yield from self._read(chunk, response))
+            following = yield from self._read(chunk, response)
+            if not (self._waits or chunk.rejections):  # rejections are fast, and must not make requests larger
+                self._sizer.succeeded(chunk.items[0].kind, len(chunk.items), seconds)
+            return following
         rejection = unexpected_status(response, chunk.context)
         if status == 413:
             return self._split(chunk, rejection)
@@ -207,23 +216,23 @@ class Delivery:
 
     def _read(self, chunk: Chunk, response: Response) -> Steps[list[Chunk]]:
         """Read the result of each item. Items that the response says nothing about are sent again."""
-        if not self._read_all and _all_stored(chunk.items, response):
-            self._queue.mark_stored(chunk.items)
+        if not self._read_all and all_stored(chunk.items, response):
+            self._mark_stored(chunk.items)
             self._retries.refund(1)
             return []
-        results = _results(response, chunk.items)
+        results = item_results(response, chunk.items)
         unclear = [item for item, result in zip(chunk.items, results, strict=True) if result is None]
         answers = [
             (item, result, item_error(result))
             for item, result in zip(chunk.items, results, strict=True)
             if result is not None
         ]
+        self._mark_stored([item for item, _, reason in answers if reason is None])
+        _doubt([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
         again = self._rejected_again(chunk, answers)
         final = [answer for answer in answers if answer[0] not in again]
-        self._queue.mark_stored([item for item, _, reason in final if reason is None])
         for item, _, reason in final:
             if reason is not None:
-                item.doubtful = item.doubtful or _AFTER_STORING.search(reason) is not None
                 self._queue.mark_failed(
                     [item], reason, response.status_code, called_back=self._settings.has_own_callback
                 )
@@ -232,23 +241,75 @@ class Delivery:
             self._result.by_item |= {item.sequence: result for item, result, _ in answers}
         if final:
             self._result.lists.append([result for _, result, _ in final if result])
-        following = [replace(chunk, items=again, rejections=chunk.rejections + 1)] if again else []
+        _doubt(unclear)
+        following = (yield from self._send_again(chunk, again)) if again else []
         if unclear:
             error = ResponseCannotBeDecodedException(chunk.context, response)
             following += yield from self._retry(replace(chunk, items=unclear), error)
         return following
 
-    def _rejected_again(self, chunk: Chunk, answers: Sequence[tuple[Item, JsonObject, str | None]]) -> list[Item]:
-        """Return the rejected items to send again, except those whose uuid a later item of the chunk has replaced."""
+    def _rejected_again(self, chunk: Chunk, answers: Sequence[Answer]) -> dict[Item, int]:
+        """Return the rejected items to send again, each with the number of waits that its error is worth.
+
+        Items whose uuid a later item of the chunk has replaced are not sent again.
+        """
         conf = self._settings.weaviate_error_retries or _CREATED_MEANWHILE
-        if chunk.rejections >= conf.number_retries:
-            return []
         stored = {item.key: item.sequence for item, _, reason in answers if reason is None}
-        return [
-            item
-            for item, _, reason in answers
-            if reason is not None and conf.admits(reason) and stored.get(item.key, 0) < item.sequence
-        ]
+        again: dict[Item, int] = {}
+        for item, _, reason in answers:
+            if reason is None or stored.get(item.key, 0) > item.sequence:
+                continue
+            is_excluded = conf.errors_to_exclude is not None and not conf.admits(reason)
+            waits = 0 if is_excluded or self._retries.settings is None else waits_for(reason)
+            if waits and self._waits >= waits:
+                self._sizer.hopeless.add((item.class_name, waits))
+            if waits and (item.class_name, waits) not in self._sizer.hopeless:
+                again[item] = waits
+            elif chunk.rejections < conf.number_retries and conf.admits(reason):
+                again[item] = 0
+        return again
+
+    def _send_again(self, chunk: Chunk, again: Mapping[Item, int]) -> Steps[list[Chunk]]:
+        """Wait if the cause of a rejection needs time to pass, and return the chunks for the rejected items."""
+        chunk = replace(chunk, items=list(again), rejections=chunk.rejections + 1)
+        retry, waits = self._retries.settings, max(again.values())
+        if retry is None or not waits:
+            return [chunk]
+        self._waits += 1
+        seconds = seconds_before(self._waits, retry)
+        _LOG.info("%d item(s) of a batch were rejected for now: sending them again in %.1f s", len(again), seconds)
+        if not (yield from self._pause(seconds)):
+            return []
+        if waits < LONG_WAITS:
+            return [chunk]
+        self._sizer.failed(chunk.items[0].kind)
+        return chunk.parts((len(again) + 1) // 2)  # the whole may be more than the limit allows at any time
+
+    def _mark_stored(self, items: Sequence[Item]) -> None:
+        self._queue.mark_stored(items)
+        if items:
+            self._waits = 0
+        if hopeless := self._sizer.hopeless:
+            hopeless -= {(item.class_name, waits) for item in items for waits in (SHORT_WAITS, LONG_WAITS)}
+
+    def _pause(self, seconds: float) -> Steps[bool]:
+        """Wait. If the time of the delivery ends before, return its items to the queue, and return False."""
+        left = self._seconds_left()
+        yield Pause(min(seconds, left))
+        if seconds >= left:
+            self._queue.put_back(self._items)
+        return seconds < left
+
+    def _seconds_left(self) -> float:
+        return math.inf if self._until is None else max(0.0, self._until - self._connection.clock())
+
+    def _pace(self, chunk: Chunk) -> Steps[None]:
+        """Wait until `objects_per_minute` allows a chunk."""
+        rate, objects = self._settings.objects_per_minute, _still_sent(chunk.items)
+        if rate is not None and objects and objects[0].kind == "object":
+            wait = self._sizer.pacer.reserve(60 * len(objects) / rate, self._connection.clock(), self._seconds_left())
+            if wait:
+                yield from self._pause(wait)
 
     def _retry(self, chunk: Chunk, error: SendError, seconds: float = 0.0) -> Steps[list[Chunk]]:
         """Wait, and return the chunk to send it again. After the last retry, its items have failed.
@@ -268,12 +329,8 @@ class Delivery:
         if wait is None:
             self._give_up(chunk, error)
             return []
-        left = None if self._until is None else self._until - self._connection.clock()
-        if left is not None and wait >= left:
-            yield Pause(max(0.0, left))
-            self._queue.put_back(chunk.items)
+        if not (yield from self._pause(wait)):
             return []
-        yield Pause(wait)
         if was_slow and chunk.items[0].kind == "object":
             yield from self._look_up(_still_sent(chunk.items))
         return [chunk]
@@ -431,43 +488,3 @@ def _passing(error: WeaviateBaseError) -> SendError | None:
 def _may_be_stored(error: SendError) -> bool:
     """Return True if the server may have stored the items of a request that failed with this error."""
     return error.sent if isinstance(error, WeaviateConnectionError) else error.status_code not in {425, 429}
-
-
-def _all_stored(items: Sequence[Item], response: Response) -> bool:
-    """Return True if the response says that every item was stored.
-
-    The REST API repeats the objects, so their results are counted without parsing. The message API lists only errors.
-    """
-    errors = batch_errors(response)
-    if errors is not None:
-        return not errors
-    return response.content.count(_STORED) == len(items) and all(item.plain for item in items)
-
-
-def _results(response: Response, items: Sequence[Item]) -> list[JsonObject | None]:
-    """Return the result of each item, None where there is none, as in the empty response after a panic.
-
-    An empty list reports no errors, so every item was stored.
-    """
-    errors = batch_errors(response)
-    if errors is not None:
-        return _message_results(errors, items)
-    try:
-        answer: Any = response.json()
-    except ValueError:
-        answer = None
-    if answer == []:
-        return [{} for _ in items]
-    results = [result if is_object(result) else None for result in answer[: len(items)]] if is_list(answer) else []
-    return results + [None] * (len(items) - len(results))
-
-
-def _message_results(errors: Sequence[JsonObject], items: Sequence[Item]) -> list[JsonObject | None]:
-    """Return the result of each item in the form of the REST API, {} for those that were stored."""
-    results: list[JsonObject | None] = [{} for _ in items]
-    for error in errors:
-        index: int = error["index"]
-        item = items[index]
-        sent = {"id": item.uuid} if item.kind == "object" else item.json
-        results[index] = {**sent, "result": {"status": "FAILED", "errors": {"error": [{"message": error["error"]}]}}}
-    return results

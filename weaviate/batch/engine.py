@@ -18,7 +18,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 from weaviate.batch.delivery import NO_RETRIES, Delivery, Result, extend_message
 from weaviate.batch.queue import Item, ItemQueue, State
-from weaviate.batch.sizing import POLL_SECONDS, Sizer, queue_seconds
+from weaviate.batch.sizing import POLL_SECONDS, Pacer, Sizer, queue_seconds
 from weaviate.connect.transport import Timeouts
 from weaviate.exceptions import WeaviateBaseError, item_error
 from weaviate.util import check_batch_result
@@ -66,6 +66,7 @@ class Engine:
         self.queue = ItemQueue()
         self.errors: list[Exception] = []
         self.last_reported = 0
+        self._pacer = Pacer()
         self._flushing = 0
         self._printed = 0
         self._stopped = False
@@ -74,7 +75,9 @@ class Engine:
 
     def with_settings(self, settings: BatchSettings) -> Self:
         """Return another engine of the same batch, with an empty queue."""
-        return type(self)(self.connection, settings)
+        other = type(self)(self.connection, settings)
+        other._pacer = other.sizer.pacer = self._pacer
+        return other
 
     def send_full(self) -> None:
         """Send full requests. Errors go to `errors`."""
@@ -83,7 +86,7 @@ class Engine:
     def use(self, settings: BatchSettings) -> None:
         """Change all settings. Sizes and the retry budget start anew."""
         self.settings = settings
-        self.sizer = Sizer(settings)
+        self.sizer = Sizer(settings, self._pacer)
         self.retries = self.connection.retry_policy
         if retry := self.retries.settings:
             each = settings.timeout_retries + settings.connection_error_retries

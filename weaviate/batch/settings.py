@@ -27,6 +27,7 @@ class WeaviateErrorRetryConf:
     """Retries for items that the server rejected: up to `number_retries`, without a wait.
 
     `errors_to_include` retries only errors whose message contains one of these texts, `errors_to_exclude` all others.
+    Rate limits and restarts need no setting: they are retried after waits, unless `errors_to_exclude` has their text.
     """
 
     number_retries: int = 3
@@ -65,6 +66,7 @@ class BatchSettings:
     consistency_level: str | None = None
     raise_on_error: bool = False
     max_bytes: int = MAX_BYTES
+    objects_per_minute: float | None = None
 
     def __post_init__(self) -> None:
         if self.batch_size is not None:
@@ -76,6 +78,9 @@ class BatchSettings:
         check_type(self.creation_time, float, "creation_time")
         if not 0 < self.creation_time < math.inf:
             raise ValueError(f"creation_time must be above 0 seconds, {self.creation_time} was given")
+        rate = check_type(self.objects_per_minute, float | None, "objects_per_minute")
+        if rate is not None and not 0 < rate < math.inf:
+            raise ValueError(f"objects_per_minute must be above 0, or None for no limit, {rate} was given")
         check_type(self.dynamic, bool, "dynamic")
         check_type(self.raise_on_error, bool, "raise_on_error")
         if self.batch_size is None and self.dynamic:

@@ -1,7 +1,10 @@
-"""The size of requests: fixed, or adapted to how fast the server is."""
+"""The size and the pace of requests: fixed, or adapted to how fast the server is."""
 
 from __future__ import annotations
 
+import math
+import sys
+import threading
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.connect import operations
@@ -23,14 +26,33 @@ _MIN_CHANGE = 0.1  # smaller changes are ignored, so that the size settles
 _MAX_QUEUE_SECONDS = 2.0  # a node with more work waiting gets smaller requests
 
 
+class Pacer:
+    """Spreads the requests of all blocks and workers of a batch over time. Thread-safe."""
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self._free_at = -math.inf
+
+    def reserve(self, seconds: float, now: float, longest_wait: float) -> float:
+        """Return the wait before a request that uses up so many seconds. Reserves nothing if the wait is too long."""
+        with self._lock:
+            wait = max(0.0, self._free_at - now)
+            if wait <= longest_wait:
+                self._free_at = now + wait + seconds
+            return wait
+
+
 class Sizer:
     """The number of objects and of references in a request.
 
     With `dynamic`, a request has as many items as the server stored in `creation_time` seconds lately. The size at most
     doubles or halves at a time. Failed requests halve it, and busy nodes reduce it for objects.
+
+    `hopeless` has classes, each with a number of waits that did not help. Their objects fail without a wait until one
+    is stored: otherwise an outage would cost minutes for each request.
     """
 
-    def __init__(self, settings: BatchSettings) -> None:
+    def __init__(self, settings: BatchSettings, pacer: Pacer | None = None) -> None:
         size = settings.batch_size or MAX_DYNAMIC_SIZE
         self.mode = settings.mode
         self.max_bytes = settings.max_bytes
@@ -39,6 +61,18 @@ class Sizer:
         self._sizes: dict[Kind, int] = {"object": size, "reference": size}
         self._rates: dict[Kind, float] = {}
         self._load = 1.0
+        self.pacer = pacer or Pacer()
+        self.hopeless: set[tuple[str, int]] = set()
+        rate = settings.objects_per_minute
+        self._most_objects = sys.maxsize if rate is None else math.ceil(rate / 60)
+        self._resize("object", size)
+
+    def most(self, kind: Kind) -> int:
+        """Return the most items that any request may have: with `objects_per_minute`, the objects of one second."""
+        return self._most_objects if kind == "object" else sys.maxsize
+
+    def _resize(self, kind: Kind, size: float) -> None:
+        self._sizes[kind] = min(self._max_size, self.most(kind), max(1, round(size)))
 
     def size(self, kind: Kind) -> int:
         """Return the number of items that fill a request."""
@@ -68,7 +102,7 @@ class Sizer:
         self._creation_time = creation_time
         if self.mode == "dynamic":
             for kind, size in self._sizes.items():
-                self._sizes[kind] = min(self._max_size, max(1, round(size * factor)))
+                self._resize(kind, size * factor)
 
     def busy(self, seconds: float) -> None:
         """Adapt to the busiest node, which has work for this many seconds in its queue."""
@@ -83,7 +117,7 @@ class Sizer:
             aim *= self._load
         aim = min(self._max_size, size * 2.0, max(1.0, size / 2.0, aim))
         if abs(aim - size) > _MIN_CHANGE * size:
-            self._sizes[kind] = round(aim)
+            self._resize(kind, aim)
 
 
 def queue_seconds() -> Flow[float | None]:

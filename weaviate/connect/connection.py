@@ -15,7 +15,7 @@ from weaviate.arguments import check_type, release_numbers
 from weaviate.connect.encoding import ServerUrl, check_call_path, check_headers, encode_json, encode_query, render_path
 from weaviate.connect.flow import Concurrent, Pause, Send, Together, drive, drive_async, respond
 from weaviate.connect.grpc_web import framed, unframed
-from weaviate.connect.message_api import MESSAGE_HEADERS, is_from_message_api
+from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_HEADERS, is_from_message_api
 from weaviate.connect.message_tables import INSTALLED
 from weaviate.connect.operations import decode_object, unexpected_status
 from weaviate.connect.paid_queries import TIMEOUT_ADVICE, is_paid, may_be_timeout, may_have_run
@@ -99,6 +99,7 @@ class BaseConnection:
         self.apis = ServerApis(clock)
         self.message_tables = INSTALLED
         self._owns_transport = True
+        self._has_own_authorization = False
 
     @property
     def timeout_config(self) -> tuple[float, float]:
@@ -118,6 +119,24 @@ class BaseConnection:
     def server_version(self, value: str) -> None:
         self._server_version = value
         self.apis.release = release_numbers(value)
+
+    @property
+    def has_message_api(self) -> bool:
+        """True if servers of this version accept messages. An operator may have turned that off."""
+        return self.apis.release >= FIRST_WITH_MESSAGES
+
+    def with_messages(self, use_messages: bool | None) -> Self:
+        """Return a connection that prefers messages or avoids them. None leaves the choice to this one."""
+        if use_messages is None:
+            return self
+        fork = self.with_options()
+        fork.apis = copy(self.apis)
+        fork.apis.choice, fork.apis.has_messages = "auto" if use_messages else "graphql", use_messages
+        return fork
+
+    def wait_until_ready(self, period: int) -> Steps[None]:
+        """Return the steps of `Connection.wait_for_weaviate`."""
+        return wait_until_ready(self, period)
 
     def use_login(self, login: Login) -> None:
         """Send the tokens of a login instead of a fixed authorization header."""
@@ -139,7 +158,7 @@ class BaseConnection:
         replaced = {name for name, _ in headers}
         fork.headers = (*(header for header in self.headers if header[0] not in replaced), *headers)
         if "authorization" in replaced:
-            fork.login = None
+            fork.login, fork._has_own_authorization = None, True
         return fork
 
     def steps(self, flow: Flow[T], *, batch_size: int | None = None) -> Steps[T]:
@@ -334,6 +353,10 @@ class Connection(BaseConnection):
         """Run steps, and return their result."""
         return drive(steps, self._sleep)
 
+    def pause(self, seconds: float) -> None:
+        """Wait between two requests."""
+        self._sleep(seconds)
+
     def close(self) -> None:
         """Close the transport, unless another connection owns it."""
         if self._owns_transport:
@@ -406,11 +429,30 @@ class AsyncConnection(BaseConnection):
         self, *, url: ServerUrl, headers: tuple[tuple[str, str], ...] = (), timeouts: Timeouts, retry: RetryPolicy
     ) -> None:
         super().__init__(_NotConnected(), url=url, headers=headers, timeouts=timeouts, retry=retry)
+        self._origin: AsyncConnection | None = None
+
+    def __copy__(self) -> Self:
+        fork = object.__new__(type(self))
+        vars(fork).update(vars(self), _origin=self.origin)
+        return fork
+
+    @property
+    def origin(self) -> AsyncConnection:
+        """The connection that owns the transport: this one, or the one that `with_options` made it from."""
+        return self._origin or self
+
+    def request(self, request: Request | Operation[Any]) -> Steps[Response]:
+        """Return the steps of `send`. A connection of `with_options` follows its origin, which may connect later."""
+        if (origin := self._origin) is not None:
+            self._transport, self._server_version = origin._transport, origin._server_version
+            if origin.login is not None and origin.login is not self.login and not self._has_own_authorization:
+                self.use_login(origin.login)
+        return super().request(request)
 
     @property
     def is_open(self) -> bool:
         """True if the connection is open."""
-        return not isinstance(self._transport, _NotConnected)
+        return not isinstance(self.origin._transport, _NotConnected)
 
     def open(self, transport: AsyncTransport) -> None:
         """Use a transport, and close it with this connection."""

@@ -79,7 +79,8 @@ class DataObject:
     `vector` is a list of floats, a numpy array or the like, or a dict of named vectors.
     """
 
-    def __init__(self, connection: Connection) -> None:
+    def __init__(self, connection: Connection, *, use_messages: bool | None = None) -> None:
+        connection = connection.with_messages(use_messages)
         self._connection = connection
 
     @resource
