@@ -32,6 +32,7 @@ SEAMS = frozenset(
         "weaviate/gql/argument_checker.py",
         "weaviate/gql/server_schema/server_types.py",
         "weaviate/local/bodies.py",
+        "weaviate/responses.py",
         "weaviate/schema/types.py",
     }
 )

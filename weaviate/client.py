@@ -8,7 +8,7 @@ from copy import copy
 from dataclasses import dataclass
 from functools import cache, cached_property, partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Generic, Literal, Self, TypeAlias
+from typing import TYPE_CHECKING, Any, Generic, Literal, Self, TypeAlias, cast
 
 from weaviate.arguments import check_type, type_name
 from weaviate.config import Config
@@ -32,6 +32,7 @@ if TYPE_CHECKING:
 
     from typing_extensions import TypeVar
 
+    from weaviate import responses
     from weaviate.auth import AuthCredentials
     from weaviate.backup.backup import Backup
     from weaviate.batch.crud_batch import Batch
@@ -146,10 +147,12 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, RestT_co, ApiT]):
         timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str] | None = None,
         retry: Retry | Literal[False] | None = None,
+        tenant: str | None = None,
     ) -> Self:
         """Return a client with other settings that shares connections and credentials. Closing it does nothing.
 
-        `headers` are added to those of this client. `retry=False` turns retries off.
+        `headers` are added to those of this client. `retry=False` turns retries off. `tenant` is the tenant of all
+        query builders, objects and batches that name none. `query.raw` and `client.rest` send only what you give them.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -162,6 +165,10 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, RestT_co, ApiT]):
             headers=check_headers((headers or {}).items()),
             retry=None if retry is None else RetryPolicy(retry or None),
         )
+        if tenant is not None:
+            if not check_type(tenant, str, "tenant"):
+                raise ValueError("tenant is empty: give the name of a tenant")
+            fork._connection.tenant = tenant
         return fork
 
     @cached_property
@@ -305,9 +312,9 @@ class Client(BaseClient[Connection, "BlockingTransport", RestT_co, GeneratedApi[
         """Return True if the server is running. Raises `WeaviateConnectionError` if it can't be reached."""
         return self._connection.send(startup.LIVE).status_code == 200
 
-    def get_meta(self) -> JsonObject:
+    def get_meta(self) -> responses.Meta:
         """Return the server's version and modules."""
-        return self._connection.get_meta()
+        return cast("responses.Meta", self._connection.get_meta())
 
     def get_open_id_configuration(self) -> JsonObject | None:
         """Return the OpenID Connect configuration of the server, or None."""

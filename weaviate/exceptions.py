@@ -230,6 +230,10 @@ class WeaviateGraphQLError(WeaviateBaseError):
         super().__init__("; ".join(with_advice(message_of(error)) for error in errors))
 
 
+class ResultValueError(WeaviateBaseError, ValueError):
+    """An object does not fit the class that was given to `into`: a required value is missing or not valid."""
+
+
 class BatchError(WeaviateBaseError):
     """Objects or references of a batch were not stored. `failed` lists them with the reasons."""
 

@@ -23,6 +23,15 @@ class TypedClass:
     __collection__: ClassVar[str]
 
 
+class PydanticModel(Protocol):
+    """An object of a pydantic model."""
+
+    @property
+    def model_fields_set(self) -> set[str]:
+        """The fields that were given."""
+        ...
+
+
 ClassName: TypeAlias = str | type[TypedClass]
 """The name of a class, or a typed class."""
 

@@ -95,6 +95,14 @@ class Warnings:
         "The property {} has the integer {}, which servers return as {}: they store numbers as 64-bit floats, which "
         "are exact up to 2**53. Store larger ids as text.",
     )
+    additional_not_selected = _Warning(
+        UserWarning, "{0} is None because the query did not select it: add .with_additional({0})."
+    )
+    read_object_copied = _Warning(
+        UserWarning,
+        "This {} was read from the server, and the batch stores it as a new object with another uuid. To change the "
+        "stored one, use data_object.update(item) or batch.update_objects. To copy it without this warning, pass uuid.",
+    )
     filter_replaced = _Warning(
         UserWarning,
         "with_where was called again on this query: the new filter replaces the earlier one. To apply both, pass "

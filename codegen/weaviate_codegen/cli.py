@@ -184,7 +184,8 @@ def _add_classes(parser: argparse.ArgumentParser) -> None:
 
 def _classes(args: Namespace) -> int:
     from weaviate_codegen.classes.diagram import diagram
-    from weaviate_codegen.classes.module import differences, module, read_module
+    from weaviate_codegen.classes.module import module, read_module
+    from weaviate_codegen.classes.module_check import differences
     from weaviate_codegen.classes.schema import check_introspection, chosen_names, read_schema
 
     out: Path | None = args.out

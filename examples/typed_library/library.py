@@ -7,9 +7,6 @@ import typing
 
 from weaviate import classes as wv
 
-if typing.TYPE_CHECKING:
-    import weaviate
-
 __all__ = [
     "Article",
     "ArticleDetails",
@@ -40,6 +37,15 @@ class Article(_ArticleProperties, wv.Model):
     """A written work."""
 
     __collection__ = "Article"
+    __settings__ = r"""{
+        "description": "A written work.",
+        "properties": {"hasAuthors": {"description": "Who wrote it."}, "tags": {"tokenization": "field"}},
+        "vectorizer": "none"
+    }"""
+
+    @classmethod
+    def __vector_names__(cls) -> wv.VectorNames[Article, typing.Never]:
+        return wv.VectorNames()
 
     @classmethod
     def behind(cls, step: wv.Step[wv.R, Article], /) -> _ArticlePath[wv.R]:
@@ -63,6 +69,15 @@ class Author(_AuthorProperties, wv.Model):
     """A person who writes."""
 
     __collection__ = "Author"
+    __settings__ = r"""{
+        "description": "A person who writes.",
+        "properties": {"name": {"description": "Full name."}},
+        "vectorizer": "none"
+    }"""
+
+    @classmethod
+    def __vector_names__(cls) -> wv.VectorNames[Author, typing.Never]:
+        return wv.VectorNames()
 
     @classmethod
     def behind(cls, step: wv.Step[wv.R, Author], /) -> _AuthorPath[wv.R]:
@@ -74,10 +89,7 @@ class _AuthorPath(_AuthorProperties, wv.Path[wv.R]):
     """The properties of Author behind a reference."""
 
 
-def verify(client: weaviate.Client) -> list[str]:
-    """Return the differences between the server's schema and this module."""
-    models: list[type[wv.Model]] = [
-        Article,
-        Author,
-    ]
-    return wv.differences(client.schema.get(), models)
+verify = wv.Verifier(
+    Article,
+    Author,
+)

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from weaviate.aio.query import AsyncGetBuilder
     from weaviate.batch.results import FailedItem, ImportResult
     from weaviate.classes.queries import Aggregated
+    from weaviate.responses import BatchDeleteResponse
 
 
 async def a_connected_client() -> None:
@@ -51,7 +52,7 @@ async def batches(client: weaviate.AsyncClient, rows: AsyncIterator[dict[str, An
     assert_type(batch.failed_objects, list[FailedItem])
     assert_type(await client.batch.import_objects(rows, "Article"), ImportResult)
     assert_type(await client.batch.import_objects([Article(title="Tides")], Article), ImportResult)
-    assert_type(await client.batch.delete_objects(Article, Article.title == "Tides"), dict[str, Any])
+    assert_type(await client.batch.delete_objects(Article, Article.title == "Tides"), BatchDeleteResponse)
     async with client.graphql.session() as session:
         assert_type(session, AsyncClientSession)
 

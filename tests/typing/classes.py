@@ -17,6 +17,7 @@ from weaviate.classes.expressions import (
     Occurrence,
     Ordering,
     TextExpression,
+    Value,
 )
 from weaviate.classes.queries import Aggregated, GroupedBy, TypedAggregate, TypedGet
 from weaviate.classes.relations import ObjectExpression
@@ -25,6 +26,8 @@ from weaviate.gql.get import GetBuilder
 
 if TYPE_CHECKING:
     import weaviate
+
+Vectors = Literal["body_vector", "title_vector"]
 
 
 def properties_of_a_class_are_expressions() -> None:
@@ -40,8 +43,8 @@ def properties_of_a_class_are_expressions() -> None:
         (Article.word_count > 1) & Article.title.like("*") | Article.tags.contains_any(["a"]), Condition[Article]
     )
     assert_type(Article.title.desc(), Ordering[Article])
-    assert_type(Article.additional.distance, Selectable[Article])
-    assert_type(Article.additional.vectors("body_vector"), Selectable[Article])
+    assert_type(Article.additional.distance, Value[Article, float])
+    assert_type(Article.additional.vectors("body_vector"), Value[Article, dict[str, Any]])
 
 
 def references_keep_the_class_that_the_query_is_for() -> None:
@@ -101,7 +104,7 @@ def a_typed_query_returns_objects(client: weaviate.Client, clause: dict[str, Any
     query = query.with_where(Article.word_count > 3).with_sort([Article.title.asc()]).with_limit(3)
     query = query.with_near_vector({"vector": [0.1]}).with_where(clause).with_bm25("x", [Article.title, "body"])
 
-    assert_type(query, TypedGet[Article])
+    assert_type(query, TypedGet[Article, Vectors])
     assert_type(query.build(), str)
     assert_type(query.do(), list[Article])
 
@@ -110,10 +113,10 @@ def near_object_takes_every_form_of_an_object(
     client: weaviate.Client, author: Author, clause: dict[str, Any], read_only: Mapping[str, Any]
 ) -> None:
     query = client.query.get(Article, [Article.title])
-    assert_type(query.with_near_object(author, distance=0.2), TypedGet[Article])
+    assert_type(query.with_near_object(author, distance=0.2), TypedGet[Article, Vectors])
     query.with_near_object(Author.ref("x")).with_near_object("x", certainty=0.7).with_near_object(UUID(int=0))
     query.with_near_object({"id": "x", "distance": 0.1}).with_near_object(clause).with_near_object(read_only)
-    assert_type(client.query.aggregate(Article).with_near_object(author), TypedAggregate[Article])
+    assert_type(client.query.aggregate(Article).with_near_object(author), TypedAggregate[Article, Vectors])
 
 
 def multi_get_returns_a_list_for_each_query(client: weaviate.Client) -> None:
@@ -135,7 +138,7 @@ def a_typed_aggregate_returns_metrics(client: weaviate.Client) -> None:
     mean, top = Article.word_count.agg.mean, Article.title.agg.top_occurrences(3)
     query = client.query.aggregate(Article).with_fields(mean, top).with_group_by_filter([Article.published])
 
-    assert_type(query, TypedAggregate[Article])
+    assert_type(query, TypedAggregate[Article, Vectors])
     for row in query.do():
         assert_type(row, Aggregated[Article])
         assert_type(row[mean], float | None)

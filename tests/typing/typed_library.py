@@ -7,9 +7,6 @@ import typing
 
 from weaviate import classes as wv
 
-if typing.TYPE_CHECKING:
-    import weaviate
-
 __all__ = [
     "Article",
     "ArticleChapters",
@@ -68,6 +65,18 @@ class Article(_ArticleProperties, wv.Model):
 
     __collection__ = "Article"
     __vectors__ = ("body_vector", "title_vector")
+    __settings__ = r"""{
+        "description": "A written work, with two named vectors",
+        "properties": {"tags": {"tokenization": "field"}, "title": {"tokenization": "word"}},
+        "vectorConfig": {
+            "body_vector": {"vectorIndexType": "flat", "vectorizer": {"none": {}}},
+            "title_vector": {"vectorIndexType": "hnsw", "vectorizer": {"none": {}}}
+        }
+    }"""
+
+    @classmethod
+    def __vector_names__(cls) -> wv.VectorNames[Article, typing.Literal["body_vector", "title_vector"]]:
+        return wv.VectorNames()
 
     @classmethod
     def behind(cls, step: wv.Step[wv.R, Article], /) -> _ArticlePath[wv.R]:
@@ -113,6 +122,18 @@ class Author(_AuthorProperties, wv.Model):
     """A person who writes"""
 
     __collection__ = "Author"
+    __settings__ = r"""{
+        "description": "A person who writes",
+        "invertedIndexConfig": {"indexNullState": true, "indexPropertyLength": true, "indexTimestamps": true},
+        "properties": {
+            "address": {"nestedProperties": {"city": {"nestedProperties": {"zip": {"tokenization": "field"}}}}},
+            "name": {"description": "Full name"}
+        }
+    }"""
+
+    @classmethod
+    def __vector_names__(cls) -> wv.VectorNames[Author, typing.Never]:
+        return wv.VectorNames()
 
     @classmethod
     def behind(cls, step: wv.Step[wv.R, Author], /) -> _AuthorPath[wv.R]:
@@ -134,6 +155,14 @@ class Category(_CategoryProperties, wv.Model):
     """A subject heading"""
 
     __collection__ = "Category"
+    __settings__ = r"""{
+        "description": "A subject heading",
+        "properties": {"name": {"tokenization": "field"}}
+    }"""
+
+    @classmethod
+    def __vector_names__(cls) -> wv.VectorNames[Category, typing.Never]:
+        return wv.VectorNames()
 
     @classmethod
     def behind(cls, step: wv.Step[wv.R, Category], /) -> _CategoryPath[wv.R]:
@@ -158,6 +187,15 @@ class Journal(_JournalProperties, wv.Model):
 
     __collection__ = "Journal"
     __multi_tenant__ = True
+    __settings__ = r"""{
+        "description": "A periodical, one tenant per publisher",
+        "multiTenancyConfig": {"enabled": true},
+        "properties": {"issn": {"tokenization": "field"}}
+    }"""
+
+    @classmethod
+    def __vector_names__(cls) -> wv.VectorNames[Journal, typing.Never]:
+        return wv.VectorNames()
 
     @classmethod
     def behind(cls, step: wv.Step[wv.R, Journal], /) -> _JournalPath[wv.R]:
@@ -169,12 +207,9 @@ class _JournalPath(_JournalProperties, wv.Path[wv.R]):
     """The properties of Journal behind a reference."""
 
 
-def verify(client: weaviate.Client) -> list[str]:
-    """Return the differences between the server's schema and this module."""
-    models: list[type[wv.Model]] = [
-        Article,
-        Author,
-        Category,
-        Journal,
-    ]
-    return wv.differences(client.schema.get(), models)
+verify = wv.Verifier(
+    Article,
+    Author,
+    Category,
+    Journal,
+)

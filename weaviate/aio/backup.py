@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from weaviate.arguments import check_type
 from weaviate.backup.backup import _check_place, _chosen_classes, _chosen_users, _run, _status
@@ -16,6 +16,7 @@ from weaviate.connect import operations
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
+    from weaviate import responses
     from weaviate.connect.connection import AsyncConnection
     from weaviate.types import ClassName, JsonObject
 
@@ -39,7 +40,7 @@ class AsyncBackup:
         wait_for_completion: bool = False,
         *,
         include_users: Sequence[str] | str | None = None,
-    ) -> JsonObject:
+    ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
         `include_users` are names of users, with the wildcards * and ?. `wait_for_completion` returns when the backup is
@@ -52,13 +53,19 @@ class AsyncBackup:
         start = send_with_stored_names(partial(operations.backups_create.build, storage), body, names_on_server)
         status = operations.backups_create_status.build(storage, name)
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
-        return await self._connection.run(_run(start, status, f"backup {name}", wait=wait))
+        return cast(
+            "responses.BackupCreateResponse",
+            await self._connection.run(_run(start, status, f"backup {name}", wait=wait)),
+        )
 
-    async def get_create_status(self, backup_id: str, backend: str) -> JsonObject:
+    async def get_create_status(self, backup_id: str, backend: str) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
         name, storage = _check_place(backup_id, backend)
-        return await self._connection.run(
-            _status(operations.backups_create_status.build(storage, name), f"backup {name}")
+        return cast(
+            "responses.BackupCreateStatusResponse",
+            await self._connection.run(
+                _status(operations.backups_create_status.build(storage, name), f"backup {name}")
+            ),
         )
 
     async def restore(
@@ -68,7 +75,7 @@ class AsyncBackup:
         include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None,
         wait_for_completion: bool = False,
-    ) -> JsonObject:
+    ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
         `wait_for_completion` returns when the classes are restored, and raises `BackupFailedException` if that fails.
@@ -79,10 +86,16 @@ class AsyncBackup:
         start = send_with_stored_names(build, body, partial(names_in_backup, storage, name))
         status = operations.backups_restore_status.build(storage, name)
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
-        return await self._connection.run(_run(start, status, f"restore of backup {name}", wait=wait))
+        return cast(
+            "responses.BackupRestoreResponse",
+            await self._connection.run(_run(start, status, f"restore of backup {name}", wait=wait)),
+        )
 
-    async def get_restore_status(self, backup_id: str, backend: str) -> JsonObject:
+    async def get_restore_status(self, backup_id: str, backend: str) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
         name, storage = _check_place(backup_id, backend)
         status = operations.backups_restore_status.build(storage, name)
-        return await self._connection.run(_status(status, f"restore of backup {name}"))
+        return cast(
+            "responses.BackupRestoreStatusResponse",
+            await self._connection.run(_status(status, f"restore of backup {name}")),
+        )

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import operator
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any, Self, cast
 
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid, type_name
 from weaviate.classification.config_builder import _REQUIRED, _names, _start_classification, get_classification
@@ -17,6 +17,7 @@ from weaviate.gql.where import rest_where
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
+    from weaviate import responses
     from weaviate.classes.expressions import Condition
     from weaviate.connect.connection import AsyncConnection
     from weaviate.gql.argument_checker import Where
@@ -119,9 +120,12 @@ class AsyncClassification:
         """Return a builder for a classification. Its `do()` starts it."""
         return AsyncConfigBuilder(self._connection, self)
 
-    async def get(self, classification_uuid: UUID) -> JsonObject:
+    async def get(self, classification_uuid: UUID) -> responses.Classification:
         """Return a classification."""
-        return await self._connection.run(get_classification(get_valid_uuid(classification_uuid)))
+        return cast(
+            "responses.Classification",
+            await self._connection.run(get_classification(get_valid_uuid(classification_uuid))),
+        )
 
     async def is_complete(self, classification_uuid: UUID) -> bool:
         """Return True if a classification has completed, False also if the connection fails."""

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.client import BaseClient, RestT_co, TransportT
 from weaviate.connect import startup
@@ -18,6 +18,7 @@ from weaviate.types import resource
 if TYPE_CHECKING:
     from collections.abc import Callable
 
+    from weaviate import responses
     from weaviate.aio.backup import AsyncBackup
     from weaviate.aio.batch import AsyncBatch
     from weaviate.aio.classification import AsyncClassification
@@ -119,9 +120,9 @@ class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, RestT_co, Async
         """Return True if the server is running. Raises `WeaviateConnectionError` if it can't be reached."""
         return (await self._connection.send(startup.LIVE)).status_code == 200
 
-    async def get_meta(self) -> JsonObject:
+    async def get_meta(self) -> responses.Meta:
         """Return the server's version and modules."""
-        return await self._connection.get_meta()
+        return cast("responses.Meta", await self._connection.get_meta())
 
     async def get_open_id_configuration(self) -> JsonObject | None:
         """Return the OpenID Connect configuration of the server, or None."""

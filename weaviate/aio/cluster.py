@@ -5,14 +5,15 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from weaviate.arguments import check_type, class_name_of
 from weaviate.cluster.cluster import _nodes
 from weaviate.connect import operations
-from weaviate.types import ClassName, JsonObject
+from weaviate.types import ClassName
 
 if TYPE_CHECKING:
+    from weaviate import responses
     from weaviate.connect.connection import AsyncConnection
 
 
@@ -24,14 +25,20 @@ class AsyncCluster:
 
     async def get_nodes_status(
         self, class_name: ClassName | None = None, output: str | None = None
-    ) -> list[JsonObject]:
+    ) -> responses.ListOf[responses.NodeStatus]:
         """Return the nodes with their status and version, and with `class_name` what they hold of a class.
 
         `output` is "minimal" or "verbose". Newer servers list shards only with "verbose".
         """
         check_type(output, str | None, "output")
         if class_name is None:
-            return await self._connection.run(_nodes(operations.nodes_get.build(output=output)))
-        return await self._connection.run(
-            _nodes(operations.nodes_get_class.build(class_name_of(class_name), output=output))
+            return cast(
+                "responses.ListOf[responses.NodeStatus]",
+                await self._connection.run(_nodes(operations.nodes_get.build(output=output))),
+            )
+        return cast(
+            "responses.ListOf[responses.NodeStatus]",
+            await self._connection.run(
+                _nodes(operations.nodes_get_class.build(class_name_of(class_name), output=output))
+            ),
         )

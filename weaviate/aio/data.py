@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Literal, overload
+from typing import TYPE_CHECKING, Any, Literal, cast, overload
 
 from weaviate.arguments import check_count, class_name_of, get_valid_uuid
 from weaviate.connect import operations
@@ -13,22 +13,24 @@ from weaviate.connect.json_source import json_object_async
 from weaviate.data import objects
 from weaviate.data.crud_data import ExportOptions, ListOptions, PageOptions, ReadOptions, WriteOptions
 from weaviate.data.cursor import Cursor
-from weaviate.data.objects import change_references
+from weaviate.data.objects import change_references, tenant_of
 from weaviate.data.references.crud_references import _beacons, _source
 from weaviate.data.replication import ConsistencyLevel, consistency_value
+from weaviate.data.user_models import plain_object
 from weaviate.types import resource
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Sequence
     from typing import Unpack
 
+    from weaviate import responses
     from weaviate.classes.expressions import Condition
     from weaviate.classes.record import A, Model
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import AsyncConnection
     from weaviate.data.export import AsyncExport
     from weaviate.gql.argument_checker import Where
-    from weaviate.types import UUID, AnyDict, ClassName, JsonObject, VectorInput
+    from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
 
 
 class AsyncReference:
@@ -51,6 +53,7 @@ class AsyncReference:
         tenant: str | None = None,
     ) -> None:
         """Add a reference."""
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         await self._connection.run(
@@ -68,6 +71,7 @@ class AsyncReference:
         tenant: str | None = None,
     ) -> None:
         """Delete all references to an object. It is no error if there are none."""
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         await self._connection.run(
@@ -85,6 +89,7 @@ class AsyncReference:
         tenant: str | None = None,
     ) -> None:
         """Replace all references of the property. One class name counts for all targets."""
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         targets: list[Any] = list(to_uuids) if isinstance(to_uuids, (list, tuple)) else [to_uuids]
         beacons = _beacons(source, targets, to_class_names)
@@ -96,8 +101,8 @@ class AsyncReference:
 class AsyncDataObject:
     """Single objects of the server's classes.
 
-    `data_object` is a dict of properties, an object of a typed class, or the path of a JSON file or a URL with a dict.
-    `vector` is a list of floats, a numpy array or the like, or a dict of named vectors.
+    `data_object` is a dict of properties, an object of a typed class or a pydantic model, or the path of a JSON file or
+    a URL with a dict. `vector` is a list of floats, a numpy array or the like, or a dict of named vectors.
     """
 
     def __init__(self, connection: AsyncConnection, *, use_messages: bool | None = None) -> None:
@@ -114,7 +119,7 @@ class AsyncDataObject:
     @overload
     async def create(
         self,
-        data_object: AnyDict | str,
+        data_object: AnyDict | PydanticModel | str,
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -123,7 +128,7 @@ class AsyncDataObject:
     ) -> str: ...
     async def create(
         self,
-        data_object: AnyDict | str | Model,
+        data_object: AnyDict | PydanticModel | str | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -134,9 +139,11 @@ class AsyncDataObject:
 
         Raises `ObjectAlreadyExistsException` if the class has an object with this uuid.
         """
-        if objects.is_source(data_object, class_name):
-            data_object = await json_object_async(data_object, "data_object")
-        body = objects.object_body(data_object, class_name, uuid, vector, tenant)
+        given, uuid = plain_object(data_object, class_name, uuid)
+        if objects.is_source(given, class_name):
+            given = await json_object_async(given, "data_object")
+        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        body = objects.object_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         return await self._connection.run(objects.create_object(body, level, data_object))
 
@@ -145,7 +152,7 @@ class AsyncDataObject:
     @overload
     async def update(
         self,
-        data_object: AnyDict | str,
+        data_object: AnyDict | PydanticModel | str,
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
@@ -154,7 +161,7 @@ class AsyncDataObject:
     ) -> None: ...
     async def update(
         self,
-        data_object: AnyDict | str | Model,
+        data_object: AnyDict | PydanticModel | str | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -167,9 +174,11 @@ class AsyncDataObject:
         the properties that changed since it was read, and replaces the references of these properties. Raises
         `UnexpectedStatusCodeException` if the object does not exist.
         """
-        if objects.is_source(data_object, class_name):
-            data_object = await json_object_async(data_object, "data_object")
-        body, references = objects.update_body(data_object, class_name, uuid, vector, tenant)
+        given, uuid = plain_object(data_object, class_name, uuid, only_given=True)
+        if objects.is_source(given, class_name):
+            given = await json_object_async(given, "data_object")
+        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        body, references = objects.update_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         await self._connection.run(objects.update_object(body, references, level, data_object))
 
@@ -178,7 +187,7 @@ class AsyncDataObject:
     @overload
     async def replace(
         self,
-        data_object: AnyDict | str,
+        data_object: AnyDict | PydanticModel | str,
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
@@ -187,17 +196,22 @@ class AsyncDataObject:
     ) -> None: ...
     async def replace(
         self,
-        data_object: AnyDict | str | Model,
+        data_object: AnyDict | PydanticModel | str | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
-        if objects.is_source(data_object, class_name):
-            data_object = await json_object_async(data_object, "data_object")
-        body = objects.replacement_body(data_object, class_name, uuid, vector, tenant)
+        """Replace an object. Properties and vectors that are not given are removed.
+
+        An object of a typed class that was read keeps your own vectors. Vectorizers make theirs again.
+        """
+        given, uuid = plain_object(data_object, class_name, uuid)
+        if objects.is_source(given, class_name):
+            given = await json_object_async(given, "data_object")
+        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        body = objects.replacement_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         await self._connection.run(objects.replace_object(body, level, data_object))
 
@@ -302,6 +316,7 @@ class AsyncDataObject:
         None if there is no such object or class. With a typed class, the result is an object of it, or a list of them.
         `sort` is `{"properties": ["title"], "order_asc": [True]}`. `iterate` reads a whole class.
         """
+        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
         include = objects.include_value(additional_properties, "additional_properties", with_vector=with_vector)
         level = consistency_value(consistency_level)
         limit, offset = check_count(limit, "limit", 1), check_count(offset, "offset", 0)
@@ -344,6 +359,7 @@ class AsyncDataObject:
         Each request reads `batch_size` of them. "auto" starts with 100, and grows to 2,000 or about 4 MB.
         `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
         """
+        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
         name, parts = class_name_of(class_name), objects.include_value(include, "include")
         cursor = Cursor(name, "" if after is None else get_valid_uuid(after), batch_size, parts, tenant)
         return self._iterate(class_name, cursor)
@@ -385,6 +401,7 @@ class AsyncDataObject:
         from weaviate.data.export import AsyncExport
         from weaviate.data.object_reader import ObjectReader
 
+        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
         reader = ObjectReader(
             self._connection,
             class_name,
@@ -408,6 +425,7 @@ class AsyncDataObject:
         Deleting an object that does not exist is no error. Without a class name it raises
         `UnexpectedStatusCodeException`.
         """
+        tenant = objects.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
         await self._connection.run(objects.delete_object(identity, name, consistency_level=level, tenant=tenant))
@@ -420,22 +438,25 @@ class AsyncDataObject:
         tenant: str | None = None,
     ) -> bool:
         """Return True if the server has an object with this uuid, or this object of a typed class."""
+        tenant = objects.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
         return await self._connection.run(objects.object_exists(identity, name, consistency_level=level, tenant=tenant))
 
     async def validate(
         self,
-        data_object: AnyDict | str | Model,
+        data_object: AnyDict | PydanticModel | str | Model,
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
-    ) -> JsonObject:
+    ) -> responses.Validation:
         """Ask the server if it would store an object: `{"valid": bool, "error": None or a list of errors}`.
 
         Nothing is stored. Servers refuse an object without a uuid.
         """
-        if objects.is_source(data_object, class_name):
-            data_object = await json_object_async(data_object, "data_object")
-        body = objects.object_body(data_object, class_name, uuid, vector)
-        return await self._connection.run(objects.validate_object(body))
+        given, uuid = plain_object(data_object, class_name, uuid)
+        if objects.is_source(given, class_name):
+            given = await json_object_async(given, "data_object")
+        tenant = objects.tenant_of(None, self._connection.tenant, data_object, class_name)
+        body = objects.object_body(given, class_name, uuid, vector, tenant)
+        return cast("responses.Validation", await self._connection.run(objects.validate_object(body)))

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Self, overload
+from typing import TYPE_CHECKING, Any, Self, cast, overload
 
 from weaviate.aio.builder import AsyncGraphQL
 from weaviate.arguments import check_type
@@ -21,10 +21,10 @@ if TYPE_CHECKING:
 
     from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet, AsyncTypedMultiGet
     from weaviate.classes.expressions import Selectable
-    from weaviate.classes.record import A
+    from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import AsyncConnection
     from weaviate.gql.execute import QuerySettings
-    from weaviate.gql.query import B, C
+    from weaviate.gql.query import First, Second, Third
 
 
 class AsyncGetBuilder(GetQuery[JsonObject, str], AsyncGraphQL[JsonObject]):
@@ -59,38 +59,47 @@ class AsyncQuery:
 
     @overload
     def get(
+        self, class_name: WithVectorNames[A, V], properties: Sequence[Selectable[A]] | Selectable[A] | None = None
+    ) -> AsyncTypedGet[A, V, A]: ...
+    @overload
+    def get(
         self, class_name: type[A], properties: Sequence[Selectable[A]] | Selectable[A] | None = None
-    ) -> AsyncTypedGet[A]: ...
+    ) -> AsyncTypedGet[A, Any, A]: ...
     @overload
     def get(self, class_name: str, properties: Properties | None = None) -> AsyncGetBuilder: ...
-    def get(self, class_name: str | type[A], properties: Any = None) -> AsyncGetBuilder | AsyncTypedGet[A]:
+    def get(self, class_name: Any, properties: Any = None) -> AsyncGetBuilder | AsyncTypedGet[Any, Any, Any]:
         """Create a query for objects of a class that returns `properties` of each.
 
         A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects.
+        objects. By default, it selects the uuid and all properties but references and blobs.
         """
         if isinstance(class_name, type):
             from weaviate.aio.typed_queries import AsyncTypedGet
 
-            return AsyncTypedGet(class_name, properties, self._connection, settings=self._settings)
+            return AsyncTypedGet(cast("Any", class_name), properties, self._connection, settings=self._settings)
         return AsyncGetBuilder(class_name, properties, self._connection, settings=self._settings)
 
     @overload
     def multi_get(self, get_builder: Sequence[AsyncGetBuilder]) -> AsyncMultiGetBuilder: ...
     @overload
-    def multi_get(self, get_builder: list[AsyncTypedGet[A]]) -> AsyncTypedMultiGet[list[list[A]]]: ...
+    def multi_get(self, get_builder: list[AsyncTypedGet[Any, Any, First]]) -> AsyncTypedMultiGet[list[list[First]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[AsyncTypedGet[A], AsyncTypedGet[B]]
-    ) -> AsyncTypedMultiGet[tuple[list[A], list[B]]]: ...
+        self, get_builder: tuple[AsyncTypedGet[Any, Any, First], AsyncTypedGet[Any, Any, Second]]
+    ) -> AsyncTypedMultiGet[tuple[list[First], list[Second]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[AsyncTypedGet[A], AsyncTypedGet[B], AsyncTypedGet[C]]
-    ) -> AsyncTypedMultiGet[tuple[list[A], list[B], list[C]]]: ...
+        self,
+        get_builder: tuple[
+            AsyncTypedGet[Any, Any, First], AsyncTypedGet[Any, Any, Second], AsyncTypedGet[Any, Any, Third]
+        ],
+    ) -> AsyncTypedMultiGet[tuple[list[First], list[Second], list[Third]]]: ...
     @overload
-    def multi_get(self, get_builder: tuple[AsyncTypedGet[Any], ...]) -> AsyncTypedMultiGet[tuple[list[Any], ...]]: ...
+    def multi_get(
+        self, get_builder: tuple[AsyncTypedGet[Any, Any, Any], ...]
+    ) -> AsyncTypedMultiGet[tuple[list[Any], ...]]: ...
     @overload
-    def multi_get(self, get_builder: list[AsyncTypedGet[Any]]) -> AsyncTypedMultiGet[list[list[Any]]]: ...
+    def multi_get(self, get_builder: list[AsyncTypedGet[Any, Any, Any]]) -> AsyncTypedMultiGet[list[list[Any]]]: ...
     def multi_get(self, get_builder: Any) -> AsyncMultiGetBuilder | AsyncTypedMultiGet[Any]:
         """Send several queries for objects in one request.
 
@@ -104,15 +113,17 @@ class AsyncQuery:
         return AsyncMultiGetBuilder(get_builder, self._connection, settings=self._settings)
 
     @overload
+    def aggregate(self, class_name: WithVectorNames[A, V]) -> AsyncTypedAggregate[A, V]: ...
+    @overload
     def aggregate(self, class_name: type[A]) -> AsyncTypedAggregate[A]: ...
     @overload
     def aggregate(self, class_name: str) -> AsyncAggregateBuilder: ...
-    def aggregate(self, class_name: str | type[A]) -> AsyncAggregateBuilder | AsyncTypedAggregate[A]:
+    def aggregate(self, class_name: Any) -> AsyncAggregateBuilder | AsyncTypedAggregate[Any]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
         if isinstance(class_name, type):
             from weaviate.aio.typed_queries import AsyncTypedAggregate
 
-            return AsyncTypedAggregate(class_name, self._connection, settings=self._settings)
+            return AsyncTypedAggregate(cast("Any", class_name), self._connection, settings=self._settings)
         return AsyncAggregateBuilder(class_name, self._connection, settings=self._settings)
 
     async def raw(self, gql_query: str) -> JsonObject:

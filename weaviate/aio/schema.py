@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast, overload
 
 from weaviate.alias_mark import marked_alias, with_mark
 from weaviate.arguments import check_type, class_name_of, release_numbers
@@ -36,38 +36,45 @@ from weaviate.schema.definitions import (
     merged,
     missing_references,
     references_of,
-    unknown_keys,
+    warn_of_unknown_keys,
     without_references,
 )
 from weaviate.schema.properties.crud_properties import add_property, check_data_types
 from weaviate.types import resource
-from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
     from os import PathLike
     from types import ModuleType
 
+    from weaviate import responses
     from weaviate.connect.connection import AsyncConnection
     from weaviate.migration import MigrationPlan
     from weaviate.migration.wanted_schema import WantedClass
-    from weaviate.schema.types import ClassDefinition
+    from weaviate.schema.types import ClassSettings, PropertySettings
     from weaviate.types import AnyDict, ClassName, JsonObject
 
 
 class AsyncProperty:
     """Add properties to existing classes."""
 
-    def __init__(self, connection: AsyncConnection) -> None:
+    def __init__(self, connection: AsyncConnection, *, check_keys: bool = True) -> None:
+        self._check_keys = check_keys
         self._connection = connection
 
-    async def create(self, schema_class_name: ClassName, schema_property: AnyDict | str) -> None:
+    async def create(
+        self, schema_class_name: ClassName, schema_property: PropertySettings | AnyDict | str | PathLike[str]
+    ) -> None:
         """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author".
 
         `schema_property` is a dict, the path of a JSON file, or a URL.
         """
         name = class_name_of(schema_class_name, "schema_class_name")
         definition = await json_object_async(schema_property, "schema_property")
+        if self._check_keys:
+            warn_of_unknown_keys(
+                definition, "Property", f"property {name}.{definition.get('name')}", only_misspelled=True
+            )
         await self._connection.run(check_data_types([definition]))
         await self._connection.run(add_property(name, definition))
 
@@ -86,9 +93,9 @@ class AsyncSchema:
     @resource
     def property(self) -> AsyncProperty:
         """Add properties to existing classes."""
-        return AsyncProperty(self._connection)
+        return AsyncProperty(self._connection, check_keys=self._check_keys)
 
-    async def create(self, schema: Mapping[str, Any] | str) -> None:
+    async def create(self, schema: Mapping[str, Any] | str | PathLike[str]) -> None:
         """Create all classes of `{"classes": [...]}`, then the cross-references between them.
 
         If the server refuses a cross-reference, the classes stay without it. The same call adds it later.
@@ -99,7 +106,7 @@ class AsyncSchema:
             raise KeyError(f'schema.create takes {{"classes": [...]}}, but "classes" is missing{hint}')
         await self._create([self._checked(definition) for definition in document["classes"]])
 
-    async def create_class(self, schema_class: ClassDefinition | AnyDict | str) -> None:
+    async def create_class(self, schema_class: ClassSettings | AnyDict | str | PathLike[str]) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are.
 
         Cross-references are added in a second step, so that a class may refer to itself. If the server refuses one,
@@ -128,7 +135,7 @@ class AsyncSchema:
         """Return True if the class exists."""
         return await self._connection.run(_exists(class_name_of(class_name)))
 
-    async def contains(self, schema: Mapping[str, Any] | str | None = None) -> bool:
+    async def contains(self, schema: Mapping[str, Any] | str | PathLike[str] | None = None) -> bool:
         """Return True if the server has these classes with at least these properties, or without an argument any class.
 
         `schema` is `{"classes": [...]}` or one class. Only names are compared, no data types.
@@ -142,10 +149,12 @@ class AsyncSchema:
         names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
         return is_contained(wanted, await self._connection.run(with_aliases(stored, names)))
 
-    async def update_config(self, class_name: ClassName, config: Mapping[str, Any]) -> None:
+    async def update_config(self, class_name: ClassName, config: ClassSettings | Mapping[str, Any]) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
         name = class_name_of(class_name)
         changes = await json_object_async(config, "config")
+        if self._check_keys:
+            warn_of_unknown_keys(changes, "Class", f"class {name}")
         stored = await self.get(name)
         definition = merged(stored, changes)
         if stored.get("class", name) != name:
@@ -195,6 +204,10 @@ class AsyncSchema:
         classes = await self._wanted(wanted, rename, drop, alias)
         return await self._connection.drive(apply_schema(self._connection, classes, confirm, progress=progress))
 
+    @overload
+    async def get(self, class_name: None = None) -> responses.Schema: ...
+    @overload
+    async def get(self, class_name: ClassName) -> responses.Class: ...
     async def get(self, class_name: ClassName | None = None) -> JsonObject:
         """Return the definition of a class, or the whole schema.
 
@@ -202,9 +215,12 @@ class AsyncSchema:
         """
         return await self._connection.run(_get(None if class_name is None else class_name_of(class_name)))
 
-    async def get_class_shards(self, class_name: ClassName) -> list[Any]:
+    async def get_class_shards(self, class_name: ClassName) -> responses.ListOf[responses.ShardStatusGetResponse]:
         """Return the shards of a class with their names and statuses."""
-        return await self._connection.run(_get_shards(class_name_of(class_name)))
+        return cast(
+            "responses.ListOf[responses.ShardStatusGetResponse]",
+            await self._connection.run(_get_shards(class_name_of(class_name))),
+        )
 
     async def update_class_shard(
         self, class_name: ClassName, status: str, shard_name: str | None = None
@@ -223,13 +239,15 @@ class AsyncSchema:
             for shard in await self.get_class_shards(name)
         ]
 
-    async def add_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant]) -> None:
-        """Add tenants to a class that has multi-tenancy enabled. Existing tenants stay as they are."""
-        await self._connection.run(_create_tenants(class_name_of(class_name), _tenant_bodies(tenants)))
+    async def add_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant | str]) -> None:
+        """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
+        given = [Tenant(item) if isinstance(item, str) else item for item in _listed(tenants, "Tenant or str")]
+        await self._connection.run(_create_tenants(class_name_of(class_name), _tenant_bodies(given)))
 
-    async def remove_class_tenants(self, class_name: ClassName, tenants: Sequence[str]) -> None:
-        """Delete tenants by name, with all their objects. Unknown names are no error."""
-        names = [check_type(name, str, "the name of a tenant") for name in _listed(tenants, "str")]
+    async def remove_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant | str]) -> None:
+        """Delete tenants with all their objects. Unknown names are no error."""
+        given = [item.name if isinstance(item, Tenant) else item for item in _listed(tenants, "Tenant or str")]
+        names = [check_type(name, str, "the name of a tenant") for name in given]
         await self._connection.run(_delete_tenants(class_name_of(class_name), names))
 
     async def get_class_tenants(self, class_name: ClassName) -> list[Tenant]:
@@ -242,8 +260,8 @@ class AsyncSchema:
 
     def _checked(self, definition: Mapping[str, Any]) -> JsonObject:
         checked = checked_class(definition)
-        if self._check_keys and (unknown := list(unknown_keys(checked))):
-            Warnings.unknown_schema_keys("; ".join(unknown))
+        if self._check_keys:
+            warn_of_unknown_keys(checked, "Class", f"class {checked['class']}")
         return checked
 
     async def _wanted(

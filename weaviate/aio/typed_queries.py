@@ -6,15 +6,27 @@
 from __future__ import annotations
 
 from weaviate.aio.builder import AsyncGraphQL
-from weaviate.classes.queries import Aggregated, TypedAggregateQuery, TypedGetQuery, TypedMultiGetQuery
+from weaviate.classes.queries import Aggregated, Row, T, TypedAggregateQuery, TypedGetQuery, TypedMultiGetQuery
 from weaviate.classes.record import A
-from weaviate.gql.builder import Answer
+from weaviate.gql.builder import Answer, VectorName
 
 
-class AsyncTypedGet(TypedGetQuery[A], AsyncGraphQL["list[A]"]):
-    """A query for objects of a typed class. Clauses take properties of the class, or the dicts and names of v3."""
+class AsyncTypedGet(TypedGetQuery[A, VectorName, Row], AsyncGraphQL["list[Row]"]):
+    """A query for objects of a typed class. Clauses take properties of the class, or the dicts and names of v3.
 
-    async def do(self) -> list[A]:
+    In annotations, write `TypedGet[Article]`. The other parameters are the names of its vectors and the result class.
+    """
+
+    def into(self, result_class: type[T]) -> AsyncTypedGet[A, VectorName, T]:
+        """Return a copy of the query that selects the fields of a pydantic model, dataclass or attrs class.
+
+        `do` then returns objects of that class, and raises `ResultValueError` if one lacks a required value. Fields
+        match properties and additional values by name, or by `require(...)` and `pick(...)` as their default.
+        """
+        query: AsyncTypedGet[A, VectorName, T] = self._into(result_class)
+        return query
+
+    async def do(self) -> list[Row]:
         """Run the query and return the objects. `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return await super().do()
@@ -34,7 +46,7 @@ class AsyncTypedMultiGet(TypedMultiGetQuery[Answer], AsyncGraphQL[Answer]):
         return await super().do()
 
 
-class AsyncTypedAggregate(TypedAggregateQuery[A], AsyncGraphQL["list[Aggregated[A]]"]):
+class AsyncTypedAggregate(TypedAggregateQuery[A, VectorName], AsyncGraphQL["list[Aggregated[A]]"]):
     """A query for metrics of a typed class. The result has one row, or one for each group."""
 
     async def do(self) -> list[Aggregated[A]]:

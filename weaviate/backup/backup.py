@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.arguments import check_type, class_name_of, is_at_least
 from weaviate.backup.stored_names import names_in_backup, names_on_server, send_with_stored_names
@@ -16,6 +16,7 @@ from weaviate.types import is_list_or_tuple
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
+    from weaviate import responses
     from weaviate.connect.connection import Connection
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
@@ -45,7 +46,7 @@ class Backup:
         wait_for_completion: bool = False,
         *,
         include_users: Sequence[str] | str | None = None,
-    ) -> JsonObject:
+    ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
         `include_users` are names of users, with the wildcards * and ?. `wait_for_completion` returns when the backup is
@@ -58,12 +59,17 @@ class Backup:
         start = send_with_stored_names(partial(operations.backups_create.build, storage), body, names_on_server)
         status = operations.backups_create_status.build(storage, name)
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
-        return self._connection.run(_run(start, status, f"backup {name}", wait=wait))
+        return cast(
+            "responses.BackupCreateResponse", self._connection.run(_run(start, status, f"backup {name}", wait=wait))
+        )
 
-    def get_create_status(self, backup_id: str, backend: str) -> JsonObject:
+    def get_create_status(self, backup_id: str, backend: str) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
         name, storage = _check_place(backup_id, backend)
-        return self._connection.run(_status(operations.backups_create_status.build(storage, name), f"backup {name}"))
+        return cast(
+            "responses.BackupCreateStatusResponse",
+            self._connection.run(_status(operations.backups_create_status.build(storage, name), f"backup {name}")),
+        )
 
     def restore(
         self,
@@ -72,7 +78,7 @@ class Backup:
         include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None,
         wait_for_completion: bool = False,
-    ) -> JsonObject:
+    ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
         `wait_for_completion` returns when the classes are restored, and raises `BackupFailedException` if that fails.
@@ -83,13 +89,18 @@ class Backup:
         start = send_with_stored_names(build, body, partial(names_in_backup, storage, name))
         status = operations.backups_restore_status.build(storage, name)
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
-        return self._connection.run(_run(start, status, f"restore of backup {name}", wait=wait))
+        return cast(
+            "responses.BackupRestoreResponse",
+            self._connection.run(_run(start, status, f"restore of backup {name}", wait=wait)),
+        )
 
-    def get_restore_status(self, backup_id: str, backend: str) -> JsonObject:
+    def get_restore_status(self, backup_id: str, backend: str) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
         name, storage = _check_place(backup_id, backend)
         status = operations.backups_restore_status.build(storage, name)
-        return self._connection.run(_status(status, f"restore of backup {name}"))
+        return cast(
+            "responses.BackupRestoreStatusResponse", self._connection.run(_status(status, f"restore of backup {name}"))
+        )
 
 
 def _run(start: Flow[Response], status: Operation[Any], name: str, *, wait: bool) -> Flow[JsonObject]:

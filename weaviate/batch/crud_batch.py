@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Self, TypeAlias, Unpack, overload
+from typing import TYPE_CHECKING, Any, Self, TypeAlias, Unpack, cast, overload
 
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid
 from weaviate.batch import maintenance
@@ -19,8 +19,17 @@ from weaviate.batch.settings import (
     WeaviateErrorRetryConf,
 )
 from weaviate.batch.thread_engine import ThreadEngine
-from weaviate.data.objects import class_and_properties, mark_stored, optional_class, reference_name, uuid_and_class
+from weaviate.data.objects import (
+    class_and_properties,
+    mark_stored,
+    optional_class,
+    reference_name,
+    tenant_of,
+    uuid_and_class,
+    warn_of_copy,
+)
 from weaviate.data.replication import ConsistencyLevel, consistency_value
+from weaviate.data.user_models import plain_object
 from weaviate.files.identity import random_uuid
 from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
@@ -29,6 +38,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from types import TracebackType
 
+    from weaviate import responses
     from weaviate.batch.import_rows import Objects, Source, VectorSource
     from weaviate.batch.results import BatchSnapshot, FailedItem, ImportResult, Kind
     from weaviate.batch.settings import Callback
@@ -38,7 +48,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import Connection
     from weaviate.files.records import FileOptions
     from weaviate.gql.argument_checker import Where
-    from weaviate.types import UUID, AnyDict, ClassName, JsonObject, VectorInput
+    from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
 
 __all__ = ["MAX_BYTES", "Batch", "BatchResponse", "Shard", "WeaviateErrorRetryConf"]
 
@@ -152,7 +162,7 @@ class Batch:
     @overload
     def add_data_object(
         self,
-        data_object: AnyDict,
+        data_object: AnyDict | PydanticModel,
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -160,7 +170,7 @@ class Batch:
     ) -> str: ...
     def add_data_object(
         self,
-        data_object: AnyDict | Model,
+        data_object: AnyDict | PydanticModel | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -175,8 +185,14 @@ class Batch:
         blocks = self._blocks
         engine = blocks.engine_for_adding(self._block)
         engine.wait_for_room()
+        given: Any = data_object
+        if type(given) is not dict or self._connection.tenant is not None:  # the usual call needs none of this
+            given, uuid = plain_object(data_object, class_name, uuid)
+            tenant = tenant_of(tenant, self._connection.tenant, data_object, class_name)
+            if uuid is None:
+                warn_of_copy(data_object, tenant)
         identity = random_uuid() if uuid is None else get_valid_uuid(uuid)
-        name, properties = class_and_properties(data_object, class_name, tenant)
+        name, properties = class_and_properties(given, class_name, tenant)
         payload, plain = encode_object(properties, name, identity, vector, tenant, as_message=engine.as_message)
         if blocks.have_overlapped and uuid is not None:
             self._flush_others(blocks.sending([identity], tenant, self._block))
@@ -191,7 +207,7 @@ class Batch:
         engine.queue.add("object", name, identity, tenant, payload, None, plain)
         if blocks.have_overlapped:
             blocks.added(engine, self._block)
-        mark_stored(data_object, identity)
+        mark_stored(data_object, identity, tenant)
         engine.send_full()
         return identity
 
@@ -212,6 +228,7 @@ class Batch:
         blocks = self._blocks
         engine = blocks.engine_for_adding(self._block)
         engine.wait_for_room()
+        tenant = tenant_of(tenant, self._connection.tenant, from_object_uuid, from_object_class_name)
         source, _ = uuid_and_class(from_object_uuid, from_object_class_name, tenant)
         name = class_name_of(from_object_class_name)
         to_uuid, to_class = uuid_and_class(to_object_uuid, to_object_class_name, tenant)
@@ -267,6 +284,7 @@ class Batch:
         settings = self.settings
         if objects_per_minute is not None:
             settings = replace(settings, objects_per_minute=objects_per_minute)
+        tenant = tenant_of(tenant, self._connection.tenant, class_name)
         name, engine = class_name_of(class_name), self._engine.with_settings(settings)
         self._shards[Shard(name, tenant)] = None
         return import_objects(engine, BulkImport(engine, objects, name, uuid, vector, tenant, progress, total, options))
@@ -280,7 +298,7 @@ class Batch:
         tenant: str | None = None,
         *,
         all: bool = False,
-    ) -> JsonObject:
+    ) -> responses.BatchDeleteResponse:
         """Delete the objects that match a filter, and return how many matched and how many were deleted.
 
         The server deletes at most 10,000 objects at once (its setting QUERY_MAXIMUM_RESULTS). `all=True` repeats the
@@ -294,6 +312,7 @@ class Batch:
         >>> client.batch.delete_objects("Article", where)["results"]["successful"]
         1
         """
+        tenant = tenant_of(tenant, self._connection.tenant, class_name)
         flow = maintenance.delete_objects(
             class_name,
             where,
@@ -303,7 +322,7 @@ class Batch:
             consistency_level=self.consistency_level,
             repeat=all,
         )
-        return self._connection.run(flow)
+        return cast("responses.BatchDeleteResponse", self._connection.run(flow))
 
     def wait_for_vector_indexing(self, shards: Sequence[Shard] | None = None, how_many_failures: int = 5) -> None:
         """Wait until all vectors are indexed, by default those of every class and tenant that objects were added to.
@@ -315,15 +334,15 @@ class Batch:
             check_type(shard, Shard, f"shards[{index}]")
         self._connection.run(maintenance.wait_until_indexed(chosen, how_many_failures))
 
-    def create_objects(self) -> BatchResponse:
+    def create_objects(self) -> responses.ListOf[responses.ObjectsGetResponse]:
         """Send the queued objects, and return the server's result for each."""
-        return self._create("object")
+        return cast("responses.ListOf[responses.ObjectsGetResponse]", self._create("object"))
 
     create_object = create_objects  # the documentation of the v3 client has both names
 
-    def create_references(self) -> BatchResponse:
+    def create_references(self) -> responses.ListOf[responses.BatchReferenceResponse]:
         """Send the queued references, and return the server's result for each."""
-        return self._create("reference")
+        return cast("responses.ListOf[responses.BatchReferenceResponse]", self._create("reference"))
 
     def _create(self, kind: Kind) -> BatchResponse:
         if self._engine.queue.waiting(kind) == 0:

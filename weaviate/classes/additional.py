@@ -1,24 +1,34 @@
 """`Article.additional`: the values that the server adds to objects, such as their uuid, vector or distance."""
 
+# Properties offer editors only what programs use, so the modules of this package share private members.
+# pyright: reportPrivateUsage=false
+
 from __future__ import annotations
 
 import datetime
 import uuid
+from abc import abstractmethod
+from dataclasses import dataclass
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar, cast, overload
 
-from weaviate.classes.expressions import Comparable, R, Selectable, T, field
-from weaviate.classes.record import M, Record, additional_of, from_row
+from weaviate.classes.expressions import Comparable, R, Selectable, T, UuidExpression, Value, field, group_value
+from weaviate.classes.record import M, Record, additional_of, from_row, origin_of
+from weaviate.exceptions import QueryValueError
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
     from graphql.language import SelectionNode
 
-    from weaviate.classes.expressions import Step
+    from weaviate.classes.expressions import ListExpression, Step
+    from weaviate.classes.record import Origin
     from weaviate.classes.relations import Path
     from weaviate.types import JsonObject
 
 V = TypeVar("V", bound=str)
+Multi = TypeVar("Multi", bound=str)
 
 
 class Additional(Generic[V]):
@@ -34,68 +44,114 @@ class Additional(Generic[V]):
     def __get__(self, instance: M, owner: object, /) -> AdditionalValues[M, V]: ...
     def __get__(self, instance: Any, owner: object, /) -> Any:
         if isinstance(instance, Record):
-            return AdditionalValues[Any, Any](additional_of(instance), type(instance))
-        return _EXPRESSION if instance is None else instance._resolve(self)
+            return AdditionalValues[Any, Any](additional_of(instance), type(instance), origin_of(instance))
+        if instance is None:
+            return AdditionalExpression[Any, V](None, getattr(owner, "__vectors__", ()))
+        return instance._resolve(self)
 
     def expression(self, step: Any) -> Any:
         """Return the query expression behind a reference."""
-        return AdditionalExpression[Any, V](step)
+        return AdditionalExpression[Any, V](step, ())
 
 
-class _SelectableField:
+class MultiVectorAdditional(Additional[V], Generic[V, Multi]):
+    """The attribute `additional` of a class whose vectors `Multi` are multi-vectors."""
+
+    if TYPE_CHECKING:
+
+        @overload
+        def __get__(self, instance: None, owner: type[M], /) -> AdditionalExpression[M, V]: ...
+        @overload
+        def __get__(self, instance: Path[R], owner: object, /) -> AdditionalExpression[R, V]: ...
+        @overload
+        def __get__(self, instance: M, owner: object, /) -> _MultiVectorValues[M, V, Multi]: ...
+        def __get__(self, instance: Any, owner: object, /) -> Any: ...
+
+
+class _SelectableField(Generic[T]):
     """An attribute of `AdditionalExpression` that can only be selected."""
 
     def __init__(self, name: str) -> None:
         self._name = name
 
-    def __get__(self, instance: AdditionalExpression[R, Any], owner: object) -> Selectable[R]:
-        return _Selection(self._name, instance.step)
+    def __set_name__(self, owner: type, name: str) -> None:
+        self._attribute = name
+
+    def __get__(self, instance: AdditionalExpression[R, Any], owner: object) -> Value[R, T]:
+        return _Selection(self._name, instance._step, attrgetter(self._attribute))
 
 
 class AdditionalExpression(Generic[R, V]):
     """The additional values in a query."""
 
-    __slots__ = ("step",)
+    __slots__ = ("_step", "_vectors")
 
-    def __init__(self, step: Step[Any, Any] | None) -> None:
-        self.step = step
+    def __init__(self, step: Step[Any, Any] | None, vectors: Sequence[str]) -> None:
+        self._vectors = vectors
+        self._step = step
 
-    vector = _SelectableField("vector")
+    vector = _SelectableField[list[float]]("vector")
     """The vector of a class without named vectors."""
-    distance = _SelectableField("distance")
-    certainty = _SelectableField("certainty")
-    score = _SelectableField("score")
-    explain_score = _SelectableField("explainScore")
-    is_consistent = _SelectableField("isConsistent")
+    distance = _SelectableField[float]("distance")
+    certainty = _SelectableField[float]("certainty")
+    score = _SelectableField[float]("score")
+    explain_score = _SelectableField[str]("explainScore")
+    is_consistent = _SelectableField[bool]("isConsistent")
     """True if all replicas agree, for classes with replicas."""
 
     @property
-    def id(self) -> Comparable[R, uuid.UUID | str]:
+    def rerank_score(self) -> Value[R, float]:
+        """The score that `with_rerank` selects, for `require` and `pick`."""
+        return _Selection("id", self._step, attrgetter("rerank_score"))
+
+    @property
+    def generate(self) -> GeneratedExpression[R]:
+        """The texts that `with_generate` selects, for `require` and `pick`."""
+        return GeneratedExpression(*(_Selection("id", self._step, _generated_part(name)) for name in Generated._fields))
+
+    @property
+    def id(self) -> UuidExpression[R]:
         """The uuid."""
-        return _ComparableSelection("id", self.step, "valueText")
+        return _Id("id", self._step, "valueText")
 
     @property
     def creation_time(self) -> Comparable[R, datetime.datetime]:
         """The time when the object was created. Filters need the class's `indexTimestamps`."""
-        return _ComparableSelection("_creationTimeUnix", self.step, "valueDate")
+        return _Time("_creationTimeUnix", self._step, "valueDate")
 
     @property
     def last_update_time(self) -> Comparable[R, datetime.datetime]:
         """The time of the last change. Filters need the class's `indexTimestamps`."""
-        return _ComparableSelection("_lastUpdateTimeUnix", self.step, "valueDate")
+        return _Time("_lastUpdateTimeUnix", self._step, "valueDate")
 
-    def vectors(self, *names: V) -> Selectable[R]:
-        """Select named vectors."""
-        return _Selection("vectors", self.step, *map(field, names))
+    def vectors(self, *names: V) -> Value[R, dict[str, Any]]:
+        """Select named vectors, by default all."""
+        if not names and not self._vectors:
+            problem = "the class has no named vectors" if self._step is None else "it is behind a reference"
+            raise QueryValueError(f"vectors() needs names, because {problem}. For one without a name, use .vector")
+        return _Selection("vectors", self._step, attrgetter("vectors"), *map(field, names or self._vectors))
 
     def group(self, *properties: Selectable[R]) -> Selectable[R]:
         """Select the groups that `with_group_by` makes, with these properties of each hit, its uuid and distance."""
         from weaviate.gql.selection import merge
 
         added = field("_additional", field("id"), field("distance"))
-        hits = merge([*(item.node() for item in properties), added])
+        hits = merge([*(item._node() for item in properties), added])
         by = field("groupedBy", field("path"), field("value"))
-        return _Selection("group", self.step, field("count"), by, field("hits", *hits))
+        return _Selection[R, Any]("group", self._step, attrgetter("group"), field("count"), by, field("hits", *hits))
+
+
+@dataclass(frozen=True, slots=True)
+class GeneratedExpression(Generic[R]):
+    """The parts of `Generated` in a query."""
+
+    single: Value[R, str]
+    grouped: Value[R, str]
+    error: Value[R, str]
+
+
+def _generated_part(name: str) -> Callable[[AdditionalValues[Any, Any]], Any]:
+    return lambda values: getattr(values.generate, name, None)
 
 
 class _Value(Generic[T]):
@@ -105,8 +161,13 @@ class _Value(Generic[T]):
         self._name = name
         self._decode = decode
 
+    def __set_name__(self, owner: type, name: str) -> None:
+        self._attribute = name
+
     def __get__(self, instance: AdditionalValues[Any, Any], owner: object) -> T | None:
-        raw = instance.to_dict().get(self._name)
+        raw = instance._data.get(self._name)
+        if raw is None and self._name not in instance._data and self._name in instance._origin.selectable:
+            Warnings.additional_not_selected(f"{instance._model.__name__}.additional.{self._attribute}")
         return None if raw is None or raw == "" else self._decode(raw)
 
 
@@ -127,19 +188,24 @@ def _vector(raw: Any) -> Sequence[float]:
     return cast("Sequence[float]", raw)
 
 
+def _rerank_score(raw: list[JsonObject]) -> float | None:
+    return float(raw[0].get("score") or 0) if raw else None
+
+
 def _generated(raw: JsonObject) -> Generated:
     return Generated(raw.get("singleResult"), raw.get("groupedResult"), raw.get("error"))
 
 
 class AdditionalValues(Generic[M, V]):
-    """The additional values of an object. Those that were not selected are None.
+    """The additional values of an object. Those that were not selected are None, an id or score with a warning.
 
     `additional["name"]` returns any value as the server's JSON.
     """
 
-    __slots__ = ("_data", "_model")
+    __slots__ = ("_data", "_model", "_origin")
 
-    def __init__(self, data: JsonObject, model: type[M]) -> None:
+    def __init__(self, data: JsonObject, model: type[M], origin: Origin) -> None:
+        self._origin = origin
         self._data = data
         self._model = model
 
@@ -154,6 +220,13 @@ class AdditionalValues(Generic[M, V]):
     is_consistent = _Value("isConsistent", bool)
     generate = _Value("generate", _generated)
     """The answers that `with_generate` asked for."""
+    rerank_score = _Value("rerank", _rerank_score)
+    """The score that `with_rerank` asked for."""
+
+    @property
+    def tenant(self) -> str | None:
+        """The tenant that the object was read from or written to."""
+        return self._origin.tenant if getattr(self._model, "__multi_tenant__", False) else None
 
     @property
     def vectors(self) -> Mapping[V, Sequence[float]]:
@@ -164,7 +237,7 @@ class AdditionalValues(Generic[M, V]):
     def group(self) -> Group[M] | None:
         """The group that `with_group_by` made."""
         raw: JsonObject | None = self._data.get("group")
-        return None if raw is None else Group(raw, self._model)
+        return None if raw is None else Group(raw, self._model, self._origin)
 
     def to_dict(self) -> JsonObject:
         """Return the server's JSON."""
@@ -177,20 +250,39 @@ class AdditionalValues(Generic[M, V]):
         return f"AdditionalValues({self._data!r})"
 
 
+if TYPE_CHECKING:
+
+    class _Vectors(Mapping[V, Any], Generic[V, Multi]):
+        @overload
+        def __getitem__(self, name: Multi, /) -> Sequence[Sequence[float]]: ...  # pyright: ignore[reportOverlappingOverload]
+        @overload
+        def __getitem__(self, name: V, /) -> Sequence[float]: ...
+        def __getitem__(self, name: Any, /) -> Any: ...
+
+    class _MultiVectorValues(AdditionalValues[M, V], Generic[M, V, Multi]):
+        @property
+        def vectors(self) -> _Vectors[V, Multi]: ...
+
+
 class Group(Generic[M]):
     """Hits of a search that have the same value of a property."""
 
-    __slots__ = ("_data", "_model")
+    __slots__ = ("_data", "_model", "_origin")
 
-    def __init__(self, data: JsonObject, model: type[M]) -> None:
+    def __init__(self, data: JsonObject, model: type[M], origin: Origin) -> None:
+        self._origin = origin
         self._data = data
         self._model = model
 
+    def __getitem__(self, property_: Comparable[M, T] | ListExpression[M, T]) -> T:
+        """Return the common value with the type of the property: `group[Article.word_count]`."""
+        return cast("T", group_value(property_, self._data.get("groupedBy")))
+
     @property
-    def value(self) -> Any:
-        """The common value."""
+    def value(self) -> str:
+        """The common value as the server writes it: a string such as "true", whatever the data type is."""
         group: JsonObject = self._data.get("groupedBy") or {}
-        return group.get("value")
+        return group.get("value") or ""
 
     @property
     def count(self) -> int:
@@ -200,25 +292,50 @@ class Group(Generic[M]):
     @property
     def hits(self) -> list[M]:
         """The hits, nearest first."""
-        return [from_row(self._model, item) for item in self._data.get("hits") or ()]
+        return [from_row(self._model, item, origin=self._origin) for item in self._data.get("hits") or ()]
 
 
-class _Selection(Selectable[R]):
-    __slots__ = ("_selections",)
+class AdditionalField(Selectable[R]):
+    """An additional value in a query."""
 
-    def __init__(self, name: str, step: Step[Any, Any] | None, *selections: SelectionNode) -> None:
-        super().__init__(name, step)
-        self._selections = selections
-
-    def field(self) -> SelectionNode:
-        return field("_additional", field(self.name, *self._selections))
-
-
-class _ComparableSelection(Comparable[R, T]):
     __slots__ = ()
 
-    def field(self) -> SelectionNode:
-        return field("_additional", field(self.name.removeprefix("_")))
+    def _field(self) -> SelectionNode:
+        return field("_additional", field(self._name.removeprefix("_")))
+
+    @abstractmethod
+    def _read(self, values: AdditionalValues[Any, Any]) -> Any:
+        """Return the value of an object."""
 
 
-_EXPRESSION = AdditionalExpression[Any, Any](None)
+class _Selection(AdditionalField[R], Value[R, T]):
+    """A value that is only selected. One that a clause selects, with its arguments, has the name "id"."""
+
+    __slots__ = ("_reader", "_selections")
+
+    def __init__(
+        self, name: str, step: Step[Any, Any] | None, read: Callable[[Any], Any], *selections: SelectionNode
+    ) -> None:
+        super().__init__(name, step)
+        self._reader = read
+        self._selections = selections
+
+    def _field(self) -> SelectionNode:
+        return field("_additional", field(self._name, *self._selections))
+
+    def _read(self, values: AdditionalValues[Any, Any]) -> Any:
+        return self._reader(values)
+
+
+class _Id(UuidExpression[R], AdditionalField[R]):
+    __slots__ = ()
+
+    def _read(self, values: AdditionalValues[Any, Any]) -> Any:
+        return values.id
+
+
+class _Time(Comparable[R, datetime.datetime], AdditionalField[R]):
+    __slots__ = ()
+
+    def _read(self, values: AdditionalValues[Any, Any]) -> Any:
+        return values.creation_time if self._name == "_creationTimeUnix" else values.last_update_time

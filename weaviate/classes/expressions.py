@@ -4,17 +4,32 @@
 other classes.
 """
 
+# Properties offer editors only what programs use, so the modules of this package share private members.
+# pyright: reportPrivateUsage=false
+
 from __future__ import annotations
 
 import datetime
-from typing import TYPE_CHECKING, Any, Generic, NamedTuple, NoReturn, TypeVar
+import operator
+import uuid
+from decimal import Decimal
+from functools import reduce
+from typing import TYPE_CHECKING, Any, Generic, NoReturn, Protocol, TypeVar, overload
+
+from weaviate.classes.metrics import METRICS, BooleanMetrics, DateMetrics, IntMetrics, NumberMetrics, TextMetrics
+from weaviate.classes.metrics import Metric as Metric  # noqa: PLC0414
+from weaviate.classes.metrics import Metrics as Metrics  # noqa: PLC0414
+from weaviate.classes.metrics import Occurrence as Occurrence  # noqa: PLC0414
+from weaviate.classes.property import PhoneNumber
+from weaviate.exceptions import QueryValueError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Iterable
 
     from graphql.language import SelectionNode
 
-    from weaviate.types import SequenceNotStr
+    from weaviate.classes.property import GeoCoordinates, TypedProperty
+    from weaviate.types import JsonObject, SequenceNotStr
 
 R = TypeVar("R")
 T = TypeVar("T")
@@ -60,6 +75,20 @@ class Condition(Generic[R]):
         return Condition({"operator": operator, "operands": operands})
 
 
+def all_of(conditions: Iterable[Condition[R] | None]) -> Condition[R] | None:
+    """Join filters by "and", leaving out those that are None. Without any, return None, which `with_where` ignores."""
+    given = [condition for condition in conditions if condition is not None]
+    return reduce(operator.and_, given) if given else None
+
+
+def any_of(conditions: Iterable[Condition[R] | None]) -> Condition[R]:
+    """Join filters by "or", leaving out those that are None. `ValueError` without any, since no object would match."""
+    given = [condition for condition in conditions if condition is not None]
+    if not given:
+        raise ValueError("any_of needs at least one filter: with none, no object matches, so skip the query")
+    return reduce(operator.or_, given)
+
+
 class Ordering(Generic[R]):
     """A sort order, such as `Article.title.asc()`."""
 
@@ -81,7 +110,7 @@ class Step(Generic[R, Target_contra]):
 
     def path(self) -> list[str]:
         """Return the path for filters, up to the class."""
-        return [*self._reference.path(), self._collection]
+        return [*self._reference._path(), self._collection]
 
     def wrap(self, node: SelectionNode) -> SelectionNode:
         """Return the selection of `node` behind the reference."""
@@ -89,42 +118,76 @@ class Step(Generic[R, Target_contra]):
 
         fragment = fragment_node(self._collection, [node])
         selections = [field("__typename"), fragment] if self._with_typename else [fragment]
-        reference = field(self._reference.name, *selections)
-        step = self._reference.step
+        reference = field(self._reference._name, *selections)
+        step = self._reference._step
         return reference if step is None else step.wrap(reference)
 
 
 class Selectable(Generic[R]):
-    """A property that a query can select. `filter_key` is the key of its values in filters."""
+    """A property that a query can select."""
 
-    __slots__ = ("_node", "filter_key", "name", "step")
+    __slots__ = ("_filter_key", "_name", "_property", "_selection", "_step")
 
     def __init__(self, name: str, step: Step[Any, Any] | None = None, filter_key: str = "") -> None:
-        self.name = name
-        self.step = step
-        self.filter_key = filter_key
-        self._node: SelectionNode | None = None
+        self._name = name
+        self._step = step
+        self._filter_key = filter_key
+        self._property: TypedProperty | None = None
+        self._selection: SelectionNode | None = None
 
-    def node(self) -> SelectionNode:
+    def _node(self) -> SelectionNode:
         """Return the selection, inside the references that lead to the property."""
-        node = self._node
+        node = self._selection
         if node is None:
-            node = self.field()
-            if self.step is not None:
-                node = self.step.wrap(node)
-            self._node = node
+            node = self._field()
+            if self._step is not None:
+                node = self._step.wrap(node)
+            self._selection = node
         return node
 
-    def field(self) -> SelectionNode:
+    def _field(self) -> SelectionNode:
         """Return the selection of the property itself."""
-        return field(self.name)
+        return field(self._name)
 
-    def path(self) -> list[str]:
+    def _path(self) -> list[str]:
         """Return the path for filters and sorting."""
-        return [self.name] if self.step is None else [*self.step.path(), self.name]
+        return [self._name] if self._step is None else [*self._step.path(), self._name]
 
     def __repr__(self) -> str:
-        return f"<{type(self).__name__} {'.'.join(self.path())}>"
+        return f"<{type(self).__name__} {'.'.join(self._path())}>"
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> Any:
+            """Return members by the names that they had up to version 0.3.0, without an underscore."""
+            if name in {"field", "filter_key", "kind", "name", "node", "path", "step", "targets"}:
+                return getattr(self, f"_{name}")
+            return object.__getattribute__(self, name)
+
+
+def own_name(property_: Selectable[Any], use: str) -> str:
+    """Return the name of a property. Raises `QueryValueError` for one behind a reference, which a name can't tell."""
+    if property_._step is not None:
+        raise QueryValueError(
+            f"{'.'.join(property_._path())} is behind a reference, and {use} takes only properties of the class itself"
+        )
+    return property_._name
+
+
+class HasValue(Protocol[T_co]):
+    """A property or additional value whose Python type is `T_co`."""
+
+    def _value(self) -> T_co: ...
+
+
+class Value(Selectable[R], Generic[R, T]):
+    """A value of type `T` that can only be selected."""
+
+    __slots__ = ()
+
+    if TYPE_CHECKING:
+
+        def _value(self) -> T: ...
 
 
 class Filterable(Selectable[R]):
@@ -133,7 +196,7 @@ class Filterable(Selectable[R]):
     __slots__ = ()
 
     def __eq__(self, value: object, /) -> NoReturn:
-        raise TypeError(f"{self.name} can't be compared by ==: use .is_null(), or .contains_any([...]) for a list")
+        raise TypeError(f"{self._name} can't be compared by ==: use .is_null(), or .contains_any([...]) for a list")
 
     __hash__ = object.__hash__
 
@@ -142,12 +205,12 @@ class Filterable(Selectable[R]):
         return self._condition("IsNull", "valueBoolean", value)
 
     def _condition(self, operator: str, key: str, value: Any) -> Condition[R]:
-        return Condition({"path": self.path(), "operator": operator, key: value})
+        return Condition({"path": self._path(), "operator": operator, key: value})
 
     def _contains(self, operator: str, values: SequenceNotStr[Any]) -> Condition[R]:
         if isinstance(values, (str, bytes)) or not hasattr(values, "__iter__"):
-            raise TypeError(f"{self.name}: {operator} takes a list of values, {values!r} was given: use [{values!r}]")
-        return self._condition(operator, self.filter_key, list(values))
+            raise TypeError(f"{self._name}: {operator} takes a list of values, {values!r} was given: use [{values!r}]")
+        return self._condition(operator, self._filter_key, list(values))
 
 
 class Sized(Filterable[R]):
@@ -158,7 +221,7 @@ class Sized(Filterable[R]):
     @property
     def length(self) -> Comparable[R, int]:
         """The number of characters or items, for filters. The class needs `indexPropertyLength`."""
-        return Comparable(f"len({self.name})", self.step, "valueInt")
+        return Comparable(f"len({self._name})", self._step, "valueInt")
 
 
 class Comparable(Filterable[R], Generic[R, T]):
@@ -190,18 +253,36 @@ class Comparable(Filterable[R], Generic[R, T]):
         """Match objects whose value is one of these."""
         return self._contains("ContainsAny", values)
 
+    def contains_none(self, values: SequenceNotStr[T]) -> Condition[R]:
+        """Match objects whose value is none of these. Needs server 1.33."""
+        return self._contains("ContainsNone", values)
+
     def asc(self) -> Ordering[R]:
         """Sort by this property, smallest value first."""
-        return Ordering({"path": self.path(), "order": "asc"})
+        return Ordering({"path": self._path(), "order": "asc"})
 
     def desc(self) -> Ordering[R]:
         """Sort by this property, largest value first."""
-        return Ordering({"path": self.path(), "order": "desc"})
+        return Ordering({"path": self._path(), "order": "desc"})
 
     def _compare(self, operator: str, value: T) -> Condition[R]:
         if value is None:
-            raise TypeError(f"{self.name} can't be compared with None: use .is_null() or .is_null(False)")
-        return self._condition(operator, self.filter_key, value)
+            raise TypeError(f"{self._name} can't be compared with None: use .is_null() or .is_null(False)")
+        return self._condition(operator, self._filter_key, value)
+
+    if TYPE_CHECKING:
+
+        def _value(self) -> T: ...
+
+
+class UuidExpression(Comparable[R, uuid.UUID | str]):
+    """A uuid in a query."""
+
+    __slots__ = ()
+
+    if TYPE_CHECKING:
+
+        def _value(self) -> uuid.UUID: ...
 
 
 class TextExpression(Comparable[R, str], Sized[R]):
@@ -213,14 +294,18 @@ class TextExpression(Comparable[R, str], Sized[R]):
         """Match a pattern. `*` stands for any characters, `?` for one."""
         return self._condition("Like", "valueText", pattern)
 
+    def contains_all(self, values: SequenceNotStr[str]) -> Condition[R]:
+        """Match texts that have all of these words."""
+        return self._contains("ContainsAll", values)
+
     def boost(self, factor: float) -> str:
         """Return the property for `with_bm25` and `with_hybrid`, with its score multiplied by `factor`."""
-        return f"{self.name}^{factor:g}"
+        return f"{own_name(self, 'boost')}^{factor:g}"
 
     @property
     def agg(self) -> TextMetrics[R]:
         """The metrics of this property for `client.query.aggregate`."""
-        return TextMetrics(self.name)
+        return TextMetrics(own_name(self, "an aggregate"))
 
 
 class IntExpression(Comparable[R, int]):
@@ -229,9 +314,9 @@ class IntExpression(Comparable[R, int]):
     __slots__ = ()
 
     @property
-    def agg(self) -> NumberMetrics[R]:
+    def agg(self) -> IntMetrics[R]:
         """The metrics of this property for `client.query.aggregate`."""
-        return NumberMetrics(self.name)
+        return IntMetrics(own_name(self, "an aggregate"))
 
 
 class NumberExpression(Comparable[R, float]):
@@ -242,7 +327,7 @@ class NumberExpression(Comparable[R, float]):
     @property
     def agg(self) -> NumberMetrics[R]:
         """The metrics of this property for `client.query.aggregate`."""
-        return NumberMetrics(self.name)
+        return NumberMetrics(own_name(self, "an aggregate"))
 
 
 class BooleanExpression(Comparable[R, bool]):
@@ -253,7 +338,7 @@ class BooleanExpression(Comparable[R, bool]):
     @property
     def agg(self) -> BooleanMetrics[R]:
         """The metrics of this property for `client.query.aggregate`."""
-        return BooleanMetrics(self.name)
+        return BooleanMetrics(own_name(self, "an aggregate"))
 
 
 class DateExpression(Comparable[R, datetime.datetime]):
@@ -264,13 +349,53 @@ class DateExpression(Comparable[R, datetime.datetime]):
     @property
     def agg(self) -> DateMetrics[R]:
         """The metrics of this property for `client.query.aggregate`."""
-        return DateMetrics(self.name)
+        return DateMetrics(own_name(self, "an aggregate"))
+
+
+class _ListMetrics:
+    """The attribute `agg` of a list, which has the metrics of its items."""
+
+    @overload
+    def __get__(self, instance: ListExpression[R, str], owner: object) -> TextMetrics[R]: ...
+    @overload
+    def __get__(self, instance: ListExpression[R, bool], owner: object) -> BooleanMetrics[R]: ...
+    @overload
+    def __get__(self, instance: ListExpression[R, int], owner: object) -> IntMetrics[R]: ...
+    @overload
+    def __get__(self, instance: ListExpression[R, float], owner: object) -> NumberMetrics[R]: ...
+    @overload
+    def __get__(self, instance: ListExpression[R, datetime.datetime], owner: object) -> DateMetrics[R]: ...
+    def __get__(self, instance: ListExpression[R, Any] | None, owner: object) -> Any:
+        return self if instance is None else METRICS[instance._filter_key](own_name(instance, "an aggregate"))
 
 
 class ListExpression(Sized[R], Generic[R, T]):
-    """A list in a query."""
+    """A list in a query. `<`, `<=`, `>` and `>=` match lists that have such an item."""
 
     __slots__ = ()
+
+    agg = _ListMetrics()
+    """The metrics of all items for `client.query.aggregate`."""
+
+    def __lt__(self, value: T, /) -> Condition[R]:
+        return self._condition("LessThan", self._filter_key, value)
+
+    def __le__(self, value: T, /) -> Condition[R]:
+        return self._condition("LessThanEqual", self._filter_key, value)
+
+    def __gt__(self, value: T, /) -> Condition[R]:
+        return self._condition("GreaterThan", self._filter_key, value)
+
+    def __ge__(self, value: T, /) -> Condition[R]:
+        return self._condition("GreaterThanEqual", self._filter_key, value)
+
+    def like(self: ListExpression[R, str], pattern: str) -> Condition[R]:
+        """Match lists with a text that fits a pattern. `*` stands for any characters, `?` for one."""
+        return self._condition("Like", "valueText", pattern)
+
+    def boost(self: ListExpression[R, str], factor: float) -> str:
+        """Return the property for `with_bm25` and `with_hybrid`, with its score multiplied by `factor`."""
+        return f"{own_name(self, 'boost')}^{factor:g}"
 
     def contains_any(self, values: SequenceNotStr[T]) -> Condition[R]:
         """Match lists that contain at least one of these values."""
@@ -283,6 +408,20 @@ class ListExpression(Sized[R], Generic[R, T]):
     def contains_none(self, values: SequenceNotStr[T]) -> Condition[R]:
         """Match lists that contain none of these values. Needs server 1.33."""
         return self._contains("ContainsNone", values)
+
+    if TYPE_CHECKING:
+
+        def _value(self) -> list[T]: ...
+
+
+class UuidListExpression(ListExpression[R, uuid.UUID | str]):
+    """A list of uuids in a query."""
+
+    __slots__ = ()
+
+    if TYPE_CHECKING:
+
+        def _value(self) -> list[uuid.UUID]: ...  # type: ignore[override]
 
 
 class GeoExpression(Filterable[R]):
@@ -297,20 +436,24 @@ class GeoExpression(Filterable[R]):
             "WithinGeoRange", "valueGeoRange", {"geoCoordinates": point, "distance": {"max": metres}}
         )
 
-    def field(self) -> SelectionNode:
+    def _field(self) -> SelectionNode:
         """Return the selection of both coordinates."""
-        return field(self.name, field("latitude"), field("longitude"))
+        return field(self._name, field("latitude"), field("longitude"))
+
+    if TYPE_CHECKING:
+
+        def _value(self) -> GeoCoordinates: ...
 
 
-class PhoneExpression(Selectable[R]):
+class PhoneExpression(Value[R, PhoneNumber]):
     """A phone number in a query."""
 
     __slots__ = ()
 
-    def field(self) -> SelectionNode:
+    def _field(self) -> SelectionNode:
         """Return the selection of all parts of the number."""
         parts = ("input", "defaultCountry", "countryCode", "national", "internationalFormatted", "nationalFormatted")
-        return field(self.name, *map(field, (*parts, "valid")))
+        return field(self._name, *map(field, (*parts, "valid")))
 
 
 def field(name: str, *selections: SelectionNode) -> SelectionNode:
@@ -320,108 +463,15 @@ def field(name: str, *selections: SelectionNode) -> SelectionNode:
     return field_node(name, selections or None)
 
 
-class Occurrence(NamedTuple):
-    """A text, and the number of objects that have it."""
-
-    value: str
-    occurs: int
-
-
-class Metric(Generic[R, T_co]):
-    """A metric of one property in an aggregate query. `row[metric]` returns its value."""
-
-    __slots__ = ("_decode", "_limit", "key", "property")
-
-    def __init__(
-        self, property: str, key: str, decode: Callable[[Any], T_co] | None = None, *, limit: int | None = None
-    ) -> None:
-        self.property = property
-        self.key = key
-        self._decode = decode
-        self._limit = limit
-
-    def node(self) -> SelectionNode:
-        """Return the selection of the metric."""
-        if self.key != "topOccurrences":
-            return field(self.property, field(self.key))
-        from weaviate.gql.argument_checker import int_value
-        from weaviate.gql.document import argument_node, field_node
-
-        limit = () if self._limit is None else (argument_node("limit", int_value(self._limit, "limit")),)
-        return field(self.property, field_node(self.key, [field("value"), field("occurs")], arguments=limit))
-
-    def value(self, raw: Any) -> Any:
-        """Return the Python value for the server's JSON."""
-        return raw if raw is None or self._decode is None else self._decode(raw)
-
-
-class _MetricField(Generic[T]):
-    """An attribute of `Metrics` that creates a `Metric`."""
-
-    def __init__(self, key: str, decode: Callable[[Any], T]) -> None:
-        self._key = key
-        self._decode = decode
-
-    def __get__(self, instance: Metrics[R], owner: object) -> Metric[R, T]:
-        return Metric(instance.property, self._key, self._decode)
-
-
-class Metrics(Generic[R]):
-    """The metrics that properties of every type have."""
-
-    __slots__ = ("property",)
-
-    def __init__(self, property: str) -> None:
-        self.property = property
-
-    count = _MetricField("count", int)
-    type = _MetricField("type", str)
-
-
-class TextMetrics(Metrics[R]):
-    """The metrics of a text."""
-
-    __slots__ = ()
-
-    def top_occurrences(self, limit: int | None = None) -> Metric[R, list[Occurrence]]:
-        """Return the most frequent texts."""
-        return Metric(self.property, "topOccurrences", _occurrences, limit=limit)
-
-
-class NumberMetrics(Metrics[R]):
-    """The metrics of a number."""
-
-    __slots__ = ()
-
-    sum = _MetricField("sum", float)
-    minimum = _MetricField("minimum", float)
-    maximum = _MetricField("maximum", float)
-    mean = _MetricField("mean", float)
-    median = _MetricField("median", float)
-    mode = _MetricField("mode", float)
-
-
-class BooleanMetrics(Metrics[R]):
-    """The metrics of a bool. Percentages are between 0 and 1."""
-
-    __slots__ = ()
-
-    total_true = _MetricField("totalTrue", int)
-    total_false = _MetricField("totalFalse", int)
-    percentage_true = _MetricField("percentageTrue", float)
-    percentage_false = _MetricField("percentageFalse", float)
-
-
-class DateMetrics(Metrics[R]):
-    """The metrics of a datetime."""
-
-    __slots__ = ()
-
-    minimum = _MetricField("minimum", datetime.datetime.fromisoformat)
-    maximum = _MetricField("maximum", datetime.datetime.fromisoformat)
-    median = _MetricField("median", datetime.datetime.fromisoformat)
-    mode = _MetricField("mode", datetime.datetime.fromisoformat)
-
-
-def _occurrences(raw: Any) -> list[Occurrence]:
-    return [Occurrence(item.get("value", ""), item.get("occurs", 0)) for item in raw]
+def group_value(property_: Selectable[Any], group: JsonObject | None) -> Any:
+    """Return the Python value that a group has in common. Servers send it as a string, whatever the data type is."""
+    name = own_name(property_, "a group")
+    if group is None or (group.get("path") or [name]) != [name]:
+        raise KeyError(f"the results are not grouped by {name}")
+    value = group["value"]
+    if property_._filter_key == "valueBoolean":
+        return value == "true"
+    if property_._filter_key == "valueInt":
+        return int(Decimal(value))  # large ones have an exponent
+    decode = None if property_._property is None else property_._property.codec.decode
+    return value if decode is None else decode(value)

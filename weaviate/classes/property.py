@@ -27,6 +27,8 @@ class TypedProperty:
         self._expressions: dict[Any, Any] = {}
 
     def __set_name__(self, owner: type, name: str) -> None:
+        if self.owner:  # a second name of the same property
+            return
         self.attribute = name
         self.owner = owner.__name__.removeprefix("_").removesuffix("Properties")
 
@@ -45,6 +47,11 @@ class TypedProperty:
 
     def expression(self, step: Any) -> Any:
         """Return the query expression, behind a reference if `step` is one."""
+        expression = self._new_expression(step)
+        expression._property = self
+        return expression
+
+    def _new_expression(self, step: Any) -> Any:
         return self.expression_type(self.name, step, self.codec.filter_key)
 
     def encode(self, value: Any) -> Any:

@@ -1,22 +1,31 @@
 """Queries for typed classes. Their results are objects and metrics instead of dicts."""
 
+# Properties offer editors only what programs use, so the modules of this package share private members.
+# pyright: reportPrivateUsage=false
+
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Self, TypeAlias, TypeVar, Unpack, cast
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Self, TypeAlias, TypeVar, Unpack, cast, overload
 
 from weaviate.arguments import beacon_of
-from weaviate.classes.expressions import Condition, Filterable, Metric, Ordering, Selectable
-from weaviate.classes.record import A, Model, Ref, example_of, from_row, uuid_of
-from weaviate.exceptions import QueryAttributeError
+from weaviate.classes.additional import AdditionalField
+from weaviate.classes.expressions import Condition, Filterable, Metric, Ordering, Selectable, group_value, own_name
+from weaviate.classes.record import A, Model, Origin, Ref, example_of, from_row, properties_of, uuid_of
+from weaviate.classes.result_classes import ResultReader, result_reader
+from weaviate.exceptions import QueryAttributeError, QueryValueError
 from weaviate.gql.aggregate import AggregateQuery
-from weaviate.gql.builder import Answer, ClassQuery, GraphQL
+from weaviate.gql.argument_checker import did_you_mean
+from weaviate.gql.builder import Answer, ClassQuery, GraphQL, VectorName
 from weaviate.gql.get import GetQuery
 from weaviate.gql.multi_get import MultiGetQuery
+from weaviate.gql.searches import SEARCHES
 from weaviate.gql.selection import parse_selection
+from weaviate.types import is_list_or_tuple
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Mapping, Sequence
 
+    from weaviate.classes.expressions import Comparable, ListExpression
     from weaviate.connect.connection import BaseConnection
     from weaviate.gql.argument_checker import NearObject, Sort, Where
     from weaviate.gql.execute import QuerySettings
@@ -25,11 +34,18 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 
+if TYPE_CHECKING:
+    import typing_extensions
+
+    Row = typing_extensions.TypeVar("Row", default=A)
+else:
+    Row = TypeVar("Row")
+
 Neighbor: TypeAlias = "Model | Ref[Any] | UUID | NearObject | AnyDict"
 """An object to search near: an object that was read or written, `Author.ref(uuid)`, a uuid, a beacon, or v3's dict."""
 
 
-class TypedClassQuery(ClassQuery[Answer, str], Generic[A, Answer]):
+class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorName]):
     """The clauses that queries for objects and for metrics of a typed class share."""
 
     _raise_errors = True
@@ -39,17 +55,34 @@ class TypedClassQuery(ClassQuery[Answer, str], Generic[A, Answer]):
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
         return super().with_where(content.content if isinstance(content, Condition) else content)
 
-    def with_near_object(self, content: Neighbor, **options: Unpack[SearchOptions[str]]) -> Self:
+    def with_near_object(self, content: Neighbor, **options: Unpack[SearchOptions[VectorName]]) -> Self:
         """Search near an object, which is given itself, or by `Author.ref(uuid)`, a uuid, a beacon or v3's dict."""
         return super().with_near_object(_near_object(content, self._class_name), **options)
 
     def check_tenant(self) -> None:
         """Raise `QueryAttributeError` if the class is multi-tenant and the query has no tenant."""
         if self._model.__multi_tenant__ and "tenant" not in self._arguments:
-            raise QueryAttributeError(f"{self._model.__collection__} is multi-tenant: use with_tenant")
+            raise QueryAttributeError(
+                f"{self._model.__collection__} is multi-tenant: use with_tenant, or client.with_options(tenant=...)"
+            )
+
+    def _use_model(self, model: type[A]) -> None:
+        self._model = model
+        if not model.__multi_tenant__:  # the tenant of the client is for the other classes
+            self._arguments.pop("tenant", None)
+
+    def _search_options(self, options: Mapping[str, Any]) -> Mapping[str, Any]:
+        given, known = super()._search_options(options), self._model.__vectors__
+        for name in given.get("target") or ():
+            if name not in known:
+                hint = did_you_mean(str(name), known) or f": it has {', '.join(known) or 'none'}"
+                raise QueryValueError(f"{self._model.__name__} has no named vector {name!r}{hint}")
+        return given
 
 
-class TypedGetQuery(TypedClassQuery[A, "list[A]"], GetQuery["list[A]", str]):
+class TypedGetQuery(
+    TypedClassQuery[A, "list[Row]", VectorName], GetQuery["list[Row]", VectorName], Generic[A, VectorName, Row]
+):
     """A query for objects of a typed class, without `do`."""
 
     def __init__(
@@ -61,14 +94,36 @@ class TypedGetQuery(TypedClassQuery[A, "list[A]"], GetQuery["list[A]", str]):
         settings: QuerySettings | None = None,
     ) -> None:
         super().__init__(_class_name(model), None, connection, settings=settings)
-        self._model = model
+        self._use_model(model)
+        self._reader: ResultReader | None = None
+        self._has_default_selection = properties is None
+        if properties is None:
+            properties = _plain_properties(model)
         selected = [properties] if isinstance(properties, Selectable) else properties or ()
         try:
-            self._properties = [item.node() for item in selected]
+            self._properties = [item._node() for item in selected]
         except AttributeError:
             raise TypeError(
                 f"properties must be properties of {model.__name__}, such as {example_of(model)}: {selected!r:.200}"
             ) from None
+
+    def with_additional(self, properties: Any) -> Self:
+        """Select more: `Article.additional.distance`, a list of such values, or what v3's `with_additional` takes.
+
+        After `get(Article)` without properties, v3's forms select only what they name, as in v3.
+        """
+        items = properties if is_list_or_tuple(properties) else [properties]
+        others = [item for item in items if not isinstance(item, AdditionalField)]
+        if len(others) == len(items):
+            super().with_additional(properties)
+            if self._has_default_selection:
+                self._properties = []
+        else:
+            if others:
+                super().with_additional(others)
+            self._properties += [item._node() for item in items if isinstance(item, AdditionalField)]
+        self._has_default_selection = False
+        return self
 
     def with_sort(
         self, content: Ordering[A] | Sequence[Ordering[A]] | Sort | AnyDict | Sequence[Sort | AnyDict]
@@ -85,7 +140,7 @@ class TypedGetQuery(TypedClassQuery[A, "list[A]"], GetQuery["list[A]", str]):
         search_operator: AnyDict | None = None,
     ) -> Self:
         """Search for keywords in all texts, or in some: `[Article.title.boost(2), Article.body]`."""
-        return super().with_bm25(query, _names(properties), search_operator=search_operator)
+        return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator)
 
     def with_hybrid(
         self,
@@ -94,14 +149,14 @@ class TypedGetQuery(TypedClassQuery[A, "list[A]"], GetQuery["list[A]", str]):
         vector: Vector | None = None,
         properties: Sequence[str | Filterable[A]] | None = None,
         fusion_type: HybridFusion | str | None = None,
-        **options: Unpack[HybridOptions[str]],
+        **options: Unpack[HybridOptions[VectorName]],
     ) -> Self:
         """Search by keywords and by vector. See `GetBuilder.with_hybrid`."""
-        return super().with_hybrid(query, alpha, vector, _names(properties), fusion_type, **options)
+        return super().with_hybrid(query, alpha, vector, _names(properties, "hybrid"), fusion_type, **options)
 
     def with_group_by(self, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int) -> Self:
         """Group the hits of a search by a property. Select `Article.additional.group(...)` to read the groups."""
-        return super().with_group_by(_names(properties) or [], groups, objects_per_group)
+        return super().with_group_by(_names(properties, "group by") or [], groups, objects_per_group)
 
     def with_generate(
         self,
@@ -114,27 +169,56 @@ class TypedGetQuery(TypedClassQuery[A, "list[A]"], GetQuery["list[A]", str]):
         options: AnyDict | None = None,
     ) -> Self:
         """Send the objects to the class's generative module. The answers are in `row.additional.generate`."""
-        names = _names(grouped_properties)
+        names = _names(grouped_properties, "generate")
         return super().with_generate(
             single_prompt, grouped_task, names, provider=provider, model=model, options=options
         )
 
     def with_rerank(self, property: str | Filterable[A], query: str | None = None) -> Self:
         """Sort the results with the class's reranker module. The scores are in `row.additional.rerank_score`."""
-        return super().with_rerank(property if isinstance(property, str) else property.name, query)
+        return super().with_rerank(property if isinstance(property, str) else own_name(property, "rerank"), query)
 
-    def rows(self, answer: JsonObject) -> list[A]:
+    def rows(self, answer: JsonObject) -> list[Row]:
         """Return the objects in the server's response."""
-        model = self._model
-        return [from_row(model, row) for row in _rows(answer, "Get", self.name)]
+        model, origin = self._model, self._origin()
+        rows: list[Any] = [from_row(model, row, origin=origin) for row in _rows(answer, "Get", self.name)]
+        return rows if self._reader is None else [self._reader.read(row) for row in rows]
 
     _read = rows
 
+    def _origin(self) -> Origin:
+        selectable = {"id"}
+        if self._arguments.keys() & SEARCHES:
+            selectable |= {"certainty", "distance"}
+        if self._arguments.keys() & {"bm25", "hybrid"}:
+            selectable |= {"explainScore", "score"}
+        tenant = getattr(self._arguments.get("tenant"), "value", None)
+        return Origin(tenant, was_read=True, selectable=frozenset(selectable))
 
-class TypedGet(TypedGetQuery[A], GraphQL["list[A]"]):
-    """A query for objects of a typed class. Clauses take properties of the class, or the dicts and names of v3."""
+    def _into(self, result_class: Any) -> Any:
+        fork = self.copy()
+        fork._reader = result_reader(self._model, result_class)
+        fork._properties = list(fork._reader.selection)
+        fork._has_default_selection = False
+        return fork
 
-    def do(self) -> list[A]:
+
+class TypedGet(TypedGetQuery[A, VectorName, Row], GraphQL["list[Row]"]):
+    """A query for objects of a typed class. Clauses take properties of the class, or the dicts and names of v3.
+
+    In annotations, write `TypedGet[Article]`. The other parameters are the names of its vectors and the result class.
+    """
+
+    def into(self, result_class: type[T]) -> TypedGet[A, VectorName, T]:
+        """Return a copy of the query that selects the fields of a pydantic model, dataclass or attrs class.
+
+        `do` then returns objects of that class, and raises `ResultValueError` if one lacks a required value. Fields
+        match properties and additional values by name, or by `require(...)` and `pick(...)` as their default.
+        """
+        query: TypedGet[A, VectorName, T] = self._into(result_class)
+        return query
+
+    def do(self) -> list[Row]:
         """Run the query and return the objects. `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return super().do()
@@ -183,10 +267,10 @@ class TypedMultiGet(TypedMultiGetQuery[Answer], GraphQL[Answer]):
 
 
 class GroupedBy(NamedTuple):
-    """The property and the value that a group has in common."""
+    """The property and the value that a group has in common, as strings. `row[Article.published]` is typed."""
 
     path: list[str]
-    value: Any
+    value: str
 
 
 class Aggregated(Generic[A]):
@@ -197,10 +281,21 @@ class Aggregated(Generic[A]):
     def __init__(self, data: JsonObject) -> None:
         self._data = data
 
-    def __getitem__(self, metric: Metric[A, T]) -> T | None:
-        """Return the value of a metric, or None if no object has one. `KeyError` if it was not selected."""
-        metrics: JsonObject | None = self._data[metric.property]
-        return None if metrics is None else cast("T | None", metric.value(metrics[metric.key]))
+    @overload
+    def __getitem__(self, metric: Metric[A, T]) -> T | None: ...
+    @overload
+    def __getitem__(self, metric: Comparable[A, T] | ListExpression[A, T]) -> T: ...
+    def __getitem__(self, metric: Metric[A, Any] | Selectable[A]) -> Any:
+        """Return the value of a metric, or None if no object has one. `KeyError` if it was not selected.
+
+        For the property that the rows are grouped by, return the value of this group.
+        """
+        if isinstance(metric, Selectable):
+            return group_value(metric, self._data.get("groupedBy"))
+        metrics: JsonObject | None = self._data.get(metric.property, {})
+        if metrics is not None and metric.key not in metrics:
+            raise KeyError(f"the metric {metric.key} of {metric.property} was not selected: add it to with_fields")
+        return None if metrics is None else metric.value(metrics[metric.key])
 
     @property
     def count(self) -> int | None:
@@ -212,7 +307,7 @@ class Aggregated(Generic[A]):
     def grouped_by(self) -> GroupedBy | None:
         """The property and the value of this group."""
         group: JsonObject | None = self._data.get("groupedBy")
-        return None if group is None else GroupedBy(group.get("path") or [], group.get("value"))
+        return None if group is None else GroupedBy(group.get("path") or [], group.get("value", ""))
 
     def to_dict(self) -> JsonObject:
         """Return the server's JSON."""
@@ -222,12 +317,14 @@ class Aggregated(Generic[A]):
         return f"Aggregated({self._data!r})"
 
 
-class TypedAggregateQuery(TypedClassQuery[A, "list[Aggregated[A]]"], AggregateQuery["list[Aggregated[A]]", str]):
+class TypedAggregateQuery(
+    TypedClassQuery[A, "list[Aggregated[A]]", VectorName], AggregateQuery["list[Aggregated[A]]", VectorName]
+):
     """A query for metrics of a typed class, without `do`."""
 
     def __init__(self, model: type[A], connection: BaseConnection, *, settings: QuerySettings | None = None) -> None:
         super().__init__(_class_name(model), connection, settings=settings)
-        self._model = model
+        self._use_model(model)
 
     def with_fields(self, *metrics: Metric[A, Any] | Sequence[Metric[A, Any]]) -> Self:
         """Select metrics: `Article.word_count.agg.mean`, or a list of them. Another call adds to them."""
@@ -236,8 +333,8 @@ class TypedAggregateQuery(TypedClassQuery[A, "list[Aggregated[A]]"], AggregateQu
         return self
 
     def with_group_by_filter(self, properties: Sequence[str | Filterable[A]]) -> Self:
-        """Return one row for each value of a property. `row.grouped_by` has the value."""
-        super().with_group_by_filter(_names(properties) or [])
+        """Return one row for each value of a property. `row[Article.published]` is the value."""
+        super().with_group_by_filter(_names(properties, "group by") or [])
         self._fields.extend(parse_selection("groupedBy{path value}"))
         return self
 
@@ -247,22 +344,28 @@ class TypedAggregateQuery(TypedClassQuery[A, "list[Aggregated[A]]"], AggregateQu
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[str | Filterable[A]] | None = None,
-        **options: Unpack[HybridOptions[str]],
+        **options: Unpack[HybridOptions[VectorName]],
     ) -> Self:
         """Aggregate the hits of a hybrid search. Needs `with_object_limit`."""
-        return super().with_hybrid(query, alpha, vector, _names(properties), **options)
+        return super().with_hybrid(query, alpha, vector, _names(properties, "hybrid"), **options)
 
     def _read(self, answer: JsonObject) -> list[Aggregated[A]]:
         return [Aggregated(row) for row in _rows(answer, "Aggregate", self._class_name)]
 
 
-class TypedAggregate(TypedAggregateQuery[A], GraphQL["list[Aggregated[A]]"]):
+class TypedAggregate(TypedAggregateQuery[A, VectorName], GraphQL["list[Aggregated[A]]"]):
     """A query for metrics of a typed class. The result has one row, or one for each group."""
 
     def do(self) -> list[Aggregated[A]]:
         """Run the query and return the metrics. `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return super().do()
+
+
+def _plain_properties(model: Any) -> list[Selectable[Any]]:
+    """Return the uuid and all properties but references and blobs, which cost further reads and large responses."""
+    plain = [item for item in properties_of(model).values() if not item.is_reference and item.data_type != "blob"]
+    return [*(getattr(model, item.attribute) for item in plain), model.additional.id]
 
 
 def _metrics(given: Any) -> list[Metric[Any, Any]]:
@@ -279,10 +382,10 @@ def _class_name(model: type[Model]) -> str:
     return model.__collection__
 
 
-def _names(properties: Sequence[str | Filterable[A]] | None) -> list[str] | None:
+def _names(properties: Sequence[str | Filterable[A]] | None, use: str) -> list[str] | None:
     if properties is None or isinstance(properties, str):
         return cast("list[str] | None", properties)  # the clause refuses a str
-    return [item if isinstance(item, str) else item.name for item in properties]
+    return [item if isinstance(item, str) else own_name(item, use) for item in properties]
 
 
 def _rows(answer: JsonObject, root: str, name: str) -> list[JsonObject]:

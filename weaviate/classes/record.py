@@ -6,10 +6,11 @@
 from __future__ import annotations
 
 import difflib
-from typing import TYPE_CHECKING, Any, ClassVar, Generic, Self, TypeVar, cast, dataclass_transform
+from typing import TYPE_CHECKING, Any, ClassVar, Generic, NamedTuple, Protocol, Self, TypeVar, cast, dataclass_transform
 
 from weaviate.arguments import get_valid_uuid, property_name_of
 from weaviate.classes.property import MutableProperty, TypedProperty
+from weaviate.classes.web_json import core_schema, json_schema, to_json
 from weaviate.types import TypedClass, is_list
 
 if TYPE_CHECKING:
@@ -21,6 +22,18 @@ K = TypeVar("K", bound="Record")
 M = TypeVar("M", bound="Record")
 A = TypeVar("A", bound="Model")
 C_co = TypeVar("C_co", bound="Model", covariant=True)
+V = TypeVar("V", bound=str)
+
+
+class Origin(NamedTuple):
+    """Where an object came from. `selectable` are the additional values that its query could have returned."""
+
+    tenant: str | None = None
+    was_read: bool = False
+    selectable: frozenset[str] = frozenset()
+
+
+_NEW = Origin()
 
 
 @dataclass_transform(kw_only_default=True)
@@ -40,7 +53,7 @@ class RecordType(type):
                 item.name = property_name_of(item.name)
         if own or not bases:
             created._properties = {item.name: item for item in own}
-            created._attributes = {item.attribute: item for item in own}
+            created._attributes = {key: item for key, item in namespace.items() if isinstance(item, TypedProperty)}
         return created
 
 
@@ -55,9 +68,10 @@ class Record(metaclass=RecordType):
     properties that were selected.
     """
 
-    __slots__ = ("_changed", "_complete", "_data", "_read")
+    __slots__ = ("_changed", "_complete", "_data", "_origin", "_read")
 
-    def __init__(self, **values: Any) -> None:
+    def __init__(self, /, **values: Any) -> None:
+        self._origin = _NEW
         self._data: JsonObject = {}
         self._complete = True
         self._changed: set[str] | None = set()
@@ -92,6 +106,10 @@ class Record(metaclass=RecordType):
             self._read = {}
         if property_ not in self._read:
             value = property_.decode(raw, complete=self._complete)
+            if property_.is_reference:
+                origin = self._origin._replace(selectable=self._origin.selectable & {"id"})
+                for linked in value:
+                    linked._origin = origin
             self._read[property_] = value, _items(value)
         return self._read[property_][0]
 
@@ -128,7 +146,28 @@ class Record(metaclass=RecordType):
     def __getstate__(self) -> tuple[None, dict[str, Any]]:
         """Return the state for copies and pickles. They share no dict with this object."""
         data, changed = dict(self._synchronized()), self._changed and set(self._changed)
-        return None, {"_data": data, "_complete": self._complete, "_changed": changed, "_read": None}
+        return None, {"_data": data, "_complete": self._complete, "_changed": changed, "_origin": self._origin}
+
+    def __setstate__(self, state: tuple[None, dict[str, Any]]) -> None:
+        self._origin, self._read = _NEW, None  # pickles of versions up to 0.3.0 have no origin
+        for name, value in state[1].items():
+            setattr(self, name, value)
+
+    @classmethod
+    def __get_pydantic_core_schema__(cls, source: object, handler: object) -> Any:
+        """Let pydantic and FastAPI write objects as JSON."""
+        return core_schema(cls)
+
+    @classmethod
+    def __get_pydantic_json_schema__(cls, schema: object, handler: object) -> JsonObject:
+        return json_schema(cls)
+
+    if not TYPE_CHECKING:
+
+        @property
+        def __dict__(self) -> JsonObject:
+            """The object as JSON, for FastAPI's `jsonable_encoder`, which calls `vars`."""
+            return to_json(self)
 
     def __eq__(self, other: object) -> bool:
         return type(self) is type(other) and self._synchronized() == cast("Self", other)._synchronized()
@@ -176,6 +215,7 @@ class Model(Record, TypedClass):
     __collection__: ClassVar[str]
     __multi_tenant__: ClassVar[bool] = False
     __vectors__: ClassVar[tuple[str, ...]] = ()
+    __settings__: ClassVar[str] = "{}"
 
     def __init_subclass__(cls) -> None:
         if "__collection__" in vars(cls):
@@ -200,13 +240,24 @@ class Ref(Generic[C_co]):
         return f"{self.collection}.ref({self.id!r})"
 
 
-def from_row(kind: type[K], data: JsonObject, *, complete: bool = False) -> K:
+class VectorNames(Generic[A, V]):
+    """Tells type checkers that `V` are the names of the vectors of `A`."""
+
+
+class WithVectorNames(Protocol[A, V]):
+    """A typed class that tells type checkers the names of its vectors. Those generated before 0.4.0 don't."""
+
+    def __vector_names__(self) -> VectorNames[A, V]: ...
+
+
+def from_row(kind: type[K], data: JsonObject, *, complete: bool = False, origin: Origin = _NEW) -> K:
     """Create an object from a row of a query. The dict is not copied. With `complete`, missing properties are None."""
     row = object.__new__(kind)
     row._data = data
     row._complete = complete
     row._changed = None
     row._read = None
+    row._origin = origin
     return row
 
 
@@ -215,7 +266,12 @@ def from_stored(model: type[A], stored: JsonObject) -> A:
     data: JsonObject = dict(stored.get("properties") or {})
     extra = {name: value for name, value in stored.items() if name not in {"class", "properties", "additional"}}
     data["_additional"] = extra | (stored.get("additional") or {})
-    return from_row(model, data, complete=True)
+    return from_row(model, data, complete=True, origin=Origin(stored.get("tenant") or None, was_read=True))
+
+
+def origin_of(record: Record) -> Origin:
+    """Return the tenant of an object, and how it was read."""
+    return record._origin
 
 
 def additional_of(record: Record) -> JsonObject:
@@ -273,8 +329,10 @@ def require_complete(model: Model) -> None:
         raise ValueError(f"this {kind} has only what a query selected: read it with get_by_id, or make a new {kind}")
 
 
-def mark_stored(model: Model, uuid: str) -> None:
-    """Remember the uuid of an object that was written, and that it has no changes."""
+def mark_stored(model: Model, uuid: str, tenant: str | None) -> None:
+    """Remember the uuid and the tenant of an object that was written, and that it has no changes."""
+    if tenant != model._origin.tenant:
+        model._origin = model._origin._replace(tenant=tenant)
     model._data["_additional"] = additional_of(model) | {"id": uuid}
     model._changed = None
 
@@ -282,6 +340,11 @@ def mark_stored(model: Model, uuid: str) -> None:
 def properties_of(kind: type[Record]) -> dict[str, TypedProperty]:
     """Return the properties of a class by their names on the server."""
     return kind._properties
+
+
+def find_property(kind: type[Record], name: str) -> TypedProperty | None:
+    """Return the property with this name in Python or on the server."""
+    return kind._attributes.get(name) or kind._properties.get(name)
 
 
 def example_of(model: type[Model]) -> str:

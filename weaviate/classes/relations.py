@@ -1,5 +1,8 @@
 """Properties that hold nested objects, or references to other objects."""
 
+# Properties offer editors only what programs use, so the modules of this package share private members.
+# pyright: reportPrivateUsage=false
+
 from __future__ import annotations
 
 import uuid as uuid_lib
@@ -41,8 +44,7 @@ class Nesting(MutableProperty, Generic[N, V]):
         super().__init__(name)
         self.kind = kind
 
-    def expression(self, step: Any) -> Any:
-        """Return the query expression, behind a reference if `step` is one."""
+    def _new_expression(self, step: Any) -> Any:
         return ObjectExpression[Any, N](self.name, step, self.kind)
 
     if TYPE_CHECKING:
@@ -126,8 +128,7 @@ class Reference(MutableProperty, Generic[L_co]):
             self, instance: Record, value: SequenceNotStr[L_co | Ref[L_co] | uuid_lib.UUID | str] | None, /
         ) -> None: ...
 
-    def expression(self, step: Any) -> Any:
-        """Return the query expression, behind a reference if `step` is one."""
+    def _new_expression(self, step: Any) -> Any:
         return ReferenceExpression[Any, L_co](self.name, step, self.targets)
 
     def encode(self, value: Any) -> Any:
@@ -141,6 +142,10 @@ class Reference(MutableProperty, Generic[L_co]):
     def payload(self, raw: Any) -> Any:
         """Return the beacons for JSON that was received."""
         return [item if "beacon" in item else {"beacon": self._beacon(self._object(item))} for item in raw]
+
+    def models(self) -> list[type[Model]]:
+        """Return the typed classes that the references lead to."""
+        return [find_model(self._module, target) for target in self.targets]
 
     def _beacon(self, item: Any) -> str:
         if isinstance(item, uuid_lib.UUID) or (isinstance(item, str) and is_uuid(item)):
@@ -192,23 +197,27 @@ class Path(Generic[R], metaclass=RecordType):
 class ObjectExpression(Selectable[R], Generic[R, T]):
     """A nested object, or a list of them, in a query. Selecting it selects all of its properties."""
 
-    __slots__ = ("_parts", "kind")
+    __slots__ = ("_kind", "_parts")
 
     def __init__(
         self, name: str, step: Step[Any, Any] | None, kind: Any, parts: tuple[Selectable[T], ...] = ()
     ) -> None:
         super().__init__(name, step)
-        self.kind = kind
+        self._kind = kind
         self._parts = parts
 
     def only(self, *parts: Selectable[T]) -> Selectable[R]:
         """Select some of its properties: `Article.details.only(ArticleDetails.isbn)`."""
-        return ObjectExpression(self.name, self.step, self.kind, parts)
+        return ObjectExpression(self._name, self._step, self._kind, parts)
 
-    def field(self) -> SelectionNode:
+    def _field(self) -> SelectionNode:
         """Return the selection of the object with its properties."""
-        parts = self._parts or [getattr(self.kind, item.attribute) for item in properties_of(self.kind).values()]
-        return field(self.name, *(part.node() for part in parts))
+        parts = self._parts or [getattr(self._kind, item.attribute) for item in properties_of(self._kind).values()]
+        return field(self._name, *(part._node() for part in parts))
+
+    if TYPE_CHECKING:
+
+        def _value(self) -> Any: ...
 
 
 class HasPath(Protocol[R, LeadsTo_co, Path_co]):
@@ -228,11 +237,11 @@ class HasOldPath(Protocol[R, LeadsTo_co, Path_co]):
 class ReferenceExpression(Filterable[R], Generic[R, Linked]):
     """References in a query. Selecting them selects the uuids of the objects that they lead to."""
 
-    __slots__ = ("_paths", "targets")
+    __slots__ = ("_paths", "_targets")
 
     def __init__(self, name: str, step: Step[Any, Any] | None, targets: tuple[str, ...]) -> None:
         super().__init__(name, step)
-        self.targets = targets
+        self._targets = targets
         self._paths: dict[object, Any] = {}
 
     def on(self, target: HasPath[R, Linked, Path_co] | HasOldPath[R, Linked, Path_co]) -> Path_co:
@@ -240,8 +249,8 @@ class ReferenceExpression(Filterable[R], Generic[R, Linked]):
         path = self._paths.get(target)
         if path is None:
             collection: object = getattr(target, "__collection__", None)
-            if collection not in self.targets:
-                raise TypeError(f"{self.name} leads to {', '.join(self.targets)}, not to {collection or target!r}")
+            if collection not in self._targets:
+                raise TypeError(f"{self._name} leads to {', '.join(self._targets)}, not to {collection or target!r}")
             model: Any = target
             enter = model.behind if hasattr(model, "behind") else model.__through__
             path = self._paths[target] = enter(self._step_to(str(collection)))
@@ -250,15 +259,19 @@ class ReferenceExpression(Filterable[R], Generic[R, Linked]):
     @property
     def count(self) -> Comparable[R, int]:
         """The number of references, for filters."""
-        return Comparable(self.name, self.step, "valueInt")
+        return Comparable(self._name, self._step, "valueInt")
 
-    def field(self) -> SelectionNode:
+    def _field(self) -> SelectionNode:
         """Return the selection of the uuids."""
         from weaviate.gql.selection import merge
 
-        bare = ReferenceExpression[R, Any](self.name, None, self.targets)
-        selections = [bare._step_to(target).wrap(field("_additional", field("id"))) for target in self.targets]
+        bare = ReferenceExpression[R, Any](self._name, None, self._targets)
+        selections = [bare._step_to(target).wrap(field("_additional", field("id"))) for target in self._targets]
         return merge(selections)[0]
 
     def _step_to(self, collection: str) -> Step[R, Any]:
-        return Step(self, collection, with_typename=len(self.targets) > 1)
+        return Step(self, collection, with_typename=len(self._targets) > 1)
+
+    if TYPE_CHECKING:
+
+        def _value(self) -> list[Any]: ...

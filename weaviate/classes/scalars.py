@@ -6,20 +6,21 @@ import datetime
 import math
 import uuid
 from base64 import b64decode, b64encode
-from typing import TYPE_CHECKING, Any, Generic, TypeVar, overload
+from typing import TYPE_CHECKING, Any, ClassVar, Generic, TypeVar, overload
 
 from weaviate.arguments import is_uuid, rfc3339
 from weaviate.classes.expressions import (
     BooleanExpression,
-    Comparable,
     DateExpression,
     GeoExpression,
     IntExpression,
     ListExpression,
     NumberExpression,
     PhoneExpression,
-    Selectable,
     TextExpression,
+    UuidExpression,
+    UuidListExpression,
+    Value,
 )
 from weaviate.classes.property import Codec, GeoCoordinates, MutableProperty, PhoneNumber, TypedProperty
 
@@ -92,7 +93,7 @@ class Text(TypedProperty):
 
 
 class Int(TypedProperty):
-    """An int. Queries return None for one that needs more than 32 bits, `get_by_id` and `iterate` return its value."""
+    """An int. Queries that GraphQL answers return None for one of more than 32 bits; `get_by_id` returns it."""
 
     data_type = "int"
     expression_type = IntExpression
@@ -171,15 +172,15 @@ class Uuid(TypedProperty):
     """A UUID."""
 
     data_type = "uuid"
-    expression_type = Comparable
+    expression_type = UuidExpression
     codec = Codec("a UUID", "valueText", _uuid, uuid.UUID)
 
     if TYPE_CHECKING:
 
         @overload
-        def __get__(self, instance: None, owner: type[M], /) -> Comparable[M, uuid.UUID | str]: ...
+        def __get__(self, instance: None, owner: type[M], /) -> UuidExpression[M]: ...
         @overload
-        def __get__(self, instance: Path[R], owner: object, /) -> Comparable[R, uuid.UUID | str]: ...
+        def __get__(self, instance: Path[R], owner: object, /) -> UuidExpression[R]: ...
         @overload
         def __get__(self, instance: Record, owner: object, /) -> uuid.UUID | None: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
@@ -190,15 +191,15 @@ class Blob(TypedProperty):
     """Bytes, which servers store as base64 text."""
 
     data_type = "blob"
-    expression_type = Selectable
+    expression_type = Value
     codec = Codec("bytes", "", _blob, b64decode)
 
     if TYPE_CHECKING:
 
         @overload
-        def __get__(self, instance: None, owner: type[M], /) -> Selectable[M]: ...
+        def __get__(self, instance: None, owner: type[M], /) -> Value[M, bytes]: ...
         @overload
-        def __get__(self, instance: Path[R], owner: object, /) -> Selectable[R]: ...
+        def __get__(self, instance: Path[R], owner: object, /) -> Value[R, bytes]: ...
         @overload
         def __get__(self, instance: Record, owner: object, /) -> bytes | None: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
@@ -256,7 +257,7 @@ class Phone(TypedProperty):
 class ListProperty(MutableProperty, Generic[V, I]):
     """A list. Values of type `V` are read, those of type `I` can be written."""
 
-    expression_type = ListExpression
+    expression_type: ClassVar[Any] = ListExpression
 
     def encode(self, value: Any) -> Any:
         """Return the JSON for a list."""
@@ -331,3 +332,14 @@ class UuidList(ListProperty[uuid.UUID, "uuid.UUID | str"]):
 
     data_type = "uuid[]"
     codec = Uuid.codec
+    expression_type = UuidListExpression
+
+    if TYPE_CHECKING:
+
+        @overload
+        def __get__(self, instance: None, owner: type[M], /) -> UuidListExpression[M]: ...
+        @overload
+        def __get__(self, instance: Path[R], owner: object, /) -> UuidListExpression[R]: ...
+        @overload
+        def __get__(self, instance: Record, owner: object, /) -> list[uuid.UUID] | None: ...
+        def __get__(self, instance: Any, owner: object, /) -> Any: ...

@@ -2,22 +2,52 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate.class_parts import has_tenants
+from weaviate.class_parts import has_tenants, properties_by_name, section, vectors_by_name
+from weaviate.classes.class_definition import definition_of
 from weaviate.classes.record import properties_of
 from weaviate.classes.relations import Nesting, Reference
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
+    from collections.abc import Coroutine, Iterable, Mapping, Sequence
 
+    from weaviate.async_client import AsyncClient
     from weaviate.classes.property import TypedProperty
     from weaviate.classes.record import Model, Record
+    from weaviate.client import Client
+    from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
+
+
+class Verifier:
+    """`verify` of a generated module."""
+
+    def __init__(self, *models: type[Model]) -> None:
+        self._models = models
+
+    @overload
+    def __call__(self, client: Client[Any]) -> list[str]: ...
+    @overload
+    def __call__(self, client: AsyncClient[Any]) -> Coroutine[Any, Any, list[str]]: ...
+    def __call__(self, client: Any) -> Any:
+        """Return the differences between the server's schema and the module. With an `AsyncClient`, await it."""
+        return client._connection.run(self._compare())
+
+    def _compare(self) -> Flow[list[str]]:
+        from weaviate.connect import operations
+        from weaviate.connect.alias_resolution import with_aliases
+
+        schema = operations.decode_object((yield operations.schema_dump.build()), "Get schema")
+        names = [model.__collection__ for model in self._models]
+        return differences((yield from with_aliases(schema, names)), self._models)
 
 
 def differences(schema: Mapping[str, Any], models: Iterable[type[Model]]) -> list[str]:
     """Return one line for each difference. Classes that only the server has are no difference."""
+    if hasattr(schema, "__await__"):
+        cast("Any", schema).close()
+        raise TypeError("verify of this module takes no AsyncClient: run weaviate-codegen classes again")
     classes: list[JsonObject] = schema.get("classes") or []
     by_name = {definition.get("class"): definition for definition in classes}
     return [line for model in models for line in _of_class(model, by_name.get(model.__collection__))]
@@ -34,7 +64,22 @@ def _of_class(model: type[Model], definition: JsonObject | None) -> list[str]:
     if sorted(vectors) != sorted(model.__vectors__):
         there, here = (", ".join(sorted(names)) or "none" for names in (vectors, model.__vectors__))
         lines.append(f"{name} has the named vectors {there} on the server, {here} here")
-    return lines
+    stored = _search_settings(definition)
+    return lines + [
+        f"{name}{place} {stored[place]} on the server, {value} here"
+        for place, value in _search_settings(definition_of(model)).items()
+        if stored.get(place, value) != value
+    ]
+
+
+def _search_settings(definition: JsonObject) -> dict[str, str]:
+    """Return the settings that decide what queries find. The others may differ between test and production servers."""
+    properties = properties_by_name(definition)
+    found = {f".{name} has the tokenization": item.get("tokenization") for name, item in properties.items()}
+    for name, vector in vectors_by_name(definition).items():
+        place = name and f".{name}"
+        found[f"{place} has the distance"] = section(vector, "vectorIndexConfig").get("distance")
+    return {place: value for place, value in found.items() if value}
 
 
 def _of_properties(kind: type[Record], definitions: Sequence[JsonObject], place: str) -> list[str]:

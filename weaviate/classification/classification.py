@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
 from weaviate.arguments import get_valid_uuid
 from weaviate.classification.config_builder import ConfigBuilder, get_classification
 from weaviate.exceptions import WeaviateConnectionError
 
 if TYPE_CHECKING:
+    from weaviate import responses
     from weaviate.connect.connection import Connection
-    from weaviate.types import UUID, JsonObject
+    from weaviate.types import UUID
 
 
 class Classification:
@@ -23,9 +24,11 @@ class Classification:
         """Return a builder for a classification. Its `do()` starts it."""
         return ConfigBuilder(self._connection, self)
 
-    def get(self, classification_uuid: UUID) -> JsonObject:
+    def get(self, classification_uuid: UUID) -> responses.Classification:
         """Return a classification."""
-        return self._connection.run(get_classification(get_valid_uuid(classification_uuid)))
+        return cast(
+            "responses.Classification", self._connection.run(get_classification(get_valid_uuid(classification_uuid)))
+        )
 
     def is_complete(self, classification_uuid: UUID) -> bool:
         """Return True if a classification has completed, False also if the connection fails."""

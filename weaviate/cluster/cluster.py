@@ -11,6 +11,7 @@ from weaviate.exceptions import EmptyResponseException
 from weaviate.types import ClassName, JsonObject, is_object
 
 if TYPE_CHECKING:
+    from weaviate import responses
     from weaviate.connect.connection import Connection
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
@@ -22,7 +23,9 @@ class Cluster:
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
 
-    def get_nodes_status(self, class_name: ClassName | None = None, output: str | None = None) -> list[JsonObject]:
+    def get_nodes_status(
+        self, class_name: ClassName | None = None, output: str | None = None
+    ) -> responses.ListOf[responses.NodeStatus]:
         """Return the nodes with their status and version, and with `class_name` what they hold of a class.
 
         `output` is "minimal" or "verbose". Newer servers list shards only with "verbose".
@@ -34,8 +37,14 @@ class Cluster:
         """
         check_type(output, str | None, "output")
         if class_name is None:
-            return self._connection.run(_nodes(operations.nodes_get.build(output=output)))
-        return self._connection.run(_nodes(operations.nodes_get_class.build(class_name_of(class_name), output=output)))
+            return cast(
+                "responses.ListOf[responses.NodeStatus]",
+                self._connection.run(_nodes(operations.nodes_get.build(output=output))),
+            )
+        return cast(
+            "responses.ListOf[responses.NodeStatus]",
+            self._connection.run(_nodes(operations.nodes_get_class.build(class_name_of(class_name), output=output))),
+        )
 
 
 def _nodes(operation: Operation[Any]) -> Flow[list[JsonObject]]:

@@ -94,6 +94,7 @@ class BaseConnection:
         self._transport = transport
         self.retry_policy = retry
         self.clock = clock
+        self.tenant: str | None = None
         self.tracing = True
         self.trace_queries = False
         self.apis = ServerApis(clock)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 import time
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -28,6 +29,8 @@ def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.
     """
     if is_mapping(value):
         return value
+    if hasattr(value, "__fspath__"):
+        value = os.fspath(value)
     if not isinstance(value, str):
         raise TypeError(f"{argument} must be a dict, the path of a JSON file or a URL, {type_name(value)} was given")
     if value.lower().startswith(("http://", "https://")):

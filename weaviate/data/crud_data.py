@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, overload
+from typing import TYPE_CHECKING, Any, Literal, TypedDict, cast, overload
 
 from weaviate.arguments import check_count, class_name_of, get_valid_uuid
 from weaviate.connect.json_source import json_object
@@ -10,18 +10,20 @@ from weaviate.data import objects
 from weaviate.data.cursor import Cursor
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
+from weaviate.data.user_models import plain_object
 from weaviate.types import resource
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
     from typing import Unpack
 
+    from weaviate import responses
     from weaviate.classes.expressions import Condition
     from weaviate.classes.record import A, Model
     from weaviate.connect.connection import Connection
     from weaviate.data.export import Export
     from weaviate.gql.argument_checker import Where
-    from weaviate.types import UUID, AnyDict, ClassName, JsonObject, VectorInput
+    from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
 
 
 class WriteOptions(TypedDict, total=False):
@@ -75,8 +77,8 @@ class ExportOptions(TypedDict, total=False):
 class DataObject:
     """Single objects of the server's classes.
 
-    `data_object` is a dict of properties, an object of a typed class, or the path of a JSON file or a URL with a dict.
-    `vector` is a list of floats, a numpy array or the like, or a dict of named vectors.
+    `data_object` is a dict of properties, an object of a typed class or a pydantic model, or the path of a JSON file or
+    a URL with a dict. `vector` is a list of floats, a numpy array or the like, or a dict of named vectors.
     """
 
     def __init__(self, connection: Connection, *, use_messages: bool | None = None) -> None:
@@ -93,7 +95,7 @@ class DataObject:
     @overload
     def create(
         self,
-        data_object: AnyDict | str,
+        data_object: AnyDict | PydanticModel | str,
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -102,7 +104,7 @@ class DataObject:
     ) -> str: ...
     def create(
         self,
-        data_object: AnyDict | str | Model,
+        data_object: AnyDict | PydanticModel | str | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -118,9 +120,11 @@ class DataObject:
         >>> client.data_object.create({"title": "Tides"}, "Article", uuid="6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")
         '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'
         """
-        if objects.is_source(data_object, class_name):
-            data_object = json_object(data_object, "data_object")
-        body = objects.object_body(data_object, class_name, uuid, vector, tenant)
+        given, uuid = plain_object(data_object, class_name, uuid)
+        if objects.is_source(given, class_name):
+            given = json_object(given, "data_object")
+        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        body = objects.object_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         return self._connection.run(objects.create_object(body, level, data_object))
 
@@ -129,7 +133,7 @@ class DataObject:
     @overload
     def update(
         self,
-        data_object: AnyDict | str,
+        data_object: AnyDict | PydanticModel | str,
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
@@ -138,7 +142,7 @@ class DataObject:
     ) -> None: ...
     def update(
         self,
-        data_object: AnyDict | str | Model,
+        data_object: AnyDict | PydanticModel | str | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
@@ -158,9 +162,11 @@ class DataObject:
         >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
         {'title': 'Currents', 'words': 3}
         """
-        if objects.is_source(data_object, class_name):
-            data_object = json_object(data_object, "data_object")
-        body, references = objects.update_body(data_object, class_name, uuid, vector, tenant)
+        given, uuid = plain_object(data_object, class_name, uuid, only_given=True)
+        if objects.is_source(given, class_name):
+            given = json_object(given, "data_object")
+        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        body, references = objects.update_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         self._connection.run(objects.update_object(body, references, level, data_object))
 
@@ -169,7 +175,7 @@ class DataObject:
     @overload
     def replace(
         self,
-        data_object: AnyDict | str,
+        data_object: AnyDict | PydanticModel | str,
         class_name: ClassName,
         uuid: UUID,
         vector: VectorInput | None = None,
@@ -178,17 +184,22 @@ class DataObject:
     ) -> None: ...
     def replace(
         self,
-        data_object: AnyDict | str | Model,
+        data_object: AnyDict | PydanticModel | str | Model,
         class_name: ClassName | None = None,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
         consistency_level: ConsistencyLevel | str | None = None,
         tenant: str | None = None,
     ) -> None:
-        """Replace an object. Properties and vectors that are not given are removed."""
-        if objects.is_source(data_object, class_name):
-            data_object = json_object(data_object, "data_object")
-        body = objects.replacement_body(data_object, class_name, uuid, vector, tenant)
+        """Replace an object. Properties and vectors that are not given are removed.
+
+        An object of a typed class that was read keeps your own vectors. Vectorizers make theirs again.
+        """
+        given, uuid = plain_object(data_object, class_name, uuid)
+        if objects.is_source(given, class_name):
+            given = json_object(given, "data_object")
+        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        body = objects.replacement_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         self._connection.run(objects.replace_object(body, level, data_object))
 
@@ -299,6 +310,7 @@ class DataObject:
         None if there is no such object or class. With a typed class, the result is an object of it, or a list of them.
         `sort` is `{"properties": ["title"], "order_asc": [True]}`. `iterate` reads a whole class.
         """
+        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
         include = objects.include_value(additional_properties, "additional_properties", with_vector=with_vector)
         level = consistency_value(consistency_level)
         limit, offset = check_count(limit, "limit", 1), check_count(offset, "offset", 0)
@@ -348,6 +360,7 @@ class DataObject:
         >>> sorted(article["properties"]["title"] for article in client.data_object.iterate("Article"))
         ['Currents', 'Tides']
         """
+        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
         name, parts = class_name_of(class_name), objects.include_value(include, "include")
         cursor = Cursor(name, "" if after is None else get_valid_uuid(after), batch_size, parts, tenant)
         return self._iterate(class_name, cursor)
@@ -396,6 +409,7 @@ class DataObject:
         from weaviate.data.export import Export
         from weaviate.data.object_reader import ObjectReader
 
+        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
         reader = ObjectReader(
             self._connection,
             class_name,
@@ -419,6 +433,7 @@ class DataObject:
         Deleting an object that does not exist is no error. Without a class name it raises
         `UnexpectedStatusCodeException`.
         """
+        tenant = objects.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
         self._connection.run(objects.delete_object(identity, name, consistency_level=level, tenant=tenant))
@@ -431,22 +446,25 @@ class DataObject:
         tenant: str | None = None,
     ) -> bool:
         """Return True if the server has an object with this uuid, or this object of a typed class."""
+        tenant = objects.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
         return self._connection.run(objects.object_exists(identity, name, consistency_level=level, tenant=tenant))
 
     def validate(
         self,
-        data_object: AnyDict | str | Model,
+        data_object: AnyDict | PydanticModel | str | Model,
         class_name: ClassName,
         uuid: UUID | None = None,
         vector: VectorInput | None = None,
-    ) -> JsonObject:
+    ) -> responses.Validation:
         """Ask the server if it would store an object: `{"valid": bool, "error": None or a list of errors}`.
 
         Nothing is stored. Servers refuse an object without a uuid.
         """
-        if objects.is_source(data_object, class_name):
-            data_object = json_object(data_object, "data_object")
-        body = objects.object_body(data_object, class_name, uuid, vector)
-        return self._connection.run(objects.validate_object(body))
+        given, uuid = plain_object(data_object, class_name, uuid)
+        if objects.is_source(given, class_name):
+            given = json_object(given, "data_object")
+        tenant = objects.tenant_of(None, self._connection.tenant, data_object, class_name)
+        body = objects.object_body(given, class_name, uuid, vector, tenant)
+        return cast("responses.Validation", self._connection.run(objects.validate_object(body)))

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid, split_vectors
+from weaviate.class_parts import UNNAMED, module_of, omit, section, vectors_by_name
 from weaviate.connect import operations
 from weaviate.connect.encoding import warn_of_rounded_integers
 from weaviate.connect.json_source import json_object
@@ -42,6 +43,39 @@ def optional_class(class_name: ClassName | None, argument: str = "class_name") -
 def typed_object(value: object) -> Model | None:
     """Return `value` if it is an object of a typed class."""
     return cast("Model", value) if isinstance(value, TypedClass) else None
+
+
+def tenant_of(tenant: str | None, default: str | None, *subjects: object) -> str | None:
+    """Return the tenant of a call: the given one, that of a typed object, or `default`, which is that of the client.
+
+    `subjects` are the object and the class of the call. A typed class without tenants does not get the default.
+    """
+    if tenant is not None:
+        return tenant
+    for subject in subjects:
+        kind = subject if isinstance(subject, type) else type(subject)
+        if not issubclass(kind, TypedClass):
+            continue
+        if not cast("type[Model]", kind).__multi_tenant__:
+            return None
+        own: str | None = None if subject is kind else cast("Any", subject).additional.tenant
+        if own is not None and default not in {None, own}:
+            raise ValueError(
+                f"this {kind.__name__} belongs to the tenant {own!r}, the client is for {default!r}: pass tenant= to "
+                "choose one"
+            )
+        return own or default
+    return default
+
+
+def warn_of_copy(data_object: object, tenant: str | None) -> None:
+    """Warn if a typed object that was read is added to a batch without a uuid, unless it goes to another tenant."""
+    if isinstance(data_object, TypedClass):
+        from weaviate.classes.record import origin_of
+
+        origin = origin_of(cast("Model", data_object))
+        if origin.was_read and tenant in {None, origin.tenant}:
+            Warnings.read_object_copied(type(data_object).__name__)
 
 
 def class_and_properties(
@@ -81,8 +115,11 @@ def _class_of(typed: Model, class_name: ClassName | None, tenant: str | None) ->
 
 def reference_name(reference: str | ReferenceExpression[Any, Any]) -> str:
     """Return the name of a cross-reference: "hasAuthors", also for `Article.has_authors`."""
-    name: object = getattr(reference, "name", None) if hasattr(reference, "targets") else reference
-    return check_type(name, str, "from_property_name")
+    if isinstance(reference, str) or not hasattr(reference, "on"):
+        return check_type(reference, str, "from_property_name")
+    from weaviate.classes.expressions import own_name
+
+    return own_name(reference, "from_property_name")
 
 
 def uuid_and_class(
@@ -97,12 +134,12 @@ def uuid_and_class(
     return uuid_of(typed), _class_of(typed, class_name, tenant)
 
 
-def mark_stored(data_object: object, uuid: str) -> None:
-    """Let an object of a typed class know its uuid."""
+def mark_stored(data_object: object, uuid: str, tenant: str | None = None) -> None:
+    """Let an object of a typed class know its uuid and tenant."""
     if isinstance(data_object, TypedClass):
         from weaviate.classes.record import mark_stored as mark
 
-        mark(cast("Model", data_object), uuid)
+        mark(cast("Model", data_object), uuid, tenant)
 
 
 def object_body(
@@ -236,7 +273,7 @@ def create_object(body: JsonObject, consistency_level: str | None, data_object: 
         uuid = created.get("id") or body.get("id")
         if uuid is None:
             raise ResponseCannotBeDecodedException("Create object", response)
-    mark_stored(data_object, uuid)
+    mark_stored(data_object, uuid, body.get("tenant"))
     return str(uuid)
 
 
@@ -268,17 +305,44 @@ def update_object(
         yield from change_references(
             operations.objects_class_references_put.build, source, beacons, "Replace references", 200
         )
-    mark_stored(data_object, uuid)
+    mark_stored(data_object, uuid, body.get("tenant"))
 
 
 def replace_object(body: JsonObject, consistency_level: str | None, data_object: object = None) -> Flow[None]:
-    """Replace an object."""
+    """Replace an object. A typed object that was read keeps the vectors that no vectorizer makes."""
     class_name, uuid = body["class"], body["id"]
+    if typed := typed_object(data_object):
+        from weaviate.classes.record import origin_of
+
+        if origin_of(typed).was_read:
+            body = yield from _with_own_vectors(body, consistency_level)
     response = yield operations.objects_class_put.build(
         class_name, uuid, body=body, consistency_level=consistency_level
     )
     _expect_object(response, "Replace object", class_name, uuid, body.get("tenant"), 200)
-    mark_stored(data_object, uuid)
+    mark_stored(data_object, uuid, body.get("tenant"))
+
+
+def _with_own_vectors(body: JsonObject, consistency_level: str | None) -> Flow[JsonObject]:
+    """Add the stored vectors that the body lacks. Those of a vectorizer are left out, so that they fit the new text."""
+    stored = yield from get_object(
+        body["id"], body["class"], include="vector", consistency_level=consistency_level, tenant=body.get("tenant")
+    )
+    given = _vectors_of(body)
+    kept = omit(_vectors_of(stored or {}), *given)
+    if stored is None or not kept:
+        return body
+    response = yield operations.schema_objects_get.build(stored["class"])
+    vectors = vectors_by_name(decode_object(response, f"Get the vectorizers of class {stored['class']}"))
+    if UNNAMED in given and UNNAMED not in vectors:  # it stands for the only named vector
+        return body
+    own = {name: vector for name, vector in kept.items() if module_of(vectors.get(name, {})) == "none"}
+    return _body(body["class"], body["properties"], body["id"], own | given or None, body.get("tenant"))
+
+
+def _vectors_of(body: JsonObject) -> JsonObject:
+    vectors = {UNNAMED: body.get("vector"), **section(body, "vectors")}
+    return {name: vector for name, vector in vectors.items() if vector}
 
 
 def get_object(

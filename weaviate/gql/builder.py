@@ -30,7 +30,13 @@ if TYPE_CHECKING:
     from weaviate.types import UUID, AnyDict, JsonObject, Vector
 
 Answer = TypeVar("Answer")
-VectorName = TypeVar("VectorName", bound=str)
+
+if TYPE_CHECKING:
+    import typing_extensions
+
+    VectorName = typing_extensions.TypeVar("VectorName", bound=str, default=Any)
+else:
+    VectorName = TypeVar("VectorName", bound=str)
 
 
 class QueryBuilder(ABC, Generic[Answer]):
@@ -101,12 +107,21 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
 
     _argument_order: ClassVar[tuple[str, ...]]
 
+    if not TYPE_CHECKING:
+
+        def __class_getitem__(cls, parameters: Any) -> Any:
+            """Allow `TypedGet[Article]`. Python has defaults for type parameters only from 3.13 on."""
+            given = parameters if isinstance(parameters, tuple) else (parameters,)
+            return super().__class_getitem__((*given, *[Any] * (len(cls.__parameters__) - len(given))))
+
     def __init__(self, class_name: str, connection: Any, settings: QuerySettings | None) -> None:
         super().__init__(connection, settings)
         self._class_name = (
             _cached_class_name(class_name) if type(class_name) is str else _checked_class_name(class_name)
         )
         self._arguments: dict[str, ValueNode] = {}
+        if isinstance(tenant := getattr(connection, "tenant", None), str):  # v3 programs pass None or mocks
+            self.with_tenant(tenant)
 
     def with_where(self, content: Where | AnyDict | None) -> Self:
         """Return only objects that match a filter.

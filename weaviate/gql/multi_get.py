@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 class MultiGetQuery(QueryBuilder[Answer]):
     """Several queries of one kind, without `do`."""
 
-    _kind: ClassVar[type[GetQuery[Any, Any]]]
+    _kind: ClassVar[type[GetQuery[Any]]]
 
     def __init__(self, get_builder: Any, connection: Any, *, settings: QuerySettings | None = None) -> None:
         super().__init__(connection, settings)
@@ -38,7 +38,7 @@ class MultiGetBuilder(MultiGetQuery[JsonObject], GraphQL[JsonObject]):
     _kind = GetBuilder
 
 
-def _checked(queries: Any, kind: type[GetQuery[Any, Any]]) -> list[GetQuery[Any, Any]]:
+def _checked(queries: Any, kind: type[GetQuery[Any]]) -> list[GetQuery[Any]]:
     expected = f"a list of {kind.__name__}"
     if not is_list_or_tuple(queries):
         raise wrong_type(queries, expected, "get_builder")

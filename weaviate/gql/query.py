@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, overload
+from typing import TYPE_CHECKING, Any, cast, overload
 
 from weaviate.arguments import check_type
 from weaviate.gql.aggregate import AggregateBuilder
@@ -17,14 +17,15 @@ if TYPE_CHECKING:
 
     from weaviate.classes.expressions import Selectable
     from weaviate.classes.queries import TypedAggregate, TypedGet, TypedMultiGet
-    from weaviate.classes.record import A, Model
+    from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import Connection
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.selection import Properties
     from weaviate.types import JsonObject
 
-    B = TypeVar("B", bound=Model)
-    C = TypeVar("C", bound=Model)
+    First = TypeVar("First")
+    Second = TypeVar("Second")
+    Third = TypeVar("Third")
 
 
 class Query:
@@ -36,11 +37,15 @@ class Query:
 
     @overload
     def get(
+        self, class_name: WithVectorNames[A, V], properties: Sequence[Selectable[A]] | Selectable[A] | None = None
+    ) -> TypedGet[A, V, A]: ...
+    @overload
+    def get(
         self, class_name: type[A], properties: Sequence[Selectable[A]] | Selectable[A] | None = None
-    ) -> TypedGet[A]: ...
+    ) -> TypedGet[A, Any, A]: ...
     @overload
     def get(self, class_name: str, properties: Properties | None = None) -> GetBuilder: ...
-    def get(self, class_name: str | type[A], properties: Any = None) -> GetBuilder | TypedGet[A]:
+    def get(self, class_name: Any, properties: Any = None) -> GetBuilder | TypedGet[Any, Any, Any]:
         """Create a query for objects of a class that returns `properties` of each.
 
         >>> import weaviate
@@ -49,28 +54,30 @@ class Query:
         '{Get{Article(limit:2){title}}}'
 
         A typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its
-        objects.
+        objects. By default, it selects the uuid and all properties but references and blobs.
         """
         if isinstance(class_name, type):
             from weaviate.classes.queries import TypedGet
 
-            return TypedGet(class_name, properties, self._connection, settings=self._settings)
+            return TypedGet(cast("Any", class_name), properties, self._connection, settings=self._settings)
         return GetBuilder(class_name, properties, self._connection, settings=self._settings)
 
     @overload
     def multi_get(self, get_builder: Sequence[GetBuilder]) -> MultiGetBuilder: ...
     @overload
-    def multi_get(self, get_builder: list[TypedGet[A]]) -> TypedMultiGet[list[list[A]]]: ...
-    @overload
-    def multi_get(self, get_builder: tuple[TypedGet[A], TypedGet[B]]) -> TypedMultiGet[tuple[list[A], list[B]]]: ...
+    def multi_get(self, get_builder: list[TypedGet[Any, Any, First]]) -> TypedMultiGet[list[list[First]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[TypedGet[A], TypedGet[B], TypedGet[C]]
-    ) -> TypedMultiGet[tuple[list[A], list[B], list[C]]]: ...
+        self, get_builder: tuple[TypedGet[Any, Any, First], TypedGet[Any, Any, Second]]
+    ) -> TypedMultiGet[tuple[list[First], list[Second]]]: ...
     @overload
-    def multi_get(self, get_builder: tuple[TypedGet[Any], ...]) -> TypedMultiGet[tuple[list[Any], ...]]: ...
+    def multi_get(
+        self, get_builder: tuple[TypedGet[Any, Any, First], TypedGet[Any, Any, Second], TypedGet[Any, Any, Third]]
+    ) -> TypedMultiGet[tuple[list[First], list[Second], list[Third]]]: ...
     @overload
-    def multi_get(self, get_builder: list[TypedGet[Any]]) -> TypedMultiGet[list[list[Any]]]: ...
+    def multi_get(self, get_builder: tuple[TypedGet[Any, Any, Any], ...]) -> TypedMultiGet[tuple[list[Any], ...]]: ...
+    @overload
+    def multi_get(self, get_builder: list[TypedGet[Any, Any, Any]]) -> TypedMultiGet[list[list[Any]]]: ...
     def multi_get(self, get_builder: Any) -> MultiGetBuilder | TypedMultiGet[Any]:
         """Send several queries for objects in one request.
 
@@ -84,15 +91,17 @@ class Query:
         return MultiGetBuilder(get_builder, self._connection, settings=self._settings)
 
     @overload
+    def aggregate(self, class_name: WithVectorNames[A, V]) -> TypedAggregate[A, V]: ...
+    @overload
     def aggregate(self, class_name: type[A]) -> TypedAggregate[A]: ...
     @overload
     def aggregate(self, class_name: str) -> AggregateBuilder: ...
-    def aggregate(self, class_name: str | type[A]) -> AggregateBuilder | TypedAggregate[A]:
+    def aggregate(self, class_name: Any) -> AggregateBuilder | TypedAggregate[Any]:
         """Create a query for metrics of a class: counts, means, most frequent values."""
         if isinstance(class_name, type):
             from weaviate.classes.queries import TypedAggregate
 
-            return TypedAggregate(class_name, self._connection, settings=self._settings)
+            return TypedAggregate(cast("Any", class_name), self._connection, settings=self._settings)
         return AggregateBuilder(class_name, self._connection, settings=self._settings)
 
     def raw(self, gql_query: str) -> JsonObject:

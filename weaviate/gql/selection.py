@@ -64,7 +64,7 @@ def property_nodes(properties: Any) -> list[SelectionNode]:
         raise wrong_type(properties, "str, LinkTo or a list of them", "properties")
     for item in properties:
         if not isinstance(item, (str, LinkTo)):
-            if hasattr(item, "filter_key"):
+            if hasattr(item, "_filter_key"):
                 raise QueryTypeError("a typed property needs the typed class: get(Article, ...), without quotes")
             raise wrong_type(item, "str or LinkTo", "a property")
     return parse_selections(properties)

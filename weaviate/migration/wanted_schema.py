@@ -5,7 +5,7 @@ from __future__ import annotations
 import hashlib
 from dataclasses import dataclass
 from types import ModuleType
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any
 
 import orjson
 
@@ -16,7 +16,6 @@ from weaviate.types import is_list_or_tuple, is_mapping, is_object
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
-    from weaviate.classes.record import Record
     from weaviate.types import JsonObject
 
 
@@ -149,32 +148,11 @@ def schema_source(wanted: object) -> object:
     """Return the schema of a module of `weaviate-codegen classes`, the text of a path, or else the argument."""
     if not isinstance(wanted, ModuleType):
         return str(wanted) if hasattr(wanted, "__fspath__") else wanted
+    from weaviate.classes.class_definition import definition_of
     from weaviate.classes.record import Model
 
     kinds = [item for item in vars(wanted).values() if isinstance(item, type) and issubclass(item, Model)]
-    classes: list[JsonObject] = [
-        {
-            "class": model.__collection__,
-            "properties": _typed_properties(model),
-            "multiTenancyConfig": {"enabled": model.__multi_tenant__},
-            "vectorConfig": {name: {} for name in model.__vectors__},
-        }
-        for model in kinds
-        if "__collection__" in vars(model)
-    ]
+    classes = [definition_of(model) for model in dict.fromkeys(kinds) if "__collection__" in vars(model)]
     if not classes:
         raise ValueError(f"the module {wanted.__name__} has no typed classes: write it with weaviate-codegen classes")
     return {"classes": classes}
-
-
-def _typed_properties(kind: type[Record]) -> list[JsonObject]:
-    from weaviate.classes.record import properties_of
-    from weaviate.classes.relations import Nesting, Reference
-
-    result: list[JsonObject] = []
-    for name, item in properties_of(kind).items():
-        types = list(item.targets) if isinstance(item, Reference) else [item.data_type]
-        result.append({"name": name, "dataType": types})
-        if isinstance(item, Nesting):
-            result[-1]["nestedProperties"] = _typed_properties(cast("Nesting[Any, Any]", item).kind)
-    return result

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from enum import Enum
 from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast, overload
 
 from weaviate.alias_mark import marked_alias, with_mark
 from weaviate.arguments import check_type, class_name_of, release_numbers
@@ -20,7 +20,7 @@ from weaviate.schema.definitions import (
     merged,
     missing_references,
     references_of,
-    unknown_keys,
+    warn_of_unknown_keys,
     without_references,
 )
 from weaviate.schema.properties.crud_properties import Property, add_property, check_data_types
@@ -33,11 +33,12 @@ if TYPE_CHECKING:
     from os import PathLike
     from types import ModuleType
 
+    from weaviate import responses
     from weaviate.connect.connection import Connection
     from weaviate.connect.flow import Flow
     from weaviate.migration import MigrationPlan
     from weaviate.migration.wanted_schema import WantedClass
-    from weaviate.schema.types import ClassDefinition
+    from weaviate.schema.types import ClassSettings
     from weaviate.types import AnyDict, ClassName, JsonObject
 
 __all__ = ["CLASS_KEYS", "PROPERTY_KEYS", "Property", "Schema", "Tenant", "TenantActivityStatus"]
@@ -93,9 +94,9 @@ class Schema:
     @resource
     def property(self) -> Property:
         """Add properties to existing classes."""
-        return Property(self._connection)
+        return Property(self._connection, check_keys=self._check_keys)
 
-    def create(self, schema: Mapping[str, Any] | str) -> None:
+    def create(self, schema: Mapping[str, Any] | str | PathLike[str]) -> None:
         """Create all classes of `{"classes": [...]}`, then the cross-references between them.
 
         If the server refuses a cross-reference, the classes stay without it. The same call adds it later.
@@ -106,7 +107,7 @@ class Schema:
             raise KeyError(f'schema.create takes {{"classes": [...]}}, but "classes" is missing{hint}')
         self._create([self._checked(definition) for definition in document["classes"]])
 
-    def create_class(self, schema_class: ClassDefinition | AnyDict | str) -> None:
+    def create_class(self, schema_class: ClassSettings | AnyDict | str | PathLike[str]) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are.
 
         Cross-references are added in a second step, so that a class may refer to itself. If the server refuses one,
@@ -141,7 +142,7 @@ class Schema:
         """Return True if the class exists."""
         return self._connection.run(_exists(class_name_of(class_name)))
 
-    def contains(self, schema: Mapping[str, Any] | str | None = None) -> bool:
+    def contains(self, schema: Mapping[str, Any] | str | PathLike[str] | None = None) -> bool:
         """Return True if the server has these classes with at least these properties, or without an argument any class.
 
         `schema` is `{"classes": [...]}` or one class. Only names are compared, no data types.
@@ -155,7 +156,7 @@ class Schema:
         names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
         return is_contained(wanted, self._connection.run(with_aliases(stored, names)))
 
-    def update_config(self, class_name: ClassName, config: Mapping[str, Any]) -> None:
+    def update_config(self, class_name: ClassName, config: ClassSettings | Mapping[str, Any]) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are.
 
         >>> import weaviate
@@ -167,6 +168,8 @@ class Schema:
         """
         name = class_name_of(class_name)
         changes = json_object(config, "config")
+        if self._check_keys:
+            warn_of_unknown_keys(changes, "Class", f"class {name}")
         stored = self.get(name)
         definition = merged(stored, changes)
         if stored.get("class", name) != name:  # an alias
@@ -224,6 +227,10 @@ class Schema:
         classes = self._wanted(wanted, rename, drop, alias)
         return self._connection.drive(apply_schema(self._connection, classes, confirm, progress=progress))
 
+    @overload
+    def get(self, class_name: None = None) -> responses.Schema: ...
+    @overload
+    def get(self, class_name: ClassName) -> responses.Class: ...
     def get(self, class_name: ClassName | None = None) -> JsonObject:
         """Return the definition of a class, or the whole schema.
 
@@ -231,9 +238,12 @@ class Schema:
         """
         return self._connection.run(_get(None if class_name is None else class_name_of(class_name)))
 
-    def get_class_shards(self, class_name: ClassName) -> list[Any]:
+    def get_class_shards(self, class_name: ClassName) -> responses.ListOf[responses.ShardStatusGetResponse]:
         """Return the shards of a class with their names and statuses."""
-        return self._connection.run(_get_shards(class_name_of(class_name)))
+        return cast(
+            "responses.ListOf[responses.ShardStatusGetResponse]",
+            self._connection.run(_get_shards(class_name_of(class_name))),
+        )
 
     def update_class_shard(
         self, class_name: ClassName, status: str, shard_name: str | None = None
@@ -251,8 +261,8 @@ class Schema:
             self._connection.run(_update_shard(name, shard["name"], status)) for shard in self.get_class_shards(name)
         ]
 
-    def add_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant]) -> None:
-        """Add tenants to a class that has multi-tenancy enabled. Existing tenants stay as they are.
+    def add_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant | str]) -> None:
+        """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -261,11 +271,13 @@ class Schema:
         >>> client.schema.get_class_tenants("Article")
         [Tenant(name='reader', activity_status=<TenantActivityStatus.HOT: 'HOT'>)]
         """
-        self._connection.run(_create_tenants(class_name_of(class_name), _tenant_bodies(tenants)))
+        given = [Tenant(item) if isinstance(item, str) else item for item in _listed(tenants, "Tenant or str")]
+        self._connection.run(_create_tenants(class_name_of(class_name), _tenant_bodies(given)))
 
-    def remove_class_tenants(self, class_name: ClassName, tenants: Sequence[str]) -> None:
-        """Delete tenants by name, with all their objects. Unknown names are no error."""
-        names = [check_type(name, str, "the name of a tenant") for name in _listed(tenants, "str")]
+    def remove_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant | str]) -> None:
+        """Delete tenants with all their objects. Unknown names are no error."""
+        given = [item.name if isinstance(item, Tenant) else item for item in _listed(tenants, "Tenant or str")]
+        names = [check_type(name, str, "the name of a tenant") for name in given]
         self._connection.run(_delete_tenants(class_name_of(class_name), names))
 
     def get_class_tenants(self, class_name: ClassName) -> list[Tenant]:
@@ -278,8 +290,8 @@ class Schema:
 
     def _checked(self, definition: Mapping[str, Any]) -> JsonObject:
         checked = checked_class(definition)
-        if self._check_keys and (unknown := list(unknown_keys(checked))):
-            Warnings.unknown_schema_keys("; ".join(unknown))
+        if self._check_keys:
+            warn_of_unknown_keys(checked, "Class", f"class {checked['class']}")
         return checked
 
     def _wanted(

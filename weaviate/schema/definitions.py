@@ -7,13 +7,18 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.arguments import PRIMITIVE_TYPES, class_name_of, property_name_of
 from weaviate.exceptions import SchemaValidationException
-from weaviate.schema.types import CLASS_KEYS, NESTED_PROPERTY_KEYS, PROPERTY_KEYS, SETTINGS_KEYS
+from weaviate.schema.types import KEYS
 from weaviate.types import is_list_or_tuple, is_mapping
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
+    from collections.abc import Collection
+
     from weaviate.types import JsonObject
 
 _PROPERTY = '{"name": "title", "dataType": ["text"]}'
+_OPEN = frozenset(name for name in KEYS if "Module" in name or "Vectorizer" in name)
+"""Servers may have other modules, with other settings. Here, only a key that is close to a known one is a mistake."""
 
 
 def checked_class(definition: Mapping[str, Any]) -> JsonObject:
@@ -58,31 +63,39 @@ def _checked_property(definition: object, class_name: str) -> JsonObject:
     return copy
 
 
-def unknown_keys(definition: Mapping[str, Any]) -> Iterator[str]:
-    """Yield a description of each key that no server version knows, with the known key that is closest to it."""
-    name = definition["class"]
-    yield from _unknown(definition, CLASS_KEYS, f"class {name}")
-    for part, keys in SETTINGS_KEYS.items():
-        yield from _unknown(definition.get(part), keys, f"{part} of class {name}")
-    for item in definition["properties"]:
-        yield from _unknown_in_property(item, PROPERTY_KEYS, name)
+def warn_of_unknown_keys(
+    definition: Mapping[str, Any], kind: str, place: str, *, only_misspelled: bool = False
+) -> None:
+    """Warn of the keys that no server version knows, each with the closest known key. `kind` is a name in `KEYS`."""
+    found = [(text, close) for text, close in _unknown(definition, kind, place, "") if close or not only_misspelled]
+    if found:
+        lines = [f"{text} (did you mean {close!r}?)" if close else text for text, close in found]
+        Warnings.unknown_schema_keys("; ".join(lines))
 
 
-def _unknown_in_property(definition: Any, keys: frozenset[str], owner: str) -> Iterator[str]:
-    if is_mapping(definition):
-        place = f"{owner}.{definition.get('name')}"
-        yield from _unknown(definition, keys, f"property {place}")
-        for nested in definition.get("nestedProperties") or ():
-            yield from _unknown_in_property(nested, NESTED_PROPERTY_KEYS, place)
+def _unknown(value: Any, kind: str, owner: str, path: str) -> Iterator[tuple[str, str | None]]:
+    if is_list_or_tuple(value):
+        for item in value:
+            if kind.endswith("Property") and is_mapping(item):
+                yield from _unknown(item, kind, f"property {owner.partition(' ')[2]}.{item.get('name')}", "")
+            else:
+                yield from _unknown(item, kind, owner, path)
+    elif is_mapping(value):
+        known = dict.fromkeys(value, kind[1:]) if kind.startswith("*") else KEYS[kind]
+        for key in (key for key in value if key not in known):
+            close = _closest(str(key), known, 0.85 if kind in _OPEN else 0.6)
+            if close or kind not in _OPEN:
+                yield f"{key!r} in {path and f'{path} of '}{owner}", close
+        for key, inner in known.items():
+            if inner and key in value:
+                yield from _unknown(value[key], inner, owner, f"{path}.{key}".lstrip("."))
 
 
-def _unknown(value: Any, known: frozenset[str], place: str) -> Iterator[str]:
-    for key in value if is_mapping(value) else ():
-        if key not in known:
-            import difflib
+def _closest(key: str, known: Collection[str], cutoff: float) -> str | None:
+    import difflib
 
-            close = difflib.get_close_matches(str(key), known, n=1)
-            yield f"{key!r} in {place}" + (f" (did you mean {close[0]!r}?)" if close else "")
+    same_letters = [name for name in known if sorted(name.lower()) == sorted(key.lower())]
+    return next(iter(same_letters or difflib.get_close_matches(key, known, 1, cutoff)), None)
 
 
 def is_reference(definition: Mapping[str, Any]) -> bool:

@@ -1,8 +1,8 @@
 """Types of class definitions, from the OpenAPI document: for completion in editors, and to find misspelled keys."""
 
-from typing import TypeAlias
+from typing import Any, TypeAlias
 
-from weaviate_rest import definitions
+from weaviate_rest import definitions, settings
 
 ClassDefinition: TypeAlias = definitions.ClassDefinition
 InvertedIndexConfig: TypeAlias = definitions.InvertedIndexConfig
@@ -12,11 +12,9 @@ PropertyDefinition: TypeAlias = definitions.PropertyDefinition
 ReplicationConfig: TypeAlias = definitions.ReplicationConfig
 VectorConfig: TypeAlias = definitions.VectorConfig
 
+ClassSettings: TypeAlias = settings.Class[Any]
+PropertySettings: TypeAlias = settings.Property[Any]
+
 CLASS_KEYS = frozenset(ClassDefinition.__annotations__)
 PROPERTY_KEYS = frozenset(PropertyDefinition.__annotations__)
-NESTED_PROPERTY_KEYS = frozenset(NestedPropertyDefinition.__annotations__)
-SETTINGS_KEYS = {
-    "invertedIndexConfig": frozenset(InvertedIndexConfig.__annotations__),
-    "multiTenancyConfig": frozenset(MultiTenancyConfig.__annotations__),
-    "replicationConfig": frozenset(ReplicationConfig.__annotations__),
-}
+KEYS = settings.KEYS

@@ -1,11 +1,13 @@
-"""The module of typed classes, and its differences from an older one."""
+"""The module of typed classes."""
 
 from __future__ import annotations
 
-import ast
+import json
 import textwrap
 from typing import TYPE_CHECKING
 
+from weaviate_codegen.classes.class_settings import settings_text
+from weaviate_codegen.classes.schema import forward_name
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import header
 
@@ -24,20 +26,36 @@ from __future__ import annotations
 import typing
 
 from weaviate import classes as wv
-
-if typing.TYPE_CHECKING:
-    import weaviate
+'''
+CLIENT_NAMES = '''\
+def __getattr__(name: str) -> typing.Any:
+    """Return `TypedClient` and the other names that the stub file beside this module declares."""
+    return wv.client_name(globals(), name)
 '''
 
 
-def module(classes: Sequence[Class]) -> str:
+def module(classes: Sequence[Class], *, with_client: bool = False) -> str:
     """Return the source code of a module with these classes and `verify`."""
     parts = [header("classes") + _INTRODUCTION + "\n" + _exports(classes)]
     for item in classes:
-        parts.extend(_nested_class(nested) for nested in item.nested)
-        parts.extend(_class(item))
-    parts.append(_verify(classes))
-    return "\n\n".join(parts)
+        parts += class_sources(item)
+    models = "".join(f"    {item.identifier},\n" for item in classes)
+    parts.append(f"verify = wv.Verifier(\n{models})\n")
+    return "\n\n".join([*parts, *([CLIENT_NAMES] if with_client else [])])
+
+
+def class_sources(item: Class, *, is_stub: bool = False) -> list[str]:
+    """Return the source code of the Python classes for one class."""
+    parts = [*map(_nested_class, item.nested), *_class(item, is_stub=is_stub)]
+    if forward_name(item.identifier) != item.identifier:
+        parts.append(f"{forward_name(item.identifier)}: typing.TypeAlias = {item.identifier}\n")
+    return parts
+
+
+def literal(names: Iterable[str]) -> str:
+    """Return the type of these strings."""
+    listed = ", ".join(map(json.dumps, dict.fromkeys(names)))
+    return f"typing.Literal[{listed}]" if listed else "typing.Never"
 
 
 def _exports(classes: Sequence[Class]) -> str:
@@ -45,10 +63,14 @@ def _exports(classes: Sequence[Class]) -> str:
     return "__all__ = [\n" + "".join(f'    "{name}",\n' for name in [*sorted(names), "verify"]) + "]\n"
 
 
-def _class(item: Class) -> Iterator[str]:
-    vectors = ", ".join(f'"{name}"' for name in item.vectors)
-    literal = f"typing.Literal[{vectors}]" if vectors else "typing.Never"
-    lines = [f"class _{item.identifier}Properties(wv.Properties):", f"    additional = wv.Additional[{literal}]()"]
+def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
+    vectors, names = ", ".join(map(json.dumps, item.vectors)), literal(item.vectors)
+    added = (
+        f"MultiVectorAdditional[{names}, {literal(item.multi_vectors)}]"
+        if item.multi_vectors
+        else f"Additional[{names}]"
+    )
+    lines = [f"class _{item.identifier}Properties(wv.Properties):", f"    additional = wv.{added}()"]
     yield "\n".join([*lines, *_properties(item.properties)]) + "\n"
     path = f"_{item.identifier}Path"
     lines = [
@@ -61,12 +83,18 @@ def _class(item: Class) -> Iterator[str]:
         lines.append("    __multi_tenant__ = True")
     if item.vectors:
         lines.append(f"    __vectors__ = ({vectors}{',' if len(item.vectors) == 1 else ''})")
+    if not is_stub:
+        lines.append(_settings(item))
     lines += [
+        "",
+        "    @classmethod",
+        f"    def __vector_names__(cls) -> wv.VectorNames[{item.identifier}, {names}]:",
+        "        ..." if is_stub else "        return wv.VectorNames()",
         "",
         "    @classmethod",
         f"    def behind(cls, step: wv.Step[wv.R, {item.identifier}], /) -> {path}[wv.R]:",
         f'        """The properties of {item.name} behind a reference."""',
-        f"        return {path}[wv.R].behind(step)",
+        "        ..." if is_stub else f"        return {path}[wv.R].behind(step)",
     ]
     yield "\n".join(lines) + "\n"
     yield (
@@ -93,17 +121,16 @@ def _properties(properties: Iterable[Property]) -> list[str]:
             lines += [start, *(f"        {argument}," for argument in arguments), "    )"]
         if item.description:
             lines.append(_docstring(item.description))
+        if item.old_attribute:
+            lines.append(f"    {item.old_attribute}: wv.{item.type} = {item.attribute}")
     return lines
 
 
-def _verify(classes: Sequence[Class]) -> str:
-    models = "".join(f"        {item.identifier},\n" for item in classes)
-    return (
-        "def verify(client: weaviate.Client) -> list[str]:\n"
-        '    """Return the differences between the server\'s schema and this module."""\n'
-        f"    models: list[type[wv.Model]] = [\n{models}    ]\n"
-        "    return wv.differences(client.schema.get(), models)\n"
-    )
+def _settings(item: Class) -> str:
+    """Return the settings as a string of JSON, which costs nothing at import."""
+    text = settings_text(item.settings, 4)
+    is_wide = any(len(line) > WIDTH for line in text.splitlines())
+    return f'    __settings__ = r"""{text}"""' + "  # noqa: E501" * is_wide
 
 
 def _docstring(text: str) -> str:
@@ -135,50 +162,3 @@ def read_module(path: Path) -> str | None:
     if text and not text.startswith(header("classes")):
         raise CodegenError("the file was not generated: choose another name or move the file", path)
     return text
-
-
-def differences(old: str, new: str) -> list[str]:
-    """Return a line for each difference in what two modules say about the schema.
-
-    Missing and changed properties have a line each. All other differences are one line.
-    """
-    mine, theirs = _public_classes(old), _public_classes(new)
-    here, there = ({name: _declared(node) for name, node in each.items()} for each in (mine, theirs))
-    lines = [f"{name} is not in the module" for name in there if name not in here]
-    lines += [f"{name} is not in the schema" for name in here if name not in there]
-    for name in here.keys() & there.keys():
-        lines += [f"{name}.{item} is not in the module" for item in there[name] if item not in here[name]]
-        lines += [f"{name}.{item} is not in the schema" for item in here[name] if item not in there[name]]
-        lines += [
-            f"{name}.{item} is {there[name][item]} in the schema, {type_} in the module"
-            for item, type_ in here[name].items()
-            if there[name].get(item, type_) != type_
-        ]
-    if lines or [ast.dump(node) for node in mine.values()] == [ast.dump(node) for node in theirs.values()]:
-        return sorted(lines)
-    return ["names, descriptions, named vectors or tenancy differ"]
-
-
-def _public_classes(text: str) -> dict[str, ast.ClassDef]:
-    """Return the public classes of a module with their properties, without methods, which are not from the schema."""
-    try:
-        tree = ast.parse(text)
-    except (SyntaxError, ValueError):
-        return {}
-    found = {node.name: node for node in tree.body if isinstance(node, ast.ClassDef)}
-    for name, node in found.items():
-        inherited = found.get(f"_{name}Properties")
-        node.body = [item for item in node.body if not isinstance(item, ast.FunctionDef)]
-        node.body += inherited.body if inherited else []
-    return {name: node for name, node in found.items() if not name.startswith("_")}
-
-
-def _declared(node: ast.ClassDef) -> dict[str, str]:
-    """Return the properties of a class: their names on the server, and their types."""
-    properties: dict[str, str] = {}
-    for line in node.body:
-        if isinstance(line, ast.AnnAssign) and isinstance(line.value, ast.Call) and line.value.args:
-            name = line.value.args[0]
-            if isinstance(name, ast.Constant):
-                properties[str(name.value)] = ast.unparse(line.annotation).replace("wv.", "")
-    return properties

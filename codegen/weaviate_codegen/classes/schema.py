@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import builtins
 import keyword
 import re
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
+from weaviate_codegen.classes.class_settings import settings_of
 from weaviate_codegen.errors import CodegenError, pointer
 
 if TYPE_CHECKING:
@@ -48,6 +50,7 @@ class Property:
     type: str
     arguments: tuple[str, ...]
     description: str
+    old_attribute: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,6 +73,13 @@ class Class:
     nested: tuple[Nested, ...]
     vectors: tuple[str, ...]
     multi_tenant: bool
+    settings: Mapping[str, Any]
+
+    @property
+    def multi_vectors(self) -> list[str]:
+        """The named vectors that are lists of vectors."""
+        path = ("vectorIndexConfig", "multivector", "enabled")
+        return [name for name in self.vectors if _setting(self.settings["vectorConfig"].get(name), path)]
 
 
 @dataclass(slots=True)
@@ -95,6 +105,7 @@ class Reader:
             nested=tuple(nested),
             vectors=tuple(sorted(vectors)),
             multi_tenant=bool(tenancy.get("enabled")),
+            settings=settings_of(definition),
         )
 
     def _properties(
@@ -104,10 +115,15 @@ class Reader:
         for index, item in enumerate(_objects(definitions, where)):
             found[_name(item, "name", _PROPERTY_NAME, pointer(where, index))] = item, pointer(where, index)
         attributes = attribute_names(sorted(found), place, self.chosen)
-        return tuple(
-            self._property(found[name][0], attributes[name], place, owner, nested, found[name][1])
-            for name in sorted(found)
-        )
+        properties: list[Property] = []
+        for name, attribute in attributes.items():
+            read = self._property(found[name][0], attribute, place, owner, nested, found[name][1])
+            better = _acronym_name(name)
+            if better and f"{place}.{name}" not in self.chosen and better not in attributes.values():
+                attributes[name] = better
+                read = replace(read, attribute=better, old_attribute=attribute)
+            properties.append(read)
+        return tuple(properties)
 
     def _property(
         self, definition: Mapping[str, Any], attribute: str, place: str, owner: str, nested: list[Nested], where: str
@@ -136,7 +152,7 @@ class Reader:
                 pointer(where, "dataType"),
             )
         targets = tuple(sorted(set(names)))
-        present = [self.identifiers[item] for item in targets if item in self.identifiers] or ["wv.Model"]
+        present = [forward_name(self.identifiers[item]) for item in targets if item in self.identifiers] or ["wv.Model"]
         type_ = f"Reference[{' | '.join(present)}]"
         return Property(name, targets, attribute, type_, tuple(f'"{item}"' for item in targets), description)
 
@@ -203,6 +219,12 @@ def _data_types(definition: Mapping[str, Any], where: str) -> list[str]:
     return names
 
 
+def _setting(settings: Any, path: Iterable[str]) -> Any:
+    for key in path:
+        settings = settings and settings.get(key)
+    return settings
+
+
 def _text(value: Any) -> str:
     return " ".join(value.split()) if isinstance(value, str) else ""
 
@@ -221,6 +243,16 @@ def attribute_name(name: str) -> str:
     if snake[0].isdigit():
         snake = f"property_{snake}"
     return f"{snake}_" if keyword.iskeyword(snake) or snake in RESERVED else snake
+
+
+def _acronym_name(name: str) -> str | None:
+    """Return "url" for "uRL", which is how servers store "URL". Versions up to 0.3.0 only had the name `u_rl`."""
+    return attribute_name(name[0].upper() + name[1:]) if re.match(r"[a-z][A-Z](s?(?![a-z]))", name) else None
+
+
+def forward_name(identifier: str) -> str:
+    """Return the name for a class in annotations before it. There, mypy would take `Exception` for the built-in one."""
+    return f"_Class{identifier}" if hasattr(builtins, identifier) else identifier
 
 
 def attribute_names(names: Iterable[str], owner: str, chosen: Mapping[str, str]) -> dict[str, str]:

@@ -6,6 +6,7 @@ import json
 from typing import TYPE_CHECKING, Any
 
 from weaviate_codegen.output import braces, constant, header
+from weaviate_codegen.rest.dict_types import dict_type_modules
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -40,9 +41,10 @@ _PYTHON = {"boolean": "bool", "integer": "int", "number": "float", "string": "st
 
 
 def plain_json_modules(document: Mapping[str, Any]) -> Files:
-    """Return `definitions.py` and `shapes.py` for a normalized OpenAPI document."""
+    """Return `definitions.py`, `shapes.py` and the modules of `dict_types` for a normalized OpenAPI document."""
     document = json.loads(json.dumps(document, sort_keys=True))  # a server has another order than its snapshot
     modules = {"definitions.py": _definitions(document["components"]["schemas"]), "shapes.py": _shapes(document)}
+    modules |= dict_type_modules(document["components"]["schemas"])
     return {name: (header("rest") + text).encode() for name, text in modules.items()}
 
 

@@ -3,6 +3,7 @@
 import ast
 import json
 import os
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -68,12 +69,15 @@ def test_the_order_of_classes_properties_and_targets_does_not_matter(generate, o
     assert out.read_bytes() == first
 
 
-def test_local_mode_gives_the_same_module_as_the_file(generate, out):
+def test_local_mode_gives_the_classes_of_the_file_with_its_default_settings(generate, out):
     with weaviate.Client(":memory:") as client:
         client.schema.create(str(LIBRARY))
         assert generate(client.schema.get()) == 0
 
-    assert out.read_bytes() == (ROOT / "tests" / "typing" / "typed_library.py").read_bytes()
+    modules = out, ROOT / "tests" / "typing" / "typed_library.py"
+    ours, of_file = (re.sub(r'__settings__ = r""".*?"""', "", path.read_text(), flags=re.DOTALL) for path in modules)
+    assert ours == of_file
+    assert generate(json.loads(LIBRARY.read_text()), "--check") == 0
 
 
 def test_the_module_is_formatted_and_passes_the_linters_of_this_project(generate, out):

@@ -97,7 +97,7 @@ def test_tenants_that_were_read_can_be_sent_back():
 @pytest.mark.parametrize(
     ("call", "tenants", "error"),
     [
-        ("add_class_tenants", ["a"], AttributeError),
+        ("add_class_tenants", [1], AttributeError),
         ("update_class_tenants", ["a"], AttributeError),
         ("add_class_tenants", "a", TypeError),
         ("add_class_tenants", Tenant("a"), TypeError),
@@ -105,7 +105,6 @@ def test_tenants_that_were_read_can_be_sent_back():
         ("update_class_tenants", [Tenant("a", 3)], ValueError),
         ("add_class_tenants", [Tenant(3)], TypeError),
         ("remove_class_tenants", "ab", TypeError),
-        ("remove_class_tenants", [Tenant("a")], TypeError),
         ("remove_class_tenants", [1], TypeError),
     ],
 )

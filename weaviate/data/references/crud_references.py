@@ -6,7 +6,14 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.arguments import beacon_of, class_name_of
 from weaviate.connect import operations
-from weaviate.data.objects import ReferenceSource, change_references, optional_class, reference_name, uuid_and_class
+from weaviate.data.objects import (
+    ReferenceSource,
+    change_references,
+    optional_class,
+    reference_name,
+    tenant_of,
+    uuid_and_class,
+)
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.types import is_list_or_tuple
 from weaviate.warnings import Warnings
@@ -47,6 +54,7 @@ class Reference:
         >>> first, second = (client.data_object.create({}, "Article") for _ in range(2))
         >>> client.data_object.reference.add(first, "next", second, "Article", "Article")
         """
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         self._connection.run(
@@ -64,6 +72,7 @@ class Reference:
         tenant: str | None = None,
     ) -> None:
         """Delete all references to an object. It is no error if there are none."""
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         self._connection.run(
@@ -81,6 +90,7 @@ class Reference:
         tenant: str | None = None,
     ) -> None:
         """Replace all references of the property. One class name counts for all targets."""
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         targets: list[Any] = list(to_uuids) if isinstance(to_uuids, (list, tuple)) else [to_uuids]
         beacons = _beacons(source, targets, to_class_names)

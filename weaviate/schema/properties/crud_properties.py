@@ -11,12 +11,15 @@ from weaviate.connect.alias_resolution import send_to_class
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import SchemaValidationException
+from weaviate.schema.definitions import warn_of_unknown_keys
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence
+    from os import PathLike
 
     from weaviate.connect.connection import Connection
     from weaviate.connect.flow import Flow
+    from weaviate.schema.types import PropertySettings
     from weaviate.types import AnyDict, ClassName
 
 
@@ -39,10 +42,13 @@ _OTHER_LANGUAGES = {
 class Property:
     """Add properties to existing classes."""
 
-    def __init__(self, connection: Connection) -> None:
+    def __init__(self, connection: Connection, *, check_keys: bool = True) -> None:
+        self._check_keys = check_keys
         self._connection = connection
 
-    def create(self, schema_class_name: ClassName, schema_property: AnyDict | str) -> None:
+    def create(
+        self, schema_class_name: ClassName, schema_property: PropertySettings | AnyDict | str | PathLike[str]
+    ) -> None:
         """Add a property to a class. The definition is sent unchanged: a cross-reference to "author" must say "Author".
 
         `schema_property` is a dict, the path of a JSON file, or a URL.
@@ -54,6 +60,10 @@ class Property:
         """
         name = class_name_of(schema_class_name, "schema_class_name")
         definition = json_object(schema_property, "schema_property")
+        if self._check_keys:
+            warn_of_unknown_keys(
+                definition, "Property", f"property {name}.{definition.get('name')}", only_misspelled=True
+            )
         self._connection.run(check_data_types([definition]))
         self._connection.run(add_property(name, definition))
 

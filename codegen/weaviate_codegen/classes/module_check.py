@@ -1,0 +1,76 @@
+"""`--check`: the differences between a module of typed classes and the one that would be written now."""
+
+from __future__ import annotations
+
+import ast
+import json
+import re
+from dataclasses import dataclass, field
+from typing import Any
+
+from weaviate_codegen.classes.class_settings import settings_differences
+
+
+@dataclass
+class _Declared:
+    """What a module says about a class. Methods and types of `additional` depend on the generator's version."""
+
+    types: dict[str, str] = field(default_factory=dict[str, str])
+    attributes: set[tuple[str, str]] = field(default_factory=set[tuple[str, str]])
+    settings: dict[str, Any] | None = None
+    rest: list[str] = field(default_factory=list[str])
+
+    def add(self, line: ast.stmt) -> None:
+        """Read a statement of the class."""
+        match line:
+            case ast.AnnAssign(ast.Name(attribute), annotation, ast.Call(args=[ast.Constant(name), *others])):
+                self.types[str(name)] = re.sub(r"wv\.|\b_Class", "", ast.unparse(annotation))
+                self.attributes.add((attribute, str(name)))
+                self.rest += map(ast.dump, others)
+            case ast.AnnAssign(ast.Name(attribute), _, ast.Name(first)):
+                self.attributes.add((attribute, dict(self.attributes).get(first, "")))
+            case ast.Assign([ast.Name("__settings__")], ast.Constant(text)):
+                self.settings = json.loads(str(text))
+            case ast.FunctionDef() | ast.Assign([ast.Name("additional")]):
+                pass
+            case _:
+                self.rest.append(ast.dump(line))
+
+
+def differences(old: str, new: str) -> list[str]:
+    """Return a line for each difference in what two modules say about the schema.
+
+    Missing and changed properties and settings have a line each. All other differences are one line.
+    """
+    here, there = _public_classes(old), _public_classes(new)
+    lines = [f"{name} is not in the module" for name in there if name not in here]
+    lines += [f"{name} is not in the schema" for name in here if name not in there]
+    for name in here.keys() & there.keys():
+        mine, theirs = here[name].types, there[name].types
+        lines += [f"{name}.{item} is not in the module" for item in theirs if item not in mine]
+        lines += [f"{name}.{item} is not in the schema" for item in mine if item not in theirs]
+        lines += [
+            f"{name}.{item} is {theirs[item]} in the schema, {type_} in the module"
+            for item, type_ in mine.items()
+            if theirs.get(item, type_) != type_
+        ]
+    if lines:
+        return sorted(lines)
+    if any(item.rest != there[name].rest or item.attributes - there[name].attributes for name, item in here.items()):
+        lines.append("names, descriptions, named vectors or tenancy differ")
+    for name, item in here.items():
+        if item.settings is not None:  # modules of versions up to 0.3.0 have none
+            lines += settings_differences(name, item.settings, there[name].settings or {})
+    return lines
+
+
+def _public_classes(text: str) -> dict[str, _Declared]:
+    try:
+        bodies = {node.name: node.body for node in ast.parse(text).body if isinstance(node, ast.ClassDef)}
+        found = {name: _Declared() for name in bodies if not name.startswith("_")}
+        for name, declared in found.items():
+            for line in (*bodies[name], *bodies.get(f"_{name}Properties", ())):
+                declared.add(line)
+    except (SyntaxError, ValueError):
+        return {}
+    return found

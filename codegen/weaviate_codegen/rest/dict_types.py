@@ -1,0 +1,194 @@
+"""Types for the dicts of the v3 API: `results.py` for responses, and `settings.py` for strict class definitions."""
+
+from __future__ import annotations
+
+import json
+from keyword import iskeyword
+from typing import Any
+
+from weaviate_codegen.output import braces, constant
+from weaviate_codegen.rest.open_settings import with_open_settings
+
+Json = dict[str, Any]
+
+_RESULTS = (
+    "BackupCreateResponse",
+    "BackupCreateStatusResponse",
+    "BackupRestoreResponse",
+    "BackupRestoreStatusResponse",
+    "BatchDeleteResponse",
+    "BatchReferenceResponse",
+    "Class",
+    "Classification",
+    "Meta",
+    "NodeStatus",
+    "ObjectsGetResponse",
+    "Schema",
+    "ShardStatusGetResponse",
+    "Validation",
+)
+_VALIDATION: Json = {
+    "properties": {"error": {"items": {"properties": {"message": {"type": "string"}}}}, "valid": {"type": "boolean"}}
+}
+"""The result of `data_object.validate`, which the client makes of a status and an error response."""
+
+_PYTHON = {"boolean": "bool", "integer": "int", "number": "float", "string": "str"}
+
+_RESULTS_TOP = '''"""The types of responses, for type checkers. At run time, responses are plain dicts and lists.
+
+Unlike TypedDicts, they fit `dict[str, Any]` and `list[dict[str, Any]]`, and take the keys of newer servers.
+"""
+
+# mypy: disable-error-code="misc, override, overload-overlap"
+# pyright: reportIncompatibleMethodOverride=false, reportOverlappingOverload=false, reportGeneralTypeIssues=false
+
+from __future__ import annotations
+
+from collections.abc import Hashable, Iterable, Iterator
+from typing import TYPE_CHECKING, Any, Literal, Self, SupportsIndex, TypeVar, overload
+
+T = TypeVar("T")
+
+
+class _Items(Iterable[T]):
+    """Gives functions such as `enumerate` the type of the items."""
+
+
+class ListOf(_Items[T], list[Any]):
+    """A list of results."""
+
+    if TYPE_CHECKING:
+        def __iter__(self) -> Iterator[T]: ...
+        @overload
+        def __getitem__(self, index: SupportsIndex, /) -> T: ...
+        @overload
+        def __getitem__(self, index: slice, /) -> Self: ...
+        def __getitem__(self, index: Any, /) -> Any: ...
+'''
+
+_SETTINGS_TOP = '''"""Class definitions with all their settings. They take no other keys."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any, Final, Literal, Required, TypeAlias, TypedDict, TypeVar, Generic
+
+ClassName = TypeVar("ClassName", bound=str)
+"""The classes that references may lead to."""
+
+DataType: TypeAlias = Literal[
+    "blob", "blobHash", "boolean", "boolean[]", "date", "date[]", "geoCoordinates", "int", "int[]", "number",
+    "number[]", "object", "object[]", "phoneNumber", "string", "string[]", "text", "text[]", "uuid", "uuid[]",
+]
+
+_Named = TypedDict("_Named", {"class": str}, total=False)
+'''
+
+
+def dict_type_modules(schemas: Json) -> dict[str, str]:
+    """Return the source code of both modules for the schemas of a normalized OpenAPI document."""
+    known = with_open_settings(schemas) | {"Validation": _VALIDATION}
+    return {"results.py": _Results(known).module(), "settings.py": _Settings(known).module()}
+
+
+class _Types:
+    """Collects the objects that schemas refer to. Those without a name get that of their place."""
+
+    def __init__(self, schemas: Json) -> None:
+        self._schemas = schemas
+        self.objects: dict[str, dict[str, str]] = {}
+
+    def annotation(self, schema: Json, name: str) -> str:
+        """Return the Python type of a schema."""
+        if len(schema.get("allOf", ())) == 1:
+            return self.annotation(schema["allOf"][0], name)
+        if target := schema.get("$ref", "").rpartition("/")[2]:
+            return self.annotation(self._schemas[target], target)
+        members = self._members(schema)
+        if not members:
+            return self._plain(schema, name)
+        name = "".join(filter(str.isalnum, name))
+        if name not in self.objects:
+            self.objects[name] = {}  # it may contain itself
+            self.objects[name] = {
+                key: self.annotation(item, name + key[:1].upper() + key[1:]) for key, item in members.items()
+            }
+        return name
+
+    def _members(self, schema: Json) -> Json:
+        if target := schema.get("$ref", "").rpartition("/")[2]:
+            return self._members(self._schemas[target])
+        inherited = {key: item for part in schema.get("allOf", ()) for key, item in self._members(part).items()}
+        return {**inherited, **schema.get("properties", {})}
+
+    def _plain(self, schema: Json, name: str) -> str:
+        raise NotImplementedError
+
+
+class _Results(_Types):
+    def module(self) -> str:
+        for name in _RESULTS:
+            self.annotation(self._schemas.get(name, {}), name)
+        return "\n\n".join([_RESULTS_TOP, *(_result_class(*item) for item in sorted(self.objects.items()))])
+
+    def _plain(self, schema: Json, name: str) -> str:
+        if "items" in schema:
+            item = self.annotation(schema["items"], f"{name}Item")
+            return f"ListOf[{item}]" if item in self.objects else f"list[{item}]"
+        if isinstance(schema.get("additionalProperties"), dict):
+            return f"dict[str, {self.annotation(schema['additionalProperties'], f'{name}Value')}]"
+        return "dict[str, Any]" if schema.get("type") == "object" else _PYTHON.get(schema.get("type", ""), "Any")
+
+
+def _result_class(name: str, members: dict[str, str]) -> str:
+    """Other keys are `Hashable`: with `str`, editors would offer no keys."""
+    keys = {
+        type_: f"Literal{json.dumps([key for key in members if members[key] == type_])}" for type_ in members.values()
+    }
+    item = [f"key: {key}, /) -> {type_}" for type_, key in keys.items()] + ["key: Hashable, /) -> Any"]
+    get = [f"key: {key}, /) -> {type_} | None" for type_, key in keys.items()]
+    get += [f"key: {key}, default: {type_}, /) -> {type_}" for type_, key in keys.items() if type_ in _PYTHON.values()]
+    get += ["key: str, default: Any = None, /) -> Any"]
+    lines = [f"class {name}(dict[str, Any]):", "    if TYPE_CHECKING:"]
+    for method, signatures in ("__getitem__", item), ("get", get):
+        lines += [f"        @overload\n        def {method}(self, {signature}: ..." for signature in signatures]
+        lines.append(f"        def {method}(self, *arguments: Any) -> Any: ...")
+    return "\n".join(lines) + "\n"
+
+
+class _Settings(_Types):
+    def module(self) -> str:
+        self.annotation(self._schemas.get("Class", {}), "Class")
+        keys = {
+            name: braces({key: json.dumps(self._inner(type_)) for key, type_ in members.items()}, 1)
+            for name, members in self.objects.items()
+        }
+        meaning = 'The keys of each object, with the object that they hold, or "". "*Name" is a dict of such objects.'
+        table = constant("KEYS", "Mapping[str, Mapping[str, str]]", braces(keys), meaning)
+        return "\n".join([_SETTINGS_TOP, *(_typed_dict(*item) for item in self.objects.items()), table])
+
+    def _inner(self, type_: str) -> str:
+        name = type_.removeprefix("Sequence[").removeprefix("Mapping[str, ").removesuffix("]")
+        return "*" * type_.startswith("Mapping") + name if name in self.objects else ""
+
+    def _plain(self, schema: Json, name: str) -> str:
+        if "enum" in schema:
+            return f"Literal{schema['enum']!r}"
+        if "items" in schema:
+            return f"Sequence[{self.annotation(schema['items'], f'{name}Item')}]"
+        if isinstance(schema.get("additionalProperties"), dict):
+            return f"Mapping[str, {self.annotation(schema['additionalProperties'], f'{name}Value')}]"
+        return "Mapping[str, Any]" if schema.get("type") == "object" else _PYTHON.get(schema.get("type", ""), "Any")
+
+
+def _typed_dict(name: str, members: dict[str, str]) -> str:
+    """Classes and properties are generic, which takes the syntax of a class, and that has no key "class"."""
+    changed = {
+        "Class": {"properties": "Sequence[Property[ClassName]]"},
+        "NestedProperty": {"dataType": "Required[Sequence[DataType]]", "name": "Required[str]"},
+        "Property": {"dataType": "Required[Sequence[DataType | ClassName]]", "name": "Required[str]"},
+    }
+    quoted = {key: json.dumps(type_) for key, type_ in (members | changed.get(name, {})).items()}
+    if name not in {"Class", "Property"}:
+        return f'{name} = TypedDict(\n    "{name}",\n    {braces(quoted, 1)},\n    total=False,\n)\n'
+    lines = [f"    {key}: {type_}\n" for key, type_ in quoted.items() if key.isidentifier() and not iskeyword(key)]
+    base = "_Named" if name == "Class" else "TypedDict"
+    return f"class {name}({base}, Generic[ClassName], total=False):\n{''.join(lines)}"

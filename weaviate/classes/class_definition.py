@@ -1,0 +1,38 @@
+"""The definition that a typed class was generated from."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, Any, cast
+
+from weaviate.class_parts import section
+from weaviate.classes.record import properties_of
+from weaviate.classes.relations import Nesting, Reference
+
+if TYPE_CHECKING:
+    from weaviate.classes.record import Model, Record
+    from weaviate.types import JsonObject
+
+
+def definition_of(model: type[Model]) -> JsonObject:
+    """Return the definition of a class. Modules of versions up to 0.3.0 have no settings."""
+    settings: JsonObject = json.loads(model.__settings__)
+    return {
+        "class": model.__collection__,
+        "multiTenancyConfig": {"enabled": model.__multi_tenant__},
+        "vectorConfig": {name: {} for name in model.__vectors__},
+        **settings,
+        "properties": _properties(model, section(settings, "properties")),
+    }
+
+
+def _properties(kind: type[Record], settings: JsonObject) -> list[JsonObject]:
+    result: list[JsonObject] = []
+    for name, item in properties_of(kind).items():
+        own = section(settings, name)
+        types = list(item.targets) if isinstance(item, Reference) else [item.data_type]
+        result.append({"name": name, "dataType": types, **own})
+        if isinstance(item, Nesting):
+            inner = cast("Nesting[Any, Any]", item).kind
+            result[-1]["nestedProperties"] = _properties(inner, section(own, "nestedProperties"))
+    return result

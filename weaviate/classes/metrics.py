@@ -1,0 +1,143 @@
+"""`Article.word_count.agg`: the metrics of a property in aggregate queries."""
+
+from __future__ import annotations
+
+import datetime
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from graphql.language import SelectionNode
+
+R = TypeVar("R")
+T_co = TypeVar("T_co", covariant=True)
+
+
+class Occurrence(NamedTuple):
+    """A text, and the number of objects that have it."""
+
+    value: str
+    occurs: int
+
+
+class Metric(Generic[R, T_co]):
+    """A metric of one property in an aggregate query. `row[metric]` returns its value."""
+
+    __slots__ = ("_decode", "_limit", "key", "property")
+
+    def __init__(
+        self, property: str, key: str, decode: Callable[[Any], T_co] | None = None, *, limit: int | None = None
+    ) -> None:
+        self.property = property
+        self.key = key
+        self._decode = decode
+        self._limit = limit
+
+    def node(self) -> SelectionNode:
+        """Return the selection of the metric."""
+        from weaviate.gql.argument_checker import int_value
+        from weaviate.gql.document import argument_node, field_node
+
+        if self.key != "topOccurrences":
+            return field_node(self.property, [field_node(self.key)])
+        limit = () if self._limit is None else (argument_node("limit", int_value(self._limit, "limit")),)
+        parts = [field_node("value"), field_node("occurs")]
+        return field_node(self.property, [field_node(self.key, parts, arguments=limit)])
+
+    def value(self, raw: Any) -> Any:
+        """Return the Python value for the server's JSON."""
+        return raw if raw is None or self._decode is None else self._decode(raw)
+
+
+class _MetricField(Generic[T_co]):
+    """An attribute of `Metrics` that creates a `Metric`."""
+
+    def __init__(self, key: str, decode: Callable[[Any], T_co]) -> None:
+        self._key = key
+        self._decode = decode
+
+    def __get__(self, instance: Metrics[R], owner: object) -> Metric[R, T_co]:
+        return Metric(instance.property, self._key, self._decode)
+
+
+class Metrics(Generic[R]):
+    """The metrics that properties of every type have."""
+
+    __slots__ = ("property",)
+
+    def __init__(self, property: str) -> None:
+        self.property = property
+
+    count = _MetricField("count", int)
+    type = _MetricField("type", str)
+
+
+class TextMetrics(Metrics[R]):
+    """The metrics of a text."""
+
+    __slots__ = ()
+
+    def top_occurrences(self, limit: int | None = None) -> Metric[R, list[Occurrence]]:
+        """Return the most frequent texts."""
+        return Metric(self.property, "topOccurrences", _occurrences, limit=limit)
+
+
+class NumberMetrics(Metrics[R]):
+    """The metrics of a number."""
+
+    __slots__ = ()
+
+    sum = _MetricField("sum", float)
+    minimum = _MetricField("minimum", float)
+    maximum = _MetricField("maximum", float)
+    mean = _MetricField("mean", float)
+    median = _MetricField("median", float)
+    mode = _MetricField("mode", float)
+
+
+class IntMetrics(NumberMetrics[R]):
+    """The metrics of an int."""
+
+    __slots__ = ()
+
+    sum = _MetricField("sum", int)
+    minimum = _MetricField("minimum", int)
+    maximum = _MetricField("maximum", int)
+    mode = _MetricField("mode", int)
+
+
+class BooleanMetrics(Metrics[R]):
+    """The metrics of a bool. Percentages are between 0 and 1."""
+
+    __slots__ = ()
+
+    total_true = _MetricField("totalTrue", int)
+    total_false = _MetricField("totalFalse", int)
+    percentage_true = _MetricField("percentageTrue", float)
+    percentage_false = _MetricField("percentageFalse", float)
+
+
+class DateMetrics(Metrics[R]):
+    """The metrics of a datetime."""
+
+    __slots__ = ()
+
+    minimum = _MetricField("minimum", datetime.datetime.fromisoformat)
+    maximum = _MetricField("maximum", datetime.datetime.fromisoformat)
+    median = _MetricField("median", datetime.datetime.fromisoformat)
+    mode = _MetricField("mode", datetime.datetime.fromisoformat)
+
+
+METRICS: Mapping[str, type[Metrics[Any]]] = {
+    "valueBoolean": BooleanMetrics,
+    "valueDate": DateMetrics,
+    "valueInt": IntMetrics,
+    "valueNumber": NumberMetrics,
+    "valueText": TextMetrics,
+}
+"""The metrics of each type, by the key that its values have in filters."""
+
+
+def _occurrences(raw: Any) -> list[Occurrence]:
+    return [Occurrence(item.get("value", ""), item.get("occurs", 0)) for item in raw]

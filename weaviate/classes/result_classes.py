@@ -1,0 +1,279 @@
+"""`into(Hit)`: the fields of a result class are the selection of a query, and its rows become objects of that class."""
+
+# Properties offer editors only what programs use, so the modules of this package share private members.
+# pyright: reportPrivateUsage=false
+
+from __future__ import annotations
+
+import datetime
+import uuid
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import TYPE_CHECKING, Any, TypeVar, cast
+
+from weaviate.class_parts import section
+from weaviate.classes.additional import AdditionalField
+from weaviate.classes.expressions import Selectable, field
+from weaviate.classes.property import PhoneNumber
+from weaviate.classes.record import Model, Record, additional_of, find_property, properties_of
+from weaviate.classes.relations import ObjectExpression, ReferenceExpression
+from weaviate.classes.result_fields import Field, fields_of, is_result_class
+from weaviate.exceptions import QueryTypeError, ResultValueError
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from graphql.language import SelectionNode
+
+    from weaviate.classes.expressions import HasValue
+    from weaviate.types import JsonObject
+
+T = TypeVar("T")
+
+_SIMPLE_TYPES = (str, int, float, bool, bytes, datetime.datetime, uuid.UUID)
+
+
+def require(source: HasValue[T]) -> T:
+    """Fill a field of a result class from a property or additional value: `headline: str = require(Article.title)`.
+
+    An object without that value raises `ResultValueError`. For references and nested objects, the field's annotation
+    names their result class.
+    """
+    return cast("T", _Choice(source, is_required=True))
+
+
+def pick(source: HasValue[T]) -> T | None:
+    """Like `require`, for a value that may be missing: `words: int | None = pick(Article.word_count)`."""
+    return cast("T", _Choice(source, is_required=False))
+
+
+class _Choice:
+    """The default of a field until its class is created."""
+
+    def __init__(self, source: object, *, is_required: bool) -> None:
+        if not isinstance(source, Selectable):
+            raise TypeError(f"require and pick take a property such as Article.title, {source!r} was given")
+        self.source = cast("Selectable[Any]", source)
+        self.is_required = is_required
+
+    def __set_name__(self, owner: Any, name: str) -> None:
+        owner.__weaviate_fields__ = {**vars(owner).get("__weaviate_fields__", {}), name: self}
+        # For pydantic and its JSON schemas, `...` is no default. Dataclasses need one after another field's default.
+        setattr(owner, name, ... if self.is_required else None)
+
+
+def _choices(result_class: type[object]) -> dict[str, _Choice]:
+    bases = reversed(result_class.__mro__)
+    return {name: choice for base in bases for name, choice in vars(base).get("__weaviate_fields__", {}).items()}
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class ResultReader:
+    """Selects the fields of a result class, and creates its objects from typed objects."""
+
+    result_class: Any
+    selection: tuple[SelectionNode, ...]
+    fields: tuple[_FieldReader, ...]
+
+    def read(self, record: Record, owner: Record | None = None) -> Any:
+        """Return the result for an object. `owner` is the object that a nested one belongs to."""
+        owner = record if owner is None or isinstance(record, Model) else owner
+        values: dict[str, Any] = {}
+        try:
+            for reader in self.fields:
+                reader.fill(values, record, owner)
+            return self.result_class(**values)
+        except ResultValueError:
+            raise
+        except (TypeError, ValueError) as error:
+            name = f"{type(owner).__name__} {additional_of(owner).get('id')}"
+            raise ResultValueError(f"{name} does not fit {self.result_class.__name__}: {error}") from error
+
+
+class _FieldReader:
+    """Selects and reads one field. `parents` are the result classes around it, its own last."""
+
+    def __init__(
+        self, target: Field, source: Selectable[Any], choice: _Choice | None, parents: tuple[type, ...]
+    ) -> None:
+        self._field, self._source = target, source
+        self._name = f"{parents[-1].__name__}.{target.name}"
+        self._types, self._container = tuple(target.types), target.container
+        self._is_required = choice.is_required if choice else not (target.has_default or target.allows_none)
+        self._may_be_empty = choice is None and self._is_required and self._container is not None
+        self._is_simple = all(kind in _SIMPLE_TYPES for kind in self._types)
+        self._checks_type = self._is_simple and not hasattr(parents[-1], "__pydantic_validator__")
+        self._readers = self._inner_readers(parents)
+
+    def selection(self) -> list[SelectionNode]:
+        """Return the fields of the query."""
+        source: Any = self._source
+        if not self._readers:
+            return [source._node()]
+        if isinstance(self._source, ReferenceExpression):
+            steps = {source._step_to(model.__collection__): reader for model, reader in self._readers.items()}
+            return [step.wrap(node) for step, reader in steps.items() for node in reader.selection]
+        node = field(source._name, *self._readers[source._kind].selection)
+        return [node if source._step is None else source._step.wrap(node)]
+
+    def fill(self, values: dict[str, Any], record: Record, owner: Record) -> None:
+        """Add the value of the field to `values`, unless its default applies."""
+        value = self._converted(self._stored(self._source, record), owner)
+        if value is None and self._may_be_empty:  # servers don't tell an empty list from a missing one
+            value = self._container()
+        if value is None and self._is_required:
+            failure = section(additional_of(record), "generate").get("error")
+            hint = f"The generation failed: {failure}" if failure else "If it may be missing, use `| None` and pick"
+            raise ValueError(f"{self._name} is required, but the object has no value for it. {hint}")
+        if value is not None or not self._field.has_default:
+            values[self._field.key] = value
+
+    def _stored(self, source: Selectable[Any], record: Any) -> Any:
+        if (step := source._step) is not None:
+            linked: list[Model] = self._stored(step._reference, record) or []
+            record = self._only([item for item in linked if item.__collection__ == step._collection])
+            if record is None:
+                return None
+        if isinstance(source, AdditionalField):
+            return source._read(record.additional)
+        return record._resolve(source._property) if source._name in record._data else None
+
+    def _converted(self, value: Any, owner: Record) -> Any:
+        if value is None:
+            return None
+        if not is_list(value):
+            if self._container is not None:
+                raise TypeError(f"{self._name} is a list, but the value is {value!r:.80}: change its annotation")
+            return self._item(value, owner)
+        if self._readers:  # a reference may also lead to classes that the field does not ask for
+            value = [item for item in value if item.__class__ in self._readers]
+        items = [self._item(item, owner) for item in value]
+        if self._container is not None:
+            return self._container(items)
+        return self._only(items) if self._readers or self._is_simple else items
+
+    def _item(self, value: Any, owner: Record) -> Any:
+        if self._readers:
+            return self._readers[value.__class__].read(value, owner)
+        if isinstance(value, Model) and (uuid.UUID in self._types or str in self._types):
+            value = uuid.UUID(additional_of(value)["id"])
+        if isinstance(value, uuid.UUID) and self._types == (str,):
+            return str(value)
+        fits = not self._checks_type or isinstance(value, self._types) or (type(value) is int and float in self._types)
+        if not fits:
+            expected = " or ".join(kind.__name__ for kind in self._types)
+            raise TypeError(f"{self._name} is {expected}, but the value is {value!r:.80}: change its annotation")
+        return value
+
+    def _only(self, items: list[Any]) -> Any:
+        if len(items) > 1:
+            raise ValueError(f"{self._name} takes one value, but there are {len(items)}: make it a list")
+        return items[0] if items else None
+
+    def _inner_readers(self, parents: tuple[type, ...]) -> Mapping[Any, ResultReader]:
+        """Return a reader for each class behind a reference or nested object: the first result class that fits."""
+        source, classes = self._source, [kind for kind in self._types if is_result_class(kind)]
+        if not classes or not isinstance(source, (ObjectExpression, ReferenceExpression)):
+            return {}
+        linked: Any = source._property
+        readers: dict[Any, ResultReader] = {}
+        errors: dict[type, QueryTypeError] = {}
+        for kind in linked.models() if linked.is_reference else [linked.kind]:
+            for result_class in classes:
+                try:
+                    readers.setdefault(kind, _reader(kind, result_class, parents))
+                except QueryTypeError as error:
+                    errors[result_class] = error
+        for result_class, problem in errors.items():
+            if all(reader.result_class is not result_class for reader in readers.values()):
+                raise problem
+        return readers
+
+
+@lru_cache(maxsize=256)
+def result_reader(model: Any, result_class: Any) -> ResultReader:
+    """Match the fields of a result class with a typed class. Raises `QueryTypeError` if they don't fit."""
+    return _reader(model, result_class, ())
+
+
+def _reader(kind: Any, result_class: type, parents: tuple[type, ...]) -> ResultReader:
+    if result_class in parents:
+        raise QueryTypeError(f"{result_class.__name__} contains itself: use another result class for the inner level")
+    fields, choices = fields_of(result_class), _choices(result_class)
+    readers: list[_FieldReader] = []
+    for item in fields:
+        choice, name = choices.get(item.name), f"{result_class.__name__}.{item.name}"
+        source = _checked_source(kind, choice.source, name) if choice else _source_by_name(kind, item, name)
+        if source is not None:
+            readers.append(_FieldReader(item, source, choice, (*parents, result_class)))
+    if not readers:
+        raise QueryTypeError(f"no field of {result_class.__name__} is a property of {kind.__name__}")
+    identity = [field("_additional", field("id"))] if issubclass(kind, Model) else []  # errors name the object
+    selection = (*(node for reader in readers for node in reader.selection()), *identity)
+    return ResultReader(result_class, selection, tuple(readers))
+
+
+def _checked_source(kind: Any, source: Selectable[Any], name: str) -> Selectable[Any]:
+    if source._property is None and not isinstance(source, AdditionalField):
+        raise QueryTypeError(f"{name} takes {source!r}, which is not a whole property or an additional value")
+    first = source
+    while first._step is not None:
+        first = first._step._reference
+    if first._property is not None and properties_of(kind).get(first._name) is not first._property:
+        raise QueryTypeError(f"{name} takes a property of {first._property.owner}, not of {kind.__name__}")
+    return source
+
+
+def _source_by_name(kind: Any, item: Field, name: str) -> Selectable[Any] | None:
+    """Return the property or additional value with the name of a field, or None if the field keeps its default."""
+    if found := find_property(kind, item.name) or find_property(kind, item.key):
+        return cast("Selectable[Any]", getattr(kind, found.attribute))
+    added = getattr(getattr(kind, "additional", None), "id" if item.name == "uuid" else item.name, None)
+    if isinstance(added, Selectable):
+        return cast("Selectable[Any]", added)
+    if item.has_default:
+        return None
+    from weaviate.gql.argument_checker import did_you_mean
+
+    hint = did_you_mean(item.name, kind._attributes) or ": give it require(...), pick(...) or a default"
+    raise QueryTypeError(f"{name} is not a property of {kind.__name__}{hint}")
+
+
+def with_server_names(values: JsonObject, item: object, kind: Any) -> JsonObject:
+    """Return the values of a pydantic model as properties of the typed class `kind`, which may be None.
+
+    Fields that `require` and `pick` fill from additional values or other objects are left out.
+    """
+    choices = _choices(type(item))
+    declared: Mapping[str, Any] = getattr(type(item), "model_fields", {})
+    names = {info.serialization_alias: name for name, info in declared.items()}
+    properties: JsonObject = {}
+    for key, value in values.items():
+        name = names.get(key, key)
+        if choice := choices.get(name):
+            if choice.source._step is None and (found := choice.source._property):
+                properties[found.name] = _stored_value(found, value, getattr(item, name))
+        elif found := kind and (find_property(kind, name) or find_property(kind, key)):
+            properties[found.name] = _stored_value(found, value, getattr(item, name, None))
+        else:
+            properties[key] = value
+    return properties
+
+
+def _stored_value(property_: Any, value: Any, original: Any) -> Any:
+    if value is None:
+        return None
+    if isinstance(original, PhoneNumber):
+        return original.to_dict()
+    if property_.is_reference:
+        items = value if is_list(value) else [value]
+        if all(is_object(item) and "beacon" in item for item in items):
+            return items
+        return property_.encode([item.get("id", item) if is_object(item) else item for item in items])
+    if not hasattr(property_, "kind"):
+        return value
+    if is_list(value):
+        originals = original or [None] * len(value)
+        return [_stored_value(property_, *pair) for pair in zip(value, originals, strict=True)]
+    return with_server_names(value, original, property_.kind) if is_object(value) else value

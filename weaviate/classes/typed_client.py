@@ -1,0 +1,37 @@
+"""What a module of `weaviate-codegen classes --client` needs at run time. Its types are in its stub file."""
+
+from __future__ import annotations
+
+import re
+from importlib import import_module
+from typing import TYPE_CHECKING, Any, overload
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from weaviate.async_client import AsyncClient
+    from weaviate.client import Client
+
+
+@overload
+def unchecked(value: Client) -> Client: ...
+@overload
+def unchecked(value: AsyncClient) -> AsyncClient: ...
+@overload
+def unchecked(value: object) -> Any: ...
+def unchecked(value: object) -> Any:
+    """Return the value, and let type checkers accept it where `TypedClient` expects a name or dict of the schema.
+
+    `unchecked(client)` is the client as a plain `weaviate.Client`, which takes any class name.
+    """
+    return value
+
+
+def client_name(module: Mapping[str, Any], name: str) -> Any:
+    """Return the value of a name that only the stub of a generated module has. `module` are its globals."""
+    if match := re.fullmatch(r"(Async)?(Typed|Tenant)Client", name):
+        return getattr(import_module("...", __name__), "AsyncClient" if match[1] else "Client")
+    match = re.fullmatch(r"(\w+?)(Data|NearObject|NearText|NearVector|Property|Row|Sort|Where)_*", name)
+    if match and match[1] in module["__all__"]:
+        return str if match[2] == "Property" else dict[str, Any]
+    raise AttributeError(f"module {module['__name__']!r} has no attribute {name!r}")

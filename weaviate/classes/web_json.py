@@ -1,0 +1,85 @@
+"""Typed objects as the JSON of a web service, for pydantic and FastAPI. Keys are the names in Python."""
+
+from __future__ import annotations
+
+from copy import deepcopy
+from typing import TYPE_CHECKING, Any
+
+from weaviate.types import is_list
+
+if TYPE_CHECKING:
+    from weaviate.types import JsonObject
+
+_STRING, _NUMBER, _OBJECT = {"type": "string"}, {"type": "number"}, {"type": "object"}
+_TIME, _UUID = _STRING | {"format": "date-time"}, _STRING | {"format": "uuid"}
+_DATA_TYPES: dict[str, JsonObject] = {
+    "boolean": {"type": "boolean"},
+    "date": _TIME,
+    "geoCoordinates": {**_OBJECT, "properties": {"latitude": _NUMBER, "longitude": _NUMBER}},
+    "int": {"type": "integer"},
+    "number": _NUMBER,
+    "phoneNumber": _OBJECT,
+    "uuid": _UUID,
+}
+_ADDITIONAL: dict[str, tuple[str, JsonObject]] = {
+    "id": ("id", _UUID),
+    "certainty": ("certainty", _NUMBER),
+    "creationTimeUnix": ("creation_time", _TIME),
+    "distance": ("distance", _NUMBER),
+    "explainScore": ("explain_score", _STRING),
+    "generate": ("generate", _OBJECT),
+    "group": ("group", _OBJECT),
+    "lastUpdateTimeUnix": ("last_update_time", _TIME),
+    "rerank": ("rerank_score", _NUMBER),
+    "score": ("score", _NUMBER),
+    "vector": ("vector", {"type": "array", "items": _NUMBER}),
+    "vectors": ("vectors", _OBJECT),
+}
+"""The attribute and the JSON schema of each additional value."""
+
+
+def core_schema(kind: type) -> Any:
+    """Return pydantic's description of a typed class."""
+    from pydantic_core.core_schema import is_instance_schema, plain_serializer_function_ser_schema
+
+    return is_instance_schema(kind, serialization=plain_serializer_function_ser_schema(to_json, when_used="json"))
+
+
+def to_json(record: Any) -> JsonObject:
+    """Return the known properties of a typed object, and under "additional" its uuid, scores and vectors."""
+    data: JsonObject = record.to_dict()
+    values: JsonObject = {}
+    for name, item in record._properties.items():
+        if data.get(name) is not None and (item.is_reference or hasattr(item, "kind")):
+            inner = getattr(record, item.attribute)
+            values[item.attribute] = [to_json(each) for each in inner] if is_list(inner) else to_json(inner)
+        elif name in data or record._complete:
+            values[item.attribute] = data.get(name)
+    if added := data.get("_additional"):
+        known = {name: getattr(record.additional, name) for key, (name, _) in _ADDITIONAL.items() if key in added}
+        values["additional"] = {name: _additional(name, value) for name, value in known.items() if value is not None}
+    return values
+
+
+def _additional(name: str, value: Any) -> Any:
+    if name == "group":
+        return {"value": value.value, "count": value.count, "hits": [to_json(hit) for hit in value.hits]}
+    return value._asdict() if name == "generate" else value
+
+
+def json_schema(kind: Any) -> JsonObject:
+    """Return the JSON schema of `to_json`. No key is required, because queries select some."""
+    properties: JsonObject = {
+        item.attribute: {"anyOf": [_property_schema(item), {"type": "null"}]} for item in kind._properties.values()
+    }
+    if hasattr(kind, "__collection__"):
+        properties["additional"] = {**_OBJECT, "properties": dict(_ADDITIONAL.values())}
+    return deepcopy({**_OBJECT, "title": kind.__name__, "properties": properties})
+
+
+def _property_schema(item: Any) -> JsonObject:
+    if item.is_reference:
+        return {"type": "array", "items": _OBJECT | {"title": " or ".join(item.targets)}}
+    name = item.data_type.removesuffix("[]")
+    one = json_schema(item.kind) if name == "object" else _DATA_TYPES.get(name, _STRING)
+    return one if name == item.data_type else {"type": "array", "items": one}

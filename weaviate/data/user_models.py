@@ -1,0 +1,63 @@
+"""Objects of pydantic models as the properties of writes. pydantic is imported only by programs that use it."""
+
+from __future__ import annotations
+
+import base64
+import datetime
+from decimal import Decimal
+from typing import TYPE_CHECKING, Any, cast
+
+from weaviate.types import is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from weaviate.types import UUID, ClassName, JsonObject
+
+
+def is_pydantic(value: object) -> bool:
+    """Return True for an object of a pydantic model."""
+    return type(value) is not dict and hasattr(type(value), "model_dump")
+
+
+def plain_object(
+    data_object: object, class_name: ClassName | None, uuid: UUID | None, *, only_given: bool = False
+) -> tuple[Any, UUID | None]:
+    """Return the properties of a pydantic model, and its field `id` unless there is a uuid. Other objects stay."""
+    if not is_pydantic(data_object):
+        return data_object, uuid
+    properties = model_properties(data_object, class_name, only_given=only_given)
+    own = properties.pop("id", None)
+    return properties, own if uuid is None else uuid
+
+
+def model_properties(item: Any, class_name: ClassName | None = None, *, only_given: bool = False) -> JsonObject:
+    """Return an object of a pydantic model as a dict, with the aliases of its fields.
+
+    A typed class turns Python's names into the server's, as do `require` and `pick`. `only_given` leaves out the fields
+    that have their default.
+    """
+    include = item.model_fields_set if only_given else None
+    values: JsonObject = _plain(item.model_dump(by_alias=True, include=include))
+    if not isinstance(class_name, type) and not hasattr(item, "__weaviate_fields__"):
+        return values
+    from weaviate.classes.result_classes import with_server_names
+
+    return with_server_names(values, item, class_name if isinstance(class_name, type) else None)
+
+
+def _plain(value: Any) -> Any:
+    """Return JSON values. Floats and datetimes stay, so that NaN and a missing time zone are refused as in dicts."""
+    if value is None or isinstance(value, (str, int, float, datetime.date)) or hasattr(value, "tolist"):
+        return value
+    if is_mapping(value):
+        return {key: _plain(item) for key, item in value.items()}
+    if isinstance(value, (list, tuple, set, frozenset)):
+        return [_plain(item) for item in cast("Iterable[object]", value)]
+    if isinstance(value, bytes):
+        return base64.b64encode(value).decode()
+    if isinstance(value, Decimal):
+        return value
+    from pydantic_core import to_jsonable_python
+
+    return to_jsonable_python(value)
