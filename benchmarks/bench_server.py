@@ -1,83 +1,159 @@
-"""Searches and imports on a real server: without GraphQL next to weaviate-client 4, then with it next to version 3.
+"""Searches and imports on a real server: next to weaviate-client 4, near and far, and with GraphQL next to version 3.
 
 Needs the binary of a server of 1.39, as the tests do. `server_client.py` has the works. Each client is a process of its
-own, and works of all clients alternate.
+own, and works of all clients alternate. `python -m benchmarks.bench_server "loopback.*10 rows"` runs only the works
+where a regular expression matches the title of the table followed by the name.
 """
 
 from __future__ import annotations
 
 import random
+import re
 import subprocess
 import sys
 import tempfile
-from contextlib import ExitStack
-from dataclasses import replace
+import time
+from contextlib import ExitStack, contextmanager
+from dataclasses import dataclass, replace
 from pathlib import Path
 from statistics import median
 from typing import TYPE_CHECKING, Self
 
+import httptools
+
 import weaviate
-from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table
+from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table, serving
+from benchmarks.server_client import DIMENSIONS, NOTES
 from tests import servers
 from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.database import free_ports
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
-
-ROUNDS = {
-    "10 rows": 200,
-    "1000 rows": 40,
-    "10 rows near a vector": 200,
-    "100 rows with vectors": 40,
-    "1000 rows with vectors": 20,
-    "count": 200,
-    "1000 searches, 50 at once": 5,
-    "import of 20000 objects": 5,
-}
-ROUNDS_WITH_GRAPHQL = {work: rounds // 4 for work, rounds in ROUNDS.items()} | {
-    "3 queries in one": 50,
-    "sorted search": 50,
-}
+    from collections.abc import Generator, Mapping, Sequence
 
 
-def main() -> None:
-    """Print a table for a server without GraphQL, and one for a server with it."""
-    compare(["ours", "http", "v4"], ROUNDS, has_graphql=False)
-    compare(["messages", "graphql", "v3"], ROUNDS_WITH_GRAPHQL, has_graphql=True)
+@dataclass(frozen=True)
+class Work:
+    """In each round, every client runs the work `runs` times. All are idle for `pause` seconds before."""
+
+    name: str
+    rounds: int
+    runs: int = 1
+    pause: float = 0
+    imports: int = 0
+    warms_up: bool = True
 
 
-def compare(names: Sequence[str], works: Mapping[str, int], *, has_graphql: bool) -> None:
-    """Start a server with 1,000 objects, and print a row for each work and client. Ratios are to the last client."""
+@dataclass(frozen=True)
+class Table:
+    """Works for several clients. Ratios are to the last client. `round_trip` is in milliseconds."""
+
+    title: str
+    clients: Sequence[str]
+    works: Sequence[Work]
+    has_graphql: bool = False
+    round_trip: int = 0
+
+
+TABLES = (
+    Table(
+        "without GraphQL, on loopback",
+        ("ours", "speedups", "v4"),
+        (
+            Work("10 rows", 45, 20),
+            Work("10 rows, filtered", 45, 20),
+            Work("10 rows near a vector", 45, 20),
+            Work("count", 30, 20),
+            Work("500 searches, 50 in flight", 9),
+            Work("1,000 rows", 30),
+            Work("1,000 rows with vectors", 15),
+            Work("1,000 rows with vectors, as arrays", 15),
+            Work("import of 20,000 objects", 5, imports=20_000, warms_up=False),
+            Work("20,000 objects added to a batch", 3, imports=20_000, warms_up=False),
+        ),
+    ),
+    Table(
+        "without GraphQL, 80 ms away",
+        ("ours", "speedups", "v4"),
+        (
+            Work("a search after 12 idle seconds", 3, pause=12),
+            Work("100 searches at once", 9),
+            Work("iterate over 5,000 objects", 2, warms_up=False),
+        ),
+        round_trip=80,
+    ),
+    Table(
+        "with GraphQL",
+        ("messages", "graphql", "v3"),
+        (
+            Work("10 rows", 15, 10),
+            Work("10 rows near a vector", 15, 5),
+            Work("count", 15, 10),
+            Work("1,000 rows", 12),
+            Work("100 rows with vectors", 6),
+            Work("3 queries in one", 15, 5),
+            Work("sorted search", 15, 5),
+            Work("import of 2,000 objects", 3, imports=2000, warms_up=False),
+        ),
+        has_graphql=True,
+    ),
+)
+
+
+def main(pattern: str = "") -> None:
+    """Print the tables."""
     release = servers.newest_release("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: CONTRIBUTING.md says how to get it")
-    pythons = {name: environment(name if name in {"v3", "v4"} else "bench") for name in names}
-    settings = {"DISABLE_GRAPHQL": "false" if has_graphql else "true"}
-    numpy, (grpc_port,) = installed("numpy"), free_ports(1)
+    for table in TABLES:
+        if works := [work for work in table.works if re.search(pattern, f"{table.title} {work.name}")]:
+            with server(release, table) as (client, ports), workers(table.clients, ports) as clients:
+                rows = [row for work in works for row in measure(work, clients, client)]
+            title = f"Weaviate {release} {table.title}, medians in milliseconds"
+            print_table(["", "client", "wall", "ratio", "CPU", "ratio"], rows, title)
+
+
+@contextmanager
+def server(release: str, table: Table) -> Generator[tuple[weaviate.Client, list[str]]]:
+    """Start a server with objects. Yield a client of it, and the ports for HTTP and gRPC at the table's distance."""
+    settings = {"DISABLE_GRAPHQL": "false" if table.has_graphql else "true"}
+    (grpc_port,) = free_ports(1)
     with tempfile.TemporaryDirectory() as folder, ExitStack() as running:
         database = EmbeddedDB(replace(servers.options(release, Path(folder), settings), grpc_port=grpc_port))
         running.callback(database.stop)
         database.start()
         client = running.enter_context(weaviate.Client(database.url))
         fill(client)
-        program = ROOT / "benchmarks" / "server_client.py"
-        clients = {
-            name: running.enter_context(Worker([python, "-I", program, name, database.url, str(grpc_port), numpy]))
-            for name, python in pythons.items()
-        }
-        rows = [row for work, rounds in works.items() for row in measure(work, rounds, clients, client)]
-    title = f"Weaviate {release} {'with' if has_graphql else 'without'} GraphQL, medians in milliseconds"
-    print_table(["", "client", "wall", "ratio", "CPU", "ratio"], rows, title)
+        ports = [database.url.rpartition(":")[2], str(grpc_port)]
+        if table.round_trip:
+            relay = [sys.executable, "-m", "benchmarks.relay", str(table.round_trip), *ports]
+            ports = running.enter_context(serving(relay)).split()
+        yield client, ports
 
 
 def fill(client: weaviate.Client) -> None:
-    """Store the objects to search."""
+    """Store the objects to search, and those to iterate over."""
     random.seed(1)
     with client.batch(raise_on_error=True) as batch:
         for number in range(1000):
-            vector = [random.gauss(0, 1) for _ in range(768)]
+            vector = [random.gauss(0, 1) for _ in range(DIMENSIONS)]
             batch.add_data_object({"title": f"Article {number}", "number": number}, "Article", vector=vector)
+        for number in range(NOTES):
+            batch.add_data_object({"title": f"Note {number}", "number": number}, "Note")
+
+
+@contextmanager
+def workers(names: Sequence[str], ports: Sequence[str]) -> Generator[dict[str, Worker]]:
+    """Start a process for each client. All can import numpy, and only "speedups" can import httptools."""
+    program, numpy = ROOT / "benchmarks" / "server_client.py", installed("numpy")
+    with tempfile.TemporaryDirectory() as speedups, ExitStack() as running:
+        Path(speedups, "httptools").symlink_to(Path(httptools.__file__).parent)
+        started: dict[str, Worker] = {}
+        for name in names:
+            python = environment(name if name in {"v3", "v4"} else "bench")
+            folders = [numpy, Path(speedups)] if name == "speedups" else [numpy]
+            started[name] = running.enter_context(Worker([python, "-I", program, name, *ports, *folders]))
+        yield started
 
 
 class Worker:
@@ -88,12 +164,13 @@ class Worker:
             command, env=clean_environ(), stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True
         )
 
-    def run(self, work: str) -> list[float]:
-        """Run a work, and return its wall and CPU time in milliseconds."""
+    def run(self, work: Work) -> list[float]:
+        """Run a round of a work, and return the wall and CPU time of one run in milliseconds."""
         assert self._process.stdin is not None
         assert self._process.stdout is not None
-        print(work, file=self._process.stdin, flush=True)
-        return [float(number) for number in self._process.stdout.readline().split()]
+        print(work.runs, work.name, file=self._process.stdin, flush=True)
+        line = self._process.stdout.readline() or sys.exit(f"{work.name} failed")
+        return [float(number) for number in line.split()]
 
     def __enter__(self) -> Self:
         return self
@@ -102,32 +179,36 @@ class Worker:
         self._process.communicate()
 
 
-def measure(work: str, rounds: int, clients: Mapping[str, Worker], client: weaviate.Client) -> list[list[str]]:
-    """Run a work with all clients in turn, and return a row for each."""
-    times: dict[str, list[list[float]]] = {name: [] for name in clients}
-    for number in range(rounds + 1):
-        for name, worker in clients.items():
-            if work.startswith("import"):
-                client.schema.create_class({"class": "Imported", "vectorizer": "none", "vectorIndexType": "flat"})
-            figures = worker.run(work)
-            if work.startswith("import"):
-                client.schema.delete_class("Imported")
-            if number:  # the first round is for caches
-                times[name].append(figures)
+def measure(work: Work, clients: Mapping[str, Worker], client: weaviate.Client) -> list[list[str]]:
+    """Run a work with all clients, in an order that turns, and return a row for each."""
+    names = list(clients)
+    times: dict[str, list[list[float]]] = {name: [] for name in names}
+    if work.warms_up:
+        for worker in clients.values():
+            worker.run(work)
+    for number in range(work.rounds):
+        time.sleep(work.pause)
+        turn = number % len(names)
+        for name in names[turn:] + names[:turn]:
+            times[name].append(run_import(work, clients[name], client) if work.imports else clients[name].run(work))
     medians = {name: [median(values) for values in zip(*figures, strict=True)] for name, figures in times.items()}
+    their_wall, their_cpu = medians[names[-1]]
     return [
-        [
-            work,
-            name,
-            *(
-                text
-                for own, base in zip(own_times, medians[[*clients][-1]], strict=True)
-                for text in (f"{own:.2f}", f"{own / base:.2f}")
-            ),
-        ]
-        for name, own_times in medians.items()
+        [work.name, name, *(f"{figure:.2f}" for figure in (wall, wall / their_wall, cpu, cpu / their_cpu))]
+        for name, (wall, cpu) in medians.items()
     ]
 
 
+def run_import(work: Work, worker: Worker, client: weaviate.Client) -> list[float]:
+    """Run an import into a new class, and check that all objects are stored."""
+    client.schema.create_class({"class": "Imported", "vectorizer": "none", "vectorIndexType": "flat"})
+    figures = worker.run(work)
+    (stored,) = client.query.aggregate("Imported").with_meta_count().do()["data"]["Aggregate"]["Imported"]
+    if stored["meta"]["count"] != work.imports:
+        sys.exit(f"{work.name} stored {stored['meta']['count']}")
+    client.schema.delete_class("Imported")
+    return figures
+
+
 if __name__ == "__main__":
-    main()
+    main(*sys.argv[1:])

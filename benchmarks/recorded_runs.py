@@ -1,6 +1,7 @@
 """Recorded runs: `scripts/bench --record` writes the tables of a benchmark to a JSON file, `--plot` draws them.
 
-A file has the date, the machine and the versions of the run. Only tables with a row for each client are drawn.
+A file has the date, the machine and the versions of the run. Only tables with a row for each client are drawn. `--plot`
+also writes the ratios of the server benchmark into the tables of `docs/performance.md`.
 """
 
 from __future__ import annotations
@@ -35,7 +36,7 @@ def _circumstances() -> dict[str, Any]:
     from weaviate import __version__
 
     cpu = re.search(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text()) if sys.platform == "linux" else None
-    clients = {"ours": f"weaviate-typed {__version__}"}
+    clients = {"ours": f"weaviate-typed {__version__}", "speedups": 'with the extra "speedups"'}
     for client in ("v3", "v4"):
         pins = (ROOT / "scripts" / "requirements" / f"{client}.txt").read_text()
         clients[client] = f"weaviate-client {pins.partition('weaviate-client==')[2].split()[0]}"
@@ -83,8 +84,23 @@ def draw(run: dict[str, Any], picture: Path) -> None:
     plt.close(figure)
 
 
+def with_figures(page: str, run: dict[str, Any]) -> str:
+    """Return a page with the ratios of a run in each table that follows `<!-- recorded: PART OF ITS TITLE -->`."""
+
+    def table(match: re.Match[str]) -> str:
+        (rows,) = (each["rows"] for each in run["tables"] if match["title"] in each["title"])
+        cells: dict[str, list[str]] = {}
+        for work, _, _, wall, _, cpu in rows:
+            cells.setdefault(work, []).append(f"{wall} / {cpu}")
+        return match["head"] + "".join(f"| {work} | {' | '.join(ratios[:-1])} |\n" for work, ratios in cells.items())
+
+    return re.sub(r"(?P<head><!-- recorded: (?P<title>.*) -->\n\n.*\n.*\n)(?:\|.*\n)*", table, page)
+
+
 def main() -> None:
-    """Draw all recorded runs."""
+    """Draw all recorded runs, and write the figures of the documentation."""
+    page, server = ROOT / "docs" / "performance.md", ROOT / "benchmarks" / "results" / "server.json"
+    page.write_text(with_figures(page.read_text("utf-8"), json.loads(server.read_text())), "utf-8")
     for path in sorted(ROOT.glob("benchmarks/results/*.json")):
         draw(json.loads(path.read_text()), ROOT / "docs" / "images" / f"benchmark-{path.stem}.svg")
 

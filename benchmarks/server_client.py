@@ -1,168 +1,170 @@
 """Searches and imports on a real server, run by the interpreter of the client that is measured.
 
-    server_client.py CLIENT URL GRPC_PORT NUMPY
+    server_client.py CLIENT HTTP_PORT GRPC_PORT FOLDER...
 
-CLIENT is "ours", "messages" or "graphql" for ours with the API that it chooses or must use, "v3" for weaviate-client 3,
-or "v4" for weaviate-client 4, which uses gRPC. "http" repeats the finished requests of ours and decodes nothing: that
-is the time of the HTTP library and the server. NUMPY is a folder with numpy. Reads names of works from the standard
-input, and prints the wall and CPU time of each in milliseconds.
+CLIENT is "v3" or "v4" for weaviate-client, and any other name for ours; "messages" and "graphql" must use that API.
+Packages are also imported from the folders. Reads lines like "20 10 rows" from the standard input, runs that work 20
+times, and prints the wall and CPU time of one run in milliseconds. Vectors, filters and offsets change with each query.
 """
 
 from __future__ import annotations
 
 import asyncio
-import atexit
 import random
 import sys
 import time
 import warnings
-from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
+from functools import cache
 from importlib import import_module
+from itertools import cycle
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from collections.abc import Awaitable, Callable
+    from collections.abc import Awaitable, Callable, Iterable
 
-DIMENSIONS, OBJECTS, BATCH_SIZE = 768, 20_000, 1000
-SEARCHES, IN_FLIGHT = 1000, 50
+DIMENSIONS, BATCH_SIZE, NOTES = 768, 1000, 5000
 FIELDS = ["title", "number"]
+
+
+class Works:
+    """What the works of all clients share: values, and an event loop."""
+
+    def __init__(self, running: ExitStack) -> None:
+        chance = random.Random(2)
+        self.vectors = cycle([[chance.gauss(0, 1) for _ in range(DIMENSIONS)] for _ in range(BATCH_SIZE)])
+        self.numbers = cycle(chance.sample(range(950, 990), 40))
+        self.offsets = cycle(range(7))
+        self.running = running
+        self.runner = running.enter_context(asyncio.Runner())
+
+    def connected(self, client: Any) -> Any:
+        """Connect an asyncio client until the program ends."""
+        self.runner.run(client.connect())
+        self.running.callback(lambda: self.runner.run(client.close()))
+        return client
+
+    def at_once(self, search: Callable[[], Awaitable[object]], count: int, in_flight: int) -> None:
+        """Run `count` searches, `in_flight` of them at a time."""
+
+        async def one_after_the_other() -> None:
+            for _ in range(count // in_flight):
+                await search()
+
+        async def together() -> None:
+            await asyncio.gather(*(one_after_the_other() for _ in range(in_flight)))
+
+        self.runner.run(together())
 
 
 def main() -> None:
     """Run works until the standard input ends."""
     warnings.simplefilter("ignore")
-    client, url, grpc_port, numpy = sys.argv[1:]
-    sys.path.append(numpy)
-    random.seed(1)
-    vectors = [[random.gauss(0, 1) for _ in range(DIMENSIONS)] for _ in range(BATCH_SIZE)]
-    works = _version_4(url, int(grpc_port), vectors) if client == "v4" else _ours(url, client, vectors)
-    if client == "http":
-        works = {name: _repeated(url, work) for name, work in works.items()}
-    for line in sys.stdin:
-        work = works[line.strip()]
-        wall, cpu = time.perf_counter(), time.process_time()
-        work()
-        print(1000 * (time.perf_counter() - wall), 1000 * (time.process_time() - cpu), flush=True)
+    name, port, grpc_port, *folders = sys.argv[1:]
+    sys.path += folders
+    with ExitStack() as running:
+        shared = Works(running)
+        works = _version_4(shared, int(port), int(grpc_port)) if name == "v4" else _ours(shared, int(port), name)
+        for line in sys.stdin:
+            count, _, title = line.strip().partition(" ")
+            wall, cpu = time.perf_counter(), time.process_time()
+            for _ in range(int(count)):
+                works[title]()
+            times = time.perf_counter() - wall, time.process_time() - cpu
+            print(*(1000 * seconds / int(count) for seconds in times), flush=True)
 
 
-def _ours(url: str, name: str, vectors: list[list[float]]) -> dict[str, Callable[[], object]]:
-    import weaviate
-
-    config: Any = None
-    batch_options: dict[str, Any] = {}
-    if name != "v3":
-        api: Any = {"messages": "search", "graphql": "graphql"}.get(name, "auto")
-        config = weaviate.Config(query_api=api)
-        batch_options["raise_on_error"] = True
+def _ours(shared: Works, port: int, name: str) -> dict[str, Callable[[], object]]:
+    weaviate, url = import_module("weaviate"), f"http://127.0.0.1:{port}"
+    api = {"messages": "search", "graphql": "graphql"}.get(name, "auto")
+    config = None if name == "v3" else weaviate.Config(query_api=api, raise_graphql_errors=True)
     client = weaviate.Client(url, additional_config=config)
+    many = None if name == "v3" else shared.connected(weaviate.AsyncClient(url, additional_config=config))
 
-    def rows(limit: int) -> Any:
+    @cache
+    def with_arrays() -> Any:
+        return weaviate.Client(url, additional_config=weaviate.Config(vectors="numpy", raise_graphql_errors=True))
+
+    def rows(limit: int, client: Any = client) -> Any:
         return client.query.get("Article", FIELDS).with_limit(limit)
 
+    def near(client: Any = client) -> Any:
+        return rows(10, client).with_near_vector({"vector": next(shared.vectors)})
+
+    def filtered() -> Any:
+        return rows(10).with_where({"path": ["number"], "operator": "GreaterThan", "valueInt": next(shared.numbers)})
+
     def import_objects() -> None:
-        with client.batch(batch_size=BATCH_SIZE, dynamic=False, **batch_options) as batch:
-            for number in range(OBJECTS):
-                batch.add_data_object({"number": number}, "Imported", vector=vectors[number % BATCH_SIZE])
+        objects = ({"number": number, "vector": next(shared.vectors)} for number in range(20_000))
+        client.batch.configure(batch_size=BATCH_SIZE, dynamic=False)
+        client.batch.import_objects(objects, "Imported", vector="vector", progress=False)
 
-    near = {"vector": vectors[0]}
-
-    async def search_at_once() -> None:
-        async with weaviate.AsyncClient(url, additional_config=config) as many:
-            await _in_flight(lambda: many.query.get("Article", FIELDS).with_near_vector(near).with_limit(10).do())
-
-    def search_in_threads() -> None:
-        with ThreadPoolExecutor(IN_FLIGHT) as threads:
-            list(threads.map(lambda _: rows(10).with_near_vector(near).do(), range(SEARCHES)))
+    def add_to_batch(count: int) -> None:
+        with client.batch(batch_size=BATCH_SIZE, dynamic=False) as batch:
+            for number in range(count):
+                batch.add_data_object({"number": number}, "Imported", vector=next(shared.vectors))
 
     return {
-        "10 rows": lambda: rows(10).do(),
-        "1000 rows": lambda: rows(1000).do(),
-        "10 rows near a vector": lambda: rows(10).with_near_vector(near).do(),
-        "100 rows with vectors": lambda: rows(100).with_additional("vector").do(),
-        "1000 rows with vectors": lambda: rows(1000).with_additional("vector").do(),
-        "3 queries in one": lambda: client.query.multi_get([rows(10).with_alias(alias) for alias in "abc"]).do(),
-        "sorted search": lambda: rows(10).with_near_vector(near).with_sort({"path": ["number"], "order": "asc"}).do(),
+        "10 rows": lambda: rows(10).with_offset(next(shared.offsets)).do(),
+        "10 rows, filtered": lambda: filtered().do(),
+        "10 rows near a vector": lambda: near().do(),
         "count": lambda: client.query.aggregate("Article").with_meta_count().do(),
-        "1000 searches, 50 at once": search_in_threads if name == "v3" else lambda: asyncio.run(search_at_once()),
-        "import of 20000 objects": import_objects,
+        "1,000 rows": lambda: rows(1000).do(),
+        "100 rows with vectors": lambda: rows(100).with_additional("vector").do(),
+        "1,000 rows with vectors": lambda: rows(1000).with_additional("vector").do(),
+        "1,000 rows with vectors, as arrays": lambda: rows(1000, with_arrays()).with_additional("vector").do(),
+        "3 queries in one": lambda: client.query.multi_get([rows(10).with_alias(alias) for alias in "abc"]).do(),
+        "sorted search": lambda: near().with_sort({"path": ["number"], "order": "asc"}).do(),
+        "500 searches, 50 in flight": lambda: shared.at_once(lambda: near(many).do(), 500, 50),
+        "import of 2,000 objects": lambda: add_to_batch(2000),
+        "import of 20,000 objects": import_objects,
+        "20,000 objects added to a batch": lambda: add_to_batch(20_000),
+        "a search after 12 idle seconds": lambda: near().do(),
+        "100 searches at once": lambda: shared.at_once(lambda: near(many).do(), 100, 100),
+        "iterate over 5,000 objects": lambda: _read_notes(client.data_object.iterate("Note")),
     }
 
 
-def _repeated(url: str, work: Callable[[], object]) -> Callable[[], object]:
-    """Return a function that runs a work once, and from then on only sends its messages again."""
-    from unittest.mock import patch
+def _version_4(shared: Works, port: int, grpc_port: int) -> dict[str, Callable[[], object]]:
+    weaviate, classes = import_module("weaviate"), import_module("weaviate.classes")
+    address = ("127.0.0.1", port, False, "127.0.0.1", grpc_port, False)
+    client = shared.running.enter_context(weaviate.connect_to_custom(*address, skip_init_checks=True))
+    many = shared.connected(weaviate.use_async_with_custom(*address, skip_init_checks=True)).collections.use("Article")
+    articles, imported, notes = map(client.collections.use, ("Article", "Imported", "Note"))
+    by_property = classes.query.Filter.by_property
 
-    from weaviate.connect.async_http import AsyncHttpTransport
-    from weaviate.connect.encoding import ServerUrl
-    from weaviate.connect.http import HttpTransport
-    from weaviate.connect.transport import Deadline
+    def rows(limit: int, **options: Any) -> Any:
+        return articles.query.fetch_objects(limit=limit, return_properties=FIELDS, **options)
 
-    transport, many = HttpTransport(ServerUrl.parse(url)), AsyncHttpTransport(ServerUrl.parse(url))
-    requests: list[Any] = []
-    deadline = Deadline(10, 60)
-
-    def record() -> None:
-        with (
-            patch.object(HttpTransport, "send", autospec=True, side_effect=HttpTransport.send) as blocking,
-            patch.object(AsyncHttpTransport, "send", autospec=True, side_effect=AsyncHttpTransport.send) as waiting,
-        ):
-            work()
-        sent = [call.args[1] for call in (*blocking.call_args_list, *waiting.call_args_list)]
-        requests.extend(request for request in sent if request.method == "POST")
-
-    def repeat() -> None:
-        if not requests:
-            record()
-        elif len(requests) == SEARCHES:
-            asyncio.run(_in_flight(lambda: many.send(requests[0], deadline)))
-        elif any(transport.send(request, deadline).status_code != 200 for request in requests):
-            sys.exit("a repeated request failed")
-
-    return repeat
-
-
-def _version_4(url: str, grpc_port: int, vectors: list[list[float]]) -> dict[str, Callable[[], object]]:
-    weaviate, data = import_module("weaviate"), import_module("weaviate.classes.data")
-    host, _, port = url.removeprefix("http://").partition(":")
-    address = (host, int(port), False, host, grpc_port, False)
-    client = weaviate.connect_to_custom(*address, skip_init_checks=True)
-    atexit.register(client.close)
-    articles, imported = client.collections.use("Article"), client.collections.use("Imported")
+    def near(collection: Any = articles) -> Any:
+        return collection.query.near_vector(next(shared.vectors), limit=10, return_properties=FIELDS)
 
     def import_objects() -> None:
-        for start in range(0, OBJECTS, BATCH_SIZE):
+        for start in range(0, 20_000, BATCH_SIZE):
             numbers = range(start, start + BATCH_SIZE)
-            made = [data.DataObject({"number": number}, vector=vectors[number % BATCH_SIZE]) for number in numbers]
-            if imported.data.insert_many(made).has_errors:
-                sys.exit("insert_many failed")
-
-    async def search_at_once() -> None:
-        async with weaviate.use_async_with_custom(*address, skip_init_checks=True) as many:
-            query = many.collections.use("Article").query
-            await _in_flight(lambda: query.near_vector(vectors[0], limit=10, return_properties=FIELDS))
+            made = [classes.data.DataObject({"number": number}, vector=next(shared.vectors)) for number in numbers]
+            imported.data.insert_many(made)
 
     return {
-        "10 rows": lambda: articles.query.fetch_objects(limit=10, return_properties=FIELDS),
-        "1000 rows": lambda: articles.query.fetch_objects(limit=1000, return_properties=FIELDS),
-        "10 rows near a vector": lambda: articles.query.near_vector(vectors[0], limit=10, return_properties=FIELDS),
-        "100 rows with vectors": lambda: articles.query.fetch_objects(
-            limit=100, return_properties=FIELDS, include_vector=True
-        ),
-        "1000 rows with vectors": lambda: articles.query.fetch_objects(
-            limit=1000, return_properties=FIELDS, include_vector=True
-        ),
+        "10 rows": lambda: rows(10, offset=next(shared.offsets)),
+        "10 rows, filtered": lambda: rows(10, filters=by_property("number").greater_than(next(shared.numbers))),
+        "10 rows near a vector": near,
         "count": lambda: articles.aggregate.over_all(total_count=True),
-        "1000 searches, 50 at once": lambda: asyncio.run(search_at_once()),
-        "import of 20000 objects": import_objects,
+        "1,000 rows": lambda: rows(1000),
+        "1,000 rows with vectors": lambda: rows(1000, include_vector=True),
+        "1,000 rows with vectors, as arrays": lambda: rows(1000, include_vector=True),  # it only has lists
+        "500 searches, 50 in flight": lambda: shared.at_once(lambda: near(many), 500, 50),
+        "import of 20,000 objects": import_objects,
+        "20,000 objects added to a batch": import_objects,
+        "a search after 12 idle seconds": near,
+        "100 searches at once": lambda: shared.at_once(lambda: near(many), 100, 100),
+        "iterate over 5,000 objects": lambda: _read_notes(notes.iterator()),
     }
 
 
-async def _in_flight(search: Callable[[], Awaitable[object]]) -> None:
-    async def work() -> None:
-        for _ in range(SEARCHES // IN_FLIGHT):
-            await search()
-
-    await asyncio.gather(*(work() for _ in range(IN_FLIGHT)))
+def _read_notes(notes: Iterable[object]) -> None:
+    if (count := sum(1 for _ in notes)) != NOTES:
+        sys.exit(f"{count} of {NOTES} objects were read")
 
 
 if __name__ == "__main__":
