@@ -216,12 +216,7 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
 
     def _argument_nodes(self) -> list[ArgumentNode]:
         given = self._arguments
-        if len(given) < 2:
-            return [argument_node(name, value) for name, value in given.items()]
-        names = [name for name in self._argument_order if name in given]
-        if len(names) < len(given):  # the order is v3's, and newer arguments follow
-            names += sorted(given.keys() - names)
-        return [argument_node(name, given[name]) for name in names]
+        return [argument_node(name, given[name]) for name in _in_order(self._argument_order, *given)]
 
     def _set(self, name: str, value: Any) -> Self:
         self._arguments[name] = self._settings.checker.argument(self._argument_types(), name, value)
@@ -248,6 +243,12 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         """Return the keywords of a search, with a list as `target`."""
         target = options.get("target")
         return options if target is None or is_list_or_tuple(target) else {**options, "target": [target]}
+
+
+@lru_cache(maxsize=256)
+def _in_order(order: tuple[str, ...], *names: str) -> tuple[str, ...]:
+    """Sort the names of arguments. The order is v3's, and newer arguments follow."""
+    return (*[name for name in order if name in names], *sorted({*names} - {*order}))
 
 
 def _independent(value: Any) -> Any:

@@ -206,7 +206,8 @@ class GetQuery(ClassQuery[Answer, VectorName]):
 
     def build(self, wrap_get: bool = True) -> str:
         """Return the query as text. With `wrap_get=False`, only the part inside `{Get{...}}`."""
-        return print_node(self.ast() if wrap_get else self.field())
+        text = print_node(self.field())
+        return f"{{Get{{{text}}}}}" if wrap_get else text
 
     def field(self) -> FieldNode:
         """Return the field of the class in `Get`."""

@@ -53,11 +53,15 @@ class LinkTo:
 
 Properties: TypeAlias = str | LinkTo | Sequence[str | LinkTo]
 
+_ONLY_STRINGS = frozenset({str})
+
 
 def property_nodes(properties: Any) -> list[SelectionNode]:
     """Return the fields for the properties of a query: texts such as "title", `LinkTo`, or a list of them."""
     if properties is None:
         return []
+    if is_list(properties) and _ONLY_STRINGS.issuperset(map(type, properties)):
+        return [*_parse_strings(*properties)]
     if isinstance(properties, (str, LinkTo)):
         properties = [properties]
     if not is_list_or_tuple(properties):
@@ -68,6 +72,11 @@ def property_nodes(properties: Any) -> list[SelectionNode]:
                 raise QueryTypeError("a typed property needs the typed class: get(Article, ...), without quotes")
             raise wrong_type(item, "str or LinkTo", "a property")
     return parse_selections(properties)
+
+
+@lru_cache(maxsize=256)
+def _parse_strings(*texts: str) -> tuple[SelectionNode, ...]:
+    return tuple(parse_selections(texts))
 
 
 def parse_selections(items: Sequence[str | LinkTo]) -> list[SelectionNode]:
@@ -218,6 +227,8 @@ class AdditionalSelection:
 
     def selection(self) -> list[SelectionNode]:
         """Return the field `_additional`, or nothing if it would be empty."""
+        if self._properties is None and not self._nodes:
+            return []
         names = [] if self._properties is None else self._properties.names()
         nodes = [*map(field_node, names), *self._nodes]
         return [field_node("_additional", merge(nodes))] if nodes else []
