@@ -126,7 +126,9 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, RestT_co, ApiT]):
         self._connection.apis.choice = self._config.query_api
         self._connection.message_tables = message_tables(self._generated.messages)
         # Tests with a transport of their own expect queries at /v1/graphql, and local mode gains nothing by messages.
-        self._connection.apis.prefers_messages = transport is None and not self._is_local
+        self._connection.is_remote = transport is None and not self._is_local
+        self._connection.apis.prefers_messages = self._connection.is_remote
+        self._connection.returns_arrays = self._config.vectors == "numpy"
 
     @abstractmethod
     def _open(self, server: ServerArguments, auth: ClientAuth, timeouts: Timeouts, startup_period: int | None) -> None:

@@ -6,8 +6,10 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from weaviate.arguments import check_type
+from weaviate.imports import optional_package
 
 _VALIDATION_LEVELS = ("static", "schema", "off")
+_VECTOR_TYPES = ("list", "numpy")
 _QUERY_APIS = ("auto", "graphql", "search")
 
 MAX_CONNECTIONS = 100
@@ -24,6 +26,11 @@ _POOL_SIZE_NOT_SET = _V3Default(20)
 def _check_number(value: object, expected: type[float], name: str, minimum: float) -> None:
     if not check_type(value, expected, name) >= minimum:
         raise ValueError(f"{name} must be at least {minimum}, {value} was given")
+
+
+def _check_choice(value: object, choices: tuple[str, ...], name: str) -> None:
+    if value not in choices:
+        raise ValueError(f"{name} must be one of {', '.join(choices)}, {value!r} was given")
 
 
 @dataclass(frozen=True)
@@ -81,6 +88,7 @@ class Config:
     `query_api`: the API that answers queries: "graphql", "search" (search messages, which servers since 1.38.3 take
     with or without GraphQL), or "auto" for the one that fits the server and the query.
     Batches also use messages where the server takes them, except with "graphql".
+    `vectors`: "numpy" returns the vectors of queries and objects as float32 arrays, which takes less time than lists.
     `tracing`: create spans if the program uses OpenTelemetry.
     `trace_queries`: add the texts of queries, with their values, to the spans of OpenTelemetry.
     `grpc_port_experimental`: accepted for programs that set it, and ignored.
@@ -94,6 +102,7 @@ class Config:
     validation: Literal["static", "schema", "off"] = field(default="static", kw_only=True)
     raise_graphql_errors: bool = field(default=False, kw_only=True)
     query_api: Literal["auto", "graphql", "search"] = field(default="auto", kw_only=True)
+    vectors: Literal["list", "numpy"] = field(default="list", kw_only=True)
     tracing: bool = field(default=True, kw_only=True)
     trace_queries: bool = field(default=False, kw_only=True)
 
@@ -106,9 +115,8 @@ class Config:
         _check_number(self.max_response_bytes, int, "max_response_bytes", 1)
         check_type(self.tracing, bool, "tracing")
         check_type(self.trace_queries, bool, "trace_queries")
-        if self.validation not in _VALIDATION_LEVELS:
-            raise ValueError(
-                f"validation must be one of {', '.join(_VALIDATION_LEVELS)}, {self.validation!r} was given"
-            )
-        if self.query_api not in _QUERY_APIS:
-            raise ValueError(f"query_api must be one of {', '.join(_QUERY_APIS)}, {self.query_api!r} was given")
+        _check_choice(self.validation, _VALIDATION_LEVELS, "validation")
+        _check_choice(self.query_api, _QUERY_APIS, "query_api")
+        _check_choice(self.vectors, _VECTOR_TYPES, "vectors")
+        if self.vectors == "numpy":
+            optional_package("numpy", 'Config(vectors="numpy")')

@@ -272,6 +272,7 @@ class AsyncBatch:
         tenant = tenant_of(tenant, self._connection.tenant, class_name)
         name, engine = class_name_of(class_name), self._engine.with_settings(settings)
         self._shards[Shard(name, tenant)] = None
+        engine.send_in_background()
         return await import_objects_async(
             engine, BulkImport(engine, objects, name, uuid, vector, tenant, progress, total, options)
         )

@@ -334,12 +334,14 @@ class AsyncDataObject:
                 sort=order,
                 tenant=tenant,
             )
-            return await self._connection.run(objects.typed_list(class_name, page))
+            return await self._connection.run(
+                objects.typed_list(class_name, page, arrays=self._connection.returns_arrays)
+            )
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
         found = objects.get_object(
             identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant
         )
-        return await self._connection.run(objects.typed(class_name, found))
+        return await self._connection.run(objects.typed(class_name, found, arrays=self._connection.returns_arrays))
 
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> AsyncIterator[A]: ...
@@ -366,7 +368,7 @@ class AsyncDataObject:
 
     async def _iterate(self, class_name: ClassName, cursor: Cursor) -> AsyncIterator[Any]:
         while page := await self._connection.run(cursor.next_page()):
-            for item in objects.typed_page(class_name, page):
+            for item in objects.typed_page(class_name, page, arrays=self._connection.returns_arrays):
                 yield item
 
     @overload

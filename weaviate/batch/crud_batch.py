@@ -287,6 +287,7 @@ class Batch:
         tenant = tenant_of(tenant, self._connection.tenant, class_name)
         name, engine = class_name_of(class_name), self._engine.with_settings(settings)
         self._shards[Shard(name, tenant)] = None
+        engine.send_in_background()
         return import_objects(engine, BulkImport(engine, objects, name, uuid, vector, tenant, progress, total, options))
 
     def delete_objects(

@@ -79,6 +79,9 @@ class Engine:
         other._pacer = other.sizer.pacer = self._pacer
         return other
 
+    def send_in_background(self) -> None:
+        """Let the caller encode the next request while the server stores the last. Tasks always do."""
+
     def send_full(self) -> None:
         """Send full requests. Errors go to `errors`."""
         raise NotImplementedError

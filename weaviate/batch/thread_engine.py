@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import threading
+from contextvars import Context, copy_context
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
@@ -35,6 +36,7 @@ class ThreadEngine(Engine):
     """
 
     connection: Connection
+    _in_background = False
 
     def reset(self) -> None:
         """Start with an empty queue and without threads, as a forked child does."""
@@ -43,6 +45,10 @@ class ThreadEngine(Engine):
         self._threads: set[threading.Thread] = set()
         self._is_crowded = False
         super().reset()
+
+    def send_in_background(self) -> None:
+        """Give even one worker a thread, unless that takes a callback, vectorizer or transport out of the user's."""
+        self._in_background = self.connection.is_remote and not self.settings.has_own_callback
 
     def wait_for_room(self) -> None:
         """Wait while the worker threads have too many items to send."""
@@ -101,6 +107,7 @@ class ThreadEngine(Engine):
 
     def _send_rest(self, seconds: float) -> None:
         self.settings = replace(self.settings, num_workers=1)  # no threads start at the end of the process
+        self._in_background = False
         self.start()
         if self.settings.mode != "manual" and self.queue.snapshot().pending:
             with contextlib.suppress(Exception):
@@ -109,7 +116,7 @@ class ThreadEngine(Engine):
     @property
     def _has_workers(self) -> bool:
         """True if worker threads send what this thread adds. Callbacks send themselves."""
-        return self.settings.num_workers > 1 and self._depth.value == 0
+        return (self.settings.num_workers > 1 or self._in_background) and self._depth.value == 0
 
     def _wait(self, done: Callable[[], bool], until: float | None) -> None:
         """Wait until `done()` is true or until the time `until`. Without worker threads, this thread sends."""
@@ -151,7 +158,8 @@ class ThreadEngine(Engine):
             self._stopped = False
             self.queue.changed.notify_all()
             while len(self._threads) < self.settings.num_workers:
-                thread = threading.Thread(target=self._work, name="weaviate-batch", daemon=True)
+                context = copy_context() if self._in_background else Context()  # the span of an import's caller
+                thread = threading.Thread(target=context.run, args=(self._work,), name="weaviate-batch", daemon=True)
                 try:
                     thread.start()
                 except RuntimeError:  # the interpreter is shutting down

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Generic, NamedTuple, Protocol, 
 from weaviate.arguments import get_valid_uuid, property_name_of
 from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.web_json import core_schema, json_schema, to_json
+from weaviate.connect.vector_arrays import with_lists
 from weaviate.types import TypedClass, is_list
 
 if TYPE_CHECKING:
@@ -170,7 +171,9 @@ class Record(metaclass=RecordType):
             return to_json(self)
 
     def __eq__(self, other: object) -> bool:
-        return type(self) is type(other) and self._synchronized() == cast("Self", other)._synchronized()
+        if type(self) is not type(other):
+            return False
+        return bool(with_lists(self._synchronized()) == with_lists(cast("Self", other)._synchronized()))
 
     __hash__ = None  # type: ignore[assignment]  # pyright: ignore[reportAssignmentType]
 
@@ -187,7 +190,7 @@ class Record(metaclass=RecordType):
 
     def _repr_row_(self) -> dict[str, Any]:
         """Return all that is known of the object, as tables show it."""
-        return _values(self) | {"additional": additional_of(self)}
+        return _values(self) | {"additional": with_lists(additional_of(self))}
 
 
 class Nested(Record):

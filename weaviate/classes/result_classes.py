@@ -18,6 +18,7 @@ from weaviate.classes.property import PhoneNumber
 from weaviate.classes.record import Model, Record, additional_of, find_property, properties_of
 from weaviate.classes.relations import ObjectExpression, ReferenceExpression
 from weaviate.classes.result_fields import Field, fields_of, is_result_class
+from weaviate.connect.vector_arrays import with_lists
 from weaviate.exceptions import QueryTypeError, ResultValueError
 from weaviate.types import is_list, is_object
 
@@ -136,7 +137,8 @@ class _FieldReader:
             if record is None:
                 return None
         if isinstance(source, AdditionalField):
-            return source._read(record.additional)
+            value = source._read(record.additional)
+            return value if self._container is None else with_lists(value)
         return record._resolve(source._property) if source._name in record._data else None
 
     def _converted(self, value: Any, owner: Record) -> Any:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from copy import deepcopy
 from typing import TYPE_CHECKING, Any
 
+from weaviate.connect.vector_arrays import with_lists
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -64,7 +65,7 @@ def to_json(record: Any) -> JsonObject:
 def _additional(name: str, value: Any) -> Any:
     if name == "group":
         return {"value": value.value, "count": value.count, "hits": [to_json(hit) for hit in value.hits]}
-    return value._asdict() if name == "generate" else value
+    return value._asdict() if name == "generate" else with_lists(value)
 
 
 def json_schema(kind: Any) -> JsonObject:

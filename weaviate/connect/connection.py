@@ -97,6 +97,8 @@ class BaseConnection:
         self.tenant: str | None = None
         self.tracing = True
         self.trace_queries = False
+        self.returns_arrays = False
+        self.is_remote = False  # True for our own HTTP, where a request runs no code of the user or of local mode
         self.apis = ServerApis(clock)
         self.message_tables = INSTALLED
         self._owns_transport = True

@@ -328,12 +328,12 @@ class DataObject:
                 sort=order,
                 tenant=tenant,
             )
-            return self._connection.run(objects.typed_list(class_name, page))
+            return self._connection.run(objects.typed_list(class_name, page, arrays=self._connection.returns_arrays))
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
         found = objects.get_object(
             identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant
         )
-        return self._connection.run(objects.typed(class_name, found))
+        return self._connection.run(objects.typed(class_name, found, arrays=self._connection.returns_arrays))
 
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> Iterator[A]: ...
@@ -367,7 +367,7 @@ class DataObject:
 
     def _iterate(self, class_name: ClassName, cursor: Cursor) -> Iterator[Any]:
         while page := self._connection.run(cursor.next_page()):
-            yield from objects.typed_page(class_name, page)
+            yield from objects.typed_page(class_name, page, arrays=self._connection.returns_arrays)
 
     @overload
     def export(self, class_name: type[A], **options: Unpack[ExportOptions]) -> Export[A]: ...

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast
 
 from weaviate.arguments import check_count, check_type, count_text
 from weaviate.connect.background import BackgroundTasks, BackgroundThreads
+from weaviate.connect.vector_arrays import with_arrays
 from weaviate.data.arrow_columns import unpacked
 from weaviate.data.objects import typed_page
 from weaviate.data.uuid_ranges import UuidRanges
@@ -34,7 +35,10 @@ B = TypeVar("B", bound="BackgroundThreads[UuidRange | None] | BackgroundTasks[Uu
 class ObjectBatch(Generic[T]):
     """Objects of an export. Iterate over them, or convert them: all batches of an export have the same columns."""
 
-    def __init__(self, class_name: ClassName, objects: list[JsonObject], columns: ArrowColumns) -> None:
+    def __init__(
+        self, class_name: ClassName, objects: list[JsonObject], columns: ArrowColumns, *, arrays: bool = False
+    ) -> None:
+        self._arrays = arrays
         self._class_name = class_name
         self._objects = objects
         self._columns = columns
@@ -55,7 +59,7 @@ class ObjectBatch(Generic[T]):
 
     def to_dicts(self) -> list[JsonObject]:
         """Return the objects as `data_object.get` does: `{"id": ..., "class": ..., "properties": {...}, ...}`."""
-        return unpacked(self._objects)
+        return [with_arrays(item) for item in self._objects] if self._arrays else unpacked(self._objects)
 
     def to_arrow(self) -> ArrowTable:
         """Return a `pyarrow.Table` with the columns `id`, the properties, and `vector` or `vectors.NAME`."""
@@ -130,7 +134,7 @@ class BaseExport(Generic[T, B]):
         if self._advance is not None:
             self._advance(len(page.objects))
         self._read_ahead()
-        return ObjectBatch(self._reader.class_name, page.objects, columns)
+        return ObjectBatch(self._reader.class_name, page.objects, columns, arrays=self._reader.returns_arrays)
 
     def _show_progress(self, total: int | None) -> None:
         """Show a progress bar, once the objects are counted."""

@@ -75,6 +75,7 @@ class ObjectReader:
         self.columns: ArrowColumns | None = None
         self.class_name = class_name
         self.name = class_name_of(class_name)
+        self.returns_arrays = connection.returns_arrays
         self._connection = connection
         self._where = None if where is None else _checked(where)
         self._properties = None if properties is None else _names(properties, "properties")

@@ -11,6 +11,7 @@ from weaviate.connect import operations
 from weaviate.connect.encoding import warn_of_rounded_integers
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.vector_arrays import with_arrays
 from weaviate.data.comparison import is_same_object
 from weaviate.exceptions import ObjectAlreadyExistsException, ResponseCannotBeDecodedException, WeaviateBaseError
 from weaviate.types import TypedClass, is_list_or_tuple
@@ -396,24 +397,25 @@ def list_objects(
     return _found(response, "List objects")
 
 
-def typed(class_name: ClassName | None, flow: Flow[JsonObject | None]) -> Flow[Any]:
+def typed(class_name: ClassName | None, flow: Flow[JsonObject | None], *, arrays: bool) -> Flow[Any]:
     """Return the object that a flow returns, as an object of `class_name` if that is a typed class."""
     found = yield from flow
-    if found is None or not isinstance(class_name, type):
-        return found
-    from weaviate.classes.record import from_stored
-
-    return from_stored(cast("type[Model]", class_name), found)
+    return None if found is None else typed_page(class_name, [found], arrays=arrays)[0]
 
 
-def typed_list(class_name: ClassName | None, flow: Flow[JsonObject | None]) -> Flow[Any]:
+def typed_list(class_name: ClassName | None, flow: Flow[JsonObject | None], *, arrays: bool) -> Flow[Any]:
     """Return the page that a flow returns, as a list of objects if `class_name` is a typed class."""
     page = yield from flow
-    return typed_page(class_name, (page or {}).get("objects") or []) if isinstance(class_name, type) else page
+    found = typed_page(class_name, (page or {}).get("objects") or [], arrays=arrays)
+    if isinstance(class_name, type):
+        return found
+    return page | {"objects": found} if page and found else page
 
 
-def typed_page(class_name: ClassName, page: list[JsonObject]) -> list[Any]:
-    """Return the objects of a page, as objects of `class_name` if that is a typed class."""
+def typed_page(class_name: ClassName | None, page: list[JsonObject], *, arrays: bool = False) -> list[Any]:
+    """Return the objects of a page, as objects of `class_name` if that is a typed class. `arrays` is for vectors."""
+    if arrays:
+        page = [with_arrays(item) for item in page]
     if not isinstance(class_name, type):
         return page
     from weaviate.classes.record import from_stored

@@ -1,0 +1,48 @@
+"""`import_objects` encodes the next request while the server stores the last."""
+
+import threading
+
+import orjson
+
+import weaviate
+from tests.unit.connect.loopback import Loopback, respond
+
+
+def storing(before_each):
+    def answer(exchange):
+        if "/batch/objects" not in exchange.line:
+            return respond(b'{"version": "1.30.0", "class": "Note", "properties": []}')(exchange)
+        objects = orjson.loads(exchange.body)["objects"]
+        before_each([item["properties"]["number"] for item in objects])
+        return respond(orjson.dumps([{**item, "result": {"status": "SUCCESS"}} for item in objects]))(exchange)
+
+    return Loopback(answer)
+
+
+def test_objects_are_read_while_a_request_is_in_flight_and_are_sent_in_order():
+    next_is_read, stored = threading.Event(), []
+
+    def notes():
+        for number in range(12_000):
+            if number == 11_000:
+                next_is_read.set()
+            yield {"number": number}
+
+    def store(numbers):
+        if next_is_read.wait(20):
+            stored.extend(numbers)
+
+    with storing(store) as server, weaviate.Client(server.url, weaviate.AuthApiKey("k")) as client:
+        result = client.batch.configure(batch_size=6000, dynamic=False).import_objects(notes(), "Note")
+
+    assert (result.stored, stored, server.connections) == (12_000, list(range(12_000)), 1)
+
+
+def test_a_callback_stays_in_the_thread_that_imports():
+    threads = []
+
+    with storing(len) as server, weaviate.Client(server.url, weaviate.AuthApiKey("k")) as client:
+        client.batch.configure(batch_size=2, dynamic=False, callback=lambda _: threads.append(threading.get_ident()))
+        client.batch.import_objects([{"number": number} for number in range(4)], "Note")
+
+    assert threads == [threading.get_ident()] * 2
