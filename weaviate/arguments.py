@@ -33,7 +33,7 @@ PRIMITIVE_TYPES = frozenset(
 
 _CANONICAL_UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
 _BEACON = re.compile(r"weaviate://(?P<host>[^/]+)/(?:[^/]+/)?(?P<id>[^/]+)")
-_OBJECT_URL = re.compile(r"(?:https?://[^/]+)?(?:/[^/]+)*?/v1/objects/(?:[^/]+/)?(?P<id>[^/]+)")
+_OBJECT_URL = re.compile(r"(?:(?:https?://)?[^/]+)?(?:/[^/]+)*?/v1/objects/(?:[^/]+/)?(?P<id>[^/]+)")
 _HOST = re.compile(r"localhost|(?=.*[A-Za-z])[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+")
 _VERSION = re.compile(r"v?(\d+)(?:\.(\d+)|$)")
 
@@ -186,15 +186,40 @@ def _name(value: Any, grammar: re.Pattern[str], kind: str) -> str:
 def get_vector(vector: Vector) -> list[Any]:
     """Return a vector as a list of numbers, or a multi-vector as a list of such lists.
 
-    Accepts lists, tuples, `array.array`, and objects with `tolist()` or `numpy()` (numpy, torch, tensorflow, jax). An
-    array of shape (1, n) becomes n numbers. Raises `ValueError` for NaN, infinity, and numbers beyond 32-bit floats.
+    Accepts lists, tuples, and the arrays, tensors and series of numpy, torch, tensorflow, jax, pandas and polars. As in
+    v3, an array loses its axes of length 1: the shapes (1, n), (n, 1) and (1, n, 1, 1) become n numbers. Raises
+    `ValueError` for NaN, infinity, and numbers beyond 32-bit floats.
     """
     values = _as_list(vector)
-    if len(values) == 1 and isinstance(values[0], list) and not isinstance(vector, (list, tuple)):
-        values = cast("list[Any]", values[0])
-    if values and (isinstance(values[0], (list, tuple)) or getattr(values[0], "shape", None)):
+    if not isinstance(vector, (list, tuple)):
+        values = _squeezed(values)
+    if _has_rows(values):
         return [_numbers(_as_list(row), f"vector[{index}]") for index, row in enumerate(values)]
     return _numbers(values, "vector")
+
+
+def _has_rows(values: list[Any]) -> bool:
+    return bool(values and (isinstance(values[0], (list, tuple)) or getattr(values[0], "shape", None)))
+
+
+def _squeezed(values: list[Any]) -> list[Any]:
+    """Remove the axes of length 1, but leave a list."""
+    if not _has_rows(values):
+        return values
+    rows = [_squeezed(_as_list(row)) for row in values]
+    if len(rows) == 1:
+        return rows[0]
+    return [row[0] for row in rows] if all(len(row) == 1 for row in rows) else rows
+
+
+class SingleRow(list[Any]):
+    """The numbers of a named vector of shape (1, n), which may be a multi-vector: see `data/multi_vectors.py`."""
+
+
+def is_single_row(vector: Any) -> bool:
+    """Return True for an array of shape (1, n) or (1, 1, n)."""
+    shape = getattr(vector, "shape", ())
+    return len(shape) > 1 and all(length == 1 for length in shape[:-1])
 
 
 def split_vectors(vector: VectorInput) -> tuple[list[Any] | None, dict[str, list[Any]] | None]:
@@ -203,6 +228,7 @@ def split_vectors(vector: VectorInput) -> tuple[list[Any] | None, dict[str, list
         return get_vector(vector), None
     named = {name: get_vector(value) for name, value in vector.items()}
     unnamed = named.pop("", None)
+    named |= {name: SingleRow(values) for name, values in named.items() if is_single_row(vector[name])}
     return unnamed, named if named or unnamed is None else None
 
 
@@ -211,11 +237,13 @@ def _as_list(vector: Any) -> list[Any]:
         return cast("list[Any]", vector)
     if isinstance(vector, tuple):
         return list(cast("tuple[Any, ...]", vector))
-    numpy = getattr(vector, "numpy", None)
-    for source in (vector, numpy() if callable(numpy) else None):
-        convert = getattr(source, "tolist", None)
-        if callable(convert) and isinstance(values := convert(), list):
-            return cast("list[Any]", values)
+    source = vector
+    if not hasattr(vector, "tolist"):  # first, because `numpy()` of torch fails with gradients, bfloat16 or a GPU
+        to_array = getattr(vector, "numpy", None) or getattr(vector, "to_numpy", None)
+        source = to_array() if callable(to_array) and not hasattr(vector, "to_list") else vector
+    convert = getattr(source, "tolist", None) or getattr(source, "to_list", None)
+    if callable(convert) and isinstance(values := convert(), list):
+        return cast("list[Any]", values)
     raise TypeError(f"a vector must be a list of numbers or an array, {type_name(vector)} was given")
 
 

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.arguments import target_of
-from weaviate.batch.item_encoding import batch_request, is_message
+from weaviate.batch.item_encoding import batch_request, fit_single_rows, is_message, with_single_rows
 from weaviate.batch.queue import State
 from weaviate.batch.rejections import LONG_WAITS, SHORT_WAITS, is_after_storing, seconds_before, waits_for
 from weaviate.batch.responses import all_stored, item_results
@@ -148,6 +148,8 @@ class Delivery:
             try:
                 if chunk.items and chunk.items[0].kind == "reference":
                     yield from self._drop_references(chunk)
+                elif unclear := with_single_rows(chunk.items):
+                    yield from self._limited_connection(self._until).steps(fit_single_rows(unclear))
                 if chunk.items:
                     following = yield from self._send(chunk)
             except WeaviateBaseError as error:  # also of the login, or of a look-up: references then stay doubtful

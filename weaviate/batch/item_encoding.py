@@ -11,12 +11,13 @@ from typing import TYPE_CHECKING, Any, cast
 
 import orjson
 
-from weaviate.arguments import FLOAT32_MAX, beacon_of, get_vector, reference_source, type_name
+from weaviate.arguments import FLOAT32_MAX, beacon_of, get_vector, is_single_row, reference_source, type_name
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties
 from weaviate.connect.floats import is_finite, pack_floats, read_floats
 from weaviate.connect.protobuf import decode, encode, encode_struct, encoded_key, varint
 from weaviate.connect.transport import LARGE_BODY, keep_freed_memory
+from weaviate.data.multi_vectors import multi_vector_names, with_rows
 from weaviate.files.tables import ColumnVector
 
 if TYPE_CHECKING:
@@ -26,10 +27,12 @@ if TYPE_CHECKING:
 
     from weaviate.batch.queue import Item
     from weaviate.batch.results import Kind
+    from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
     from weaviate.types import JsonObject, Vector, VectorInput
 
 _RESULT_KEY = b'"result"'
+_END_WITH_SINGLE_ROW = b" }"  # JSON ignores the space, which marks the object until its class is known
 _FLOAT_BYTES = 4
 _UNNAMED = frozenset({list, tuple, ColumnVector})  # `isinstance` takes longer
 
@@ -53,14 +56,34 @@ def encode_object(
         raise TypeError(f"data_object must be a dict, {type_name(properties)} was given")
     values = encode_properties(properties, where or f"object {uuid}.properties")
     is_plain = _RESULT_KEY not in values
-    vectors = _message_vectors(vector) if as_message else None
+    has_single_row = vector is not None and _is_named(vector) and _has_single_row(vector)
+    vectors = _message_vectors(vector) if as_message and not has_single_row else None
     if vectors is not None:
         return _object_message(values, class_name, uuid, vectors, tenant), is_plain
     parts = [_class_part(class_name), values, b',"id":"', uuid.encode(), b'"', *_rest_vectors(vector)]
     if tenant is not None:
         parts += (b',"tenant":', encode_json(tenant, "tenant"))
-    parts.append(b"}")
+    parts.append(_END_WITH_SINGLE_ROW if has_single_row else b"}")
     return b"".join(parts), is_plain
+
+
+def _has_single_row(vectors: Mapping[str, Vector]) -> bool:
+    return any(name and is_single_row(vector) for name, vector in vectors.items())
+
+
+def fit_single_rows(items: Sequence[Item]) -> Flow[None]:
+    """Encode objects again whose named vectors of shape (1, n) are multi-vectors in their class."""
+    names: dict[str, set[str]] = {}
+    for item in items:
+        if item.class_name not in names:
+            names[item.class_name] = yield from multi_vector_names(item.class_name)
+        if multi_vectors := names[item.class_name]:
+            item.payload = encode_json(with_rows(item.json, multi_vectors), "item")
+
+
+def with_single_rows(items: Sequence[Item]) -> list[Item]:
+    """Return the items that need `fit_single_rows`."""
+    return [item for item in items if item.payload.endswith(_END_WITH_SINGLE_ROW) and not is_message(item.payload)]
 
 
 def without_uuid(payload: bytes, uuid: str) -> bytes:

@@ -42,8 +42,9 @@ def delete_objects(
     repeat: bool,
 ) -> Flow[JsonObject]:
     """Delete the objects that match a filter. `repeat` goes on until none is left. Checks the arguments at once."""
-    from weaviate.gql.where import rest_where  # loads graphql-core, which imports of objects don't need
+    from weaviate.gql.where import refuse_misspelled_keys, rest_where  # imports of objects need no graphql-core
 
+    refuse_misspelled_keys(where)
     check_type(output, str, "output")
     check_type(dry_run, bool, "dry_run")
     if output not in ("minimal", "verbose"):

@@ -13,6 +13,7 @@ from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect
 from weaviate.connect.vector_arrays import with_arrays
 from weaviate.data.comparison import is_same_object
+from weaviate.data.multi_vectors import fit_vectors
 from weaviate.exceptions import ObjectAlreadyExistsException, ResponseCannotBeDecodedException, WeaviateBaseError
 from weaviate.types import TypedClass, is_list_or_tuple
 from weaviate.warnings import Warnings
@@ -262,6 +263,7 @@ def create_object(body: JsonObject, consistency_level: str | None, data_object: 
     If the request was retried and the uuid exists, an earlier attempt may have stored the object. It did if the stored
     object is the same.
     """
+    body = yield from fit_vectors(body)
     response = yield operations.objects_create.build(body=body, consistency_level=consistency_level)
     if response.status_code >= 400 and "id" in body and "already exists" in response.text:
         if response.attempts == 1 or not (yield from _is_stored(body, consistency_level)):
@@ -295,6 +297,7 @@ def update_object(
 
     Servers append the references of a merge, so each property with references takes a request of its own.
     """
+    body = yield from fit_vectors(body)
     class_name, uuid, tenant = body["class"], body["id"], body.get("tenant")
     if body["properties"] or "vector" in body or "vectors" in body or not references:
         response = yield operations.objects_class_patch.build(
@@ -317,6 +320,7 @@ def replace_object(body: JsonObject, consistency_level: str | None, data_object:
 
         if origin_of(typed).was_read:
             body = yield from _with_own_vectors(body, consistency_level)
+    body = yield from fit_vectors(body)
     response = yield operations.objects_class_put.build(
         class_name, uuid, body=body, consistency_level=consistency_level
     )
@@ -483,6 +487,7 @@ def delete_object(
 
 def validate_object(body: JsonObject) -> Flow[JsonObject]:
     """Ask the server if it would store an object."""
+    body = yield from fit_vectors(body)
     response = yield operations.objects_validate.build(body=body)
     if expect(response, "Validate object", 200, 422).status_code == 200:
         return {"error": None, "valid": True}

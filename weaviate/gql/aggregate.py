@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Self, Unpack
 
 from weaviate.exceptions import QueryAttributeError
 from weaviate.gql import searches
+from weaviate.gql.argument_checker import from_text
 from weaviate.gql.builder import Answer, ClassQuery, GraphQL, VectorName
 from weaviate.gql.document import field_node, query_document
 from weaviate.gql.selection import merge, parse_selection, property_nodes
@@ -57,7 +58,7 @@ class AggregateQuery(ClassQuery[Answer, VectorName]):
 
     def with_object_limit(self, limit: int) -> Self:
         """Aggregate only the first `limit` results of a search."""
-        return self._set_count("objectLimit", limit, 1)
+        return self._set_count("objectLimit", from_text(limit), 1)
 
     def with_hybrid(
         self,

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import datetime
 import difflib
+import json
 import math
 import operator
 import pickle
@@ -15,7 +16,9 @@ import re
 import sys
 import uuid
 from collections.abc import Callable, Mapping, Sequence
+from decimal import Decimal
 from enum import Enum
+from fractions import Fraction
 from functools import cache
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
@@ -158,16 +161,17 @@ def int_value(value: Any, path: str) -> ValueNode:
     """Check an integer of up to 64 bits, also one of numpy."""
     plain = value
     if type(value) is not int:
-        if isinstance(_python_scalar(value), bool) or not hasattr(value, "__index__"):
+        plain = _python_scalar(value)
+        if isinstance(plain, bool) or not hasattr(plain, "__index__"):
             raise wrong_type(value, "int", path)
-        plain = operator.index(value)
+        plain = operator.index(plain)
     if plain not in _INT64:
         raise QueryValueError(f"{path} is {plain}: the server stores integers of 64 bits")
     return int_node(plain)
 
 
 def float_value(value: Any, path: str) -> ValueNode:
-    """Check a finite number, also one of numpy."""
+    """Check a finite number, also a `Decimal` or one of numpy."""
     if type(value) is int:
         return int_value(value, path)
     plain = value
@@ -218,9 +222,27 @@ def json_value(value: Any, path: str) -> ValueNode:
     return string_value(value, path)
 
 
+def from_text(value: Any) -> Any:
+    """Return what a text such as "0.5", "true" or "[1, 2]" stands for, also in lists and dicts. Others stay unchanged.
+
+    v3 wrote some values into the query without a check, so programs pass them as they come from a URL or a setting.
+    """
+    if isinstance(value, str):
+        try:
+            parsed = json.loads(value)
+        except (ValueError, RecursionError):
+            return value
+        return value if parsed is None or isinstance(parsed, (str, dict)) else parsed
+    if is_list_or_tuple(value):
+        return [from_text(item) for item in value]
+    return {key: from_text(item) for key, item in value.items()} if is_mapping(value) else value
+
+
 def _python_scalar(value: Any) -> Any:
-    """Return the Python value of a numpy scalar, and other values unchanged."""
-    item = getattr(value, "item", None)
+    """Return the Python value of a scalar of numpy or Arrow, a `Decimal` or a `Fraction`. Others stay unchanged."""
+    if isinstance(value, (Decimal, Fraction)):
+        return int(value) if math.isfinite(value) and value == int(value) else float(value)
+    item = getattr(value, "item", None) or getattr(value, "as_py", None)
     if not callable(item):
         return value
     try:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import os
 import uuid
-from collections.abc import Mapping
+from collections.abc import Mapping, Sized
 from dataclasses import dataclass
 from enum import Enum
 from io import BufferedReader
@@ -20,6 +20,7 @@ from weaviate.gql.argument_checker import (
     checked_mapping,
     default_checker,
     did_you_mean,
+    from_text,
     json_value,
     string_value,
     wrong_type,
@@ -208,6 +209,9 @@ def hybrid_content(
     **options: Any,
 ) -> dict[str, Any]:
     """Return the content of `hybrid`."""
+    alpha, vector = from_text(alpha), from_text(vector) if isinstance(vector, str) else vector
+    if alpha == 0 and isinstance(vector, Sized) and len(vector) == 0:  # keywords only
+        vector = None
     if isinstance(alpha, (int, float)) and not 0 <= alpha <= 1:
         raise QueryValueError(f"hybrid.alpha is {alpha}: it must be between 0 (keywords) and 1 (vector)")
     content: dict[str, Any] = {

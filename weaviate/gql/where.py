@@ -6,14 +6,22 @@ filters, `{"operator": "And", "operands": [...]}`.
 
 from __future__ import annotations
 
+from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any, cast
 
 from graphql.utilities import value_from_ast_untyped
 
 from weaviate.exceptions import QueryKeyError, QueryValueError
-from weaviate.gql.argument_checker import checked_mapping, default_checker, json_value, wrong_type
+from weaviate.gql.argument_checker import (
+    checked_mapping,
+    default_checker,
+    from_text,
+    json_value,
+    unknown_key,
+    wrong_type,
+)
 from weaviate.gql.document import checked_name, list_node, object_node
-from weaviate.types import is_list_or_tuple
+from weaviate.types import is_list_or_tuple, is_mapping
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -32,6 +40,7 @@ VALUE_KEYS = {f"value{name}{suffix}": f"value{name}" for name in _TYPES for suff
 """The keys for the value of a filter, and the server's key for each."""
 VALUE_KEYS["valueGeoRange"] = "valueGeoRange"
 
+_NOT_TEXTS = frozenset({"valueInt", "valueNumber", "valueBoolean", "valueGeoRange"})
 _KEYS = dict.fromkeys(("path", "operator", "operands", *VALUE_KEYS))
 
 
@@ -97,6 +106,10 @@ def _value(
     if (operator.value == "WithinGeoRange") != (key == "valueGeoRange"):
         raise QueryValueError(f"{path}: {operator.value} does not take {key}, use valueGeoRange with WithinGeoRange")
     server_key = VALUE_KEYS.get(key, key)
+    if server_key in _NOT_TEXTS and type(value) not in {int, float, bool}:
+        value = from_text(value)
+    if server_key == "valueBoolean" and type(value) is int and value in {0, 1}:
+        value = bool(value)
     if key != server_key and not (isinstance(value, (list, tuple)) or hasattr(value, "tolist")):
         raise wrong_type(value, "a list", f"{path}.{key}")
     if _has_escaped_quote(value):
@@ -122,6 +135,23 @@ def plain_where(content: Where | AnyDict | Condition[Any], path: str = "where") 
 def rest_where(content: Where | AnyDict | Condition[Any], path: str = "where") -> dict[str, Any]:
     """Check a filter and return it for the REST API, which has other keys for lists: `valueTextArray`."""
     return _with_array_keys(plain_where(content, path))
+
+
+def refuse_misspelled_keys(content: Any) -> None:
+    """Raise if a key of a filter looks like a known one. Queries leave it out with a warning, and so match more."""
+    known = [key.lower() for key in _KEYS]
+    filters: list[tuple[Any, str]] = [(content, "where")]
+    seen: set[int] = set()
+    while filters:
+        given, path = filters.pop()
+        if not is_mapping(given) or id(given) in seen:
+            continue
+        seen.add(id(given))
+        for key in given:
+            if key not in _KEYS and get_close_matches(str(key).lower(), known, cutoff=0.65):
+                raise unknown_key(key, path, _KEYS)
+        if is_list_or_tuple(operands := given.get("operands")):
+            filters.extend((each, f"{path}.operands[{n}]") for n, each in enumerate(operands))
 
 
 def _with_array_keys(where: dict[str, Any]) -> dict[str, Any]:

@@ -147,4 +147,4 @@ def test_filters_in_the_rest_api(content, body):
 
 def test_wrong_values_are_refused_in_the_rest_api_too():
     with pytest.raises(QueryTypeError, match=r"where\.valueInt must be int"):
-        rest_where({"path": ["n"], "operator": "Equal", "valueInt": "1"})
+        rest_where({"path": ["n"], "operator": "Equal", "valueInt": "one"})

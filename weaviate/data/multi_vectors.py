@@ -1,0 +1,44 @@
+"""Named vectors that came as an array with one row. Only their class knows if that is a vector or a multi-vector.
+
+Trying one form first is no option: servers store an object before its index refuses the vector.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate.arguments import SingleRow
+from weaviate.class_parts import section
+from weaviate.connect import operations
+from weaviate.connect.operations import decode_object, expect
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+
+def multi_vector_names(class_name: str) -> Flow[set[str]]:
+    """Return the names of a class's multi-vectors. Users who may not read the class give theirs as lists of lists."""
+    response = yield operations.schema_objects_get.build(class_name)
+    if response.status_code in {403, 404}:
+        return set()
+    context = f"Get class {class_name}"
+    vectors = section(decode_object(expect(response, context, 200), context), "vectorConfig")
+    indexes = {name: section(vector, "vectorIndexConfig") for name, vector in vectors.items()}
+    return {name for name, index in indexes.items() if section(index, "multivector").get("enabled")}
+
+
+def with_rows(body: JsonObject, names: Collection[str]) -> JsonObject:
+    """Return an object in which the vectors with these names are lists of rows."""
+    vectors: dict[str, list[Any]] = body["vectors"]
+    flat = [name for name in names if vectors.get(name) and not isinstance(vectors[name][0], list)]
+    return {**body, "vectors": vectors | {name: [vectors[name]] for name in flat}}
+
+
+def fit_vectors(body: JsonObject) -> Flow[JsonObject]:
+    """Return an object whose single rows have the form that its class needs. Asks the server only if it has one."""
+    if "vectors" in body and SingleRow in map(type, body["vectors"].values()):
+        return with_rows(body, (yield from multi_vector_names(body["class"])))
+    return body
