@@ -83,7 +83,7 @@ class AsyncClient(AsyncClientMembers["AsyncioTransport", AsyncRestT_co]):
             self._connecting.release()
 
     async def _start(self) -> None:
-        server, connection = self._server, self._connection
+        server, connection = self._server, self._connection.origin
         connection.open(await _open_transport(server, self._config))
         transports = partial(_provider_transports, server)
         steps = startup.start(connection, self._auth, transports, self._startup_period)

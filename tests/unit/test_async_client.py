@@ -2,16 +2,19 @@
 
 import asyncio
 import gc
+import ssl
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from inspect import iscoroutinefunction, isfunction
 from operator import attrgetter
 
+import httpx
 import httpx2
 import pytest
 import trio
 
 import weaviate
+from tests.unit.connect.login_world import WEAVIATE, World
 from tests.unit.connect.loopback import Loopback, respond, silence
 from weaviate.exceptions import WeaviateBaseError
 
@@ -68,6 +71,68 @@ def test_connect_and_close_instead_of_a_with_statement():
         return await client.is_ready()
 
     assert asyncio.run(main())
+
+
+def test_options_that_were_made_before_connect_follow_the_client():
+    world = World()
+    client = weaviate.AsyncClient(
+        WEAVIATE, weaviate.AuthClientCredentials("s", "all"), transport=httpx.MockTransport(world)
+    )
+    patient = client.with_options(retry=False).with_options(timeout=120)
+    other_user = client.with_options(headers={"Authorization": "Bearer mine"})
+
+    async def main():
+        async with client:
+            await patient.get_meta()
+            await other_user.get_meta()
+        return [request.headers["authorization"] for request in world.requests[-2:]]
+
+    assert asyncio.run(main()) == ["Bearer access-1", "Bearer mine"]
+    assert asyncio.run(main()) == ["Bearer access-2", "Bearer mine"]
+    with pytest.raises(WeaviateBaseError, match="not connected"):
+        asyncio.run(patient.get_meta())
+
+
+def test_connecting_through_options_connects_the_client():
+    client = weaviate.AsyncClient(":memory:")
+
+    async def main():
+        async with client.with_options(timeout=120) as patient:
+            await patient.data_object.create({}, "Article")
+        async with client:
+            return await client.schema.exists("Article")
+
+    assert asyncio.run(main())
+
+
+def test_an_import_reads_its_file_in_another_thread(tmp_path):
+    (tmp_path / "a.jsonl").write_text('{"n": 1}\n')
+    threads = []
+
+    def vector(row):
+        threads.append(threading.current_thread())
+        return [1.0]
+
+    async def main():
+        async with weaviate.AsyncClient(":memory:") as client:
+            return await client.batch.import_objects(tmp_path / "a.jsonl", "Article", vector=vector)
+
+    assert asyncio.run(main()).stored == 1
+    assert threads and threading.current_thread() not in threads
+
+
+def test_certificates_are_read_in_another_thread(monkeypatch):
+    threads = []
+
+    def load(**_):
+        threads.append(threading.current_thread())
+        raise OSError
+
+    monkeypatch.setattr(ssl, "create_default_context", load)
+    with Loopback(silence) as server, pytest.raises(ValueError, match="ca.pem"):
+        asyncio.run(weaviate.AsyncClient(server.url.replace("http", "https"), verify="ca.pem").connect())
+
+    assert threads and threading.current_thread() not in threads
 
 
 def test_a_client_that_is_not_connected_says_so():

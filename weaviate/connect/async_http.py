@@ -86,7 +86,7 @@ class AsyncHttpTransport(HttpTranslation):
 
     async def _exchange(self, request: Request, deadline: Deadline, idle: IdleConnections[_Connection]) -> RawResponse:
         head, content = self._encode(request)
-        connection = idle.take(request) or self._open()
+        connection = idle.take(request) or await self._open()
         while True:
             try:
                 connection.exchange.begin(deadline)
@@ -97,9 +97,11 @@ class AsyncHttpTransport(HttpTranslation):
             else:
                 idle.put(connection)
                 return response
-            connection = self._open()
+            connection = await self._open()
 
-    def _open(self) -> _Connection:
+    async def _open(self) -> _Connection:
+        if self._is_secure and not self._network.has_ssl_context:
+            await asyncio.to_thread(self._network.ssl_context)  # reads the files of certificates
         backend = AsyncBackend(Exchange(self._max_response_bytes))
         if self._uses_httptools():
             from weaviate.connect.speedups import AsyncHttptoolsConnection

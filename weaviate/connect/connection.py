@@ -102,6 +102,7 @@ class BaseConnection:
         self.apis = ServerApis(clock)
         self.message_tables = INSTALLED
         self._owns_transport = True
+        self._origin: Self | None = None
         self._has_own_authorization = False
 
     @property
@@ -114,9 +115,14 @@ class BaseConnection:
         self.timeouts = Timeouts.parse(value, self.timeouts.total)
 
     @property
+    def origin(self) -> Self:
+        """The connection to open: this one, or the asyncio connection that `with_options` made it from."""
+        return self._origin or self
+
+    @property
     def server_version(self) -> str:
         """The server's version, "" if it is unknown."""
-        return self._server_version
+        return self.origin._server_version
 
     @server_version.setter
     def server_version(self, value: str) -> None:
@@ -432,17 +438,11 @@ class AsyncConnection(BaseConnection):
         self, *, url: ServerUrl, headers: tuple[tuple[str, str], ...] = (), timeouts: Timeouts, retry: RetryPolicy
     ) -> None:
         super().__init__(_NotConnected(), url=url, headers=headers, timeouts=timeouts, retry=retry)
-        self._origin: AsyncConnection | None = None
 
     def __copy__(self) -> Self:
         fork = object.__new__(type(self))
         vars(fork).update(vars(self), _origin=self.origin)
         return fork
-
-    @property
-    def origin(self) -> AsyncConnection:
-        """The connection that owns the transport: this one, or the one that `with_options` made it from."""
-        return self._origin or self
 
     def request(self, request: Request | Operation[Any]) -> Steps[Response]:
         """Return the steps of `send`. A connection of `with_options` follows its origin, which may connect later."""

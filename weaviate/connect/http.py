@@ -103,9 +103,12 @@ class HttpTranslation:
             return False
         return release_numbers(httptools.__version__) >= _OLDEST_HTTPTOOLS  # another package may have installed it
 
+    @property
+    def _is_secure(self) -> bool:
+        return "https" in {self._url.scheme, self._proxy and self._proxy.scheme}
+
     def _ssl_context(self) -> SSLContext | None:
-        is_secure = "https" in {self._url.scheme, self._proxy and self._proxy.scheme}
-        return self._network.ssl_context() if is_secure else None
+        return self._network.ssl_context() if self._is_secure else None
 
     def _new_connection(self, pool: Any, backend: object) -> Any:
         """Create a connection. Only the pools of httpcore2 know how to create one through a proxy."""

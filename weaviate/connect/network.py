@@ -92,6 +92,11 @@ class Network:
 
         return {scheme: proxy for scheme, proxy in getproxies().items() if scheme in {"http", "https"}}
 
+    @property
+    def has_ssl_context(self) -> bool:
+        """True if `ssl_context` returns without reading files."""
+        return self._context is not None
+
     def ssl_context(self) -> ssl.SSLContext:
         """Return the TLS context, which is created at the first call. `ValueError` if a file can't be loaded."""
         if self._context is None:
