@@ -1,7 +1,7 @@
 """Which way imports may point, read from the source without running it.
 
     weaviate -> generated, through seam modules alone
-    codegen  -> weaviate.version alone
+    codegen  -> weaviate.console and weaviate.version alone
     inside weaviate: foundations <- connect <- resources, gql, classes <- local, embedded <- clients <- entry points
 
 Imports inside functions count. Those for type checkers alone count between packages, but not inside weaviate: an
@@ -143,8 +143,10 @@ def _objection(module: Module, name: str, rooms: set[str]) -> str | None:
             return "a generated package stands on its own"
         return "a generated package does no input or output" if target in INPUT_AND_OUTPUT else None
     if module.package == "weaviate_codegen":
-        if target in GENERATED or (target == "weaviate" and not f"{name}.".startswith("weaviate.version.")):
-            return "codegen uses weaviate.version alone"
+        if target in GENERATED or (
+            target == "weaviate" and not f"{name}.".startswith(("weaviate.console.", "weaviate.version."))
+        ):
+            return "codegen uses weaviate.console and weaviate.version alone"
         return None
     if target in GENERATED and module.path not in SEAMS:
         return "generated packages are reached through a seam module"

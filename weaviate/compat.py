@@ -8,12 +8,13 @@ that require `weaviate-client>=3.26,<4` can be installed, and pip and uv do not 
 
 from __future__ import annotations
 
-import argparse
 import base64
 import hashlib
 import zipfile
 from pathlib import Path
 from typing import TYPE_CHECKING
+
+from weaviate.console import CommandParser, escape_unknown_characters
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -61,7 +62,8 @@ def _digest(text: str) -> str:
 
 def main(arguments: Sequence[str] | None = None) -> None:
     """Write the wheel and print its path."""
-    parser = argparse.ArgumentParser(
+    escape_unknown_characters()
+    parser = CommandParser(
         prog="python -m weaviate.compat",
         description=f"Write a wheel {NAME} {VERSION} without code that requires {' and '.join(REQUIRES)}.",
     )

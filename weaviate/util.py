@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import os
 import re
+import sys
 import uuid as uuid_lib
 from enum import Enum, EnumMeta
 from io import BufferedReader
@@ -118,7 +119,9 @@ def check_batch_result(results: Sequence[Any] | None) -> None:
     for item in results or ():
         result = item if is_object(item) else {}
         if reason := item_error(result):
-            print(f"{result.get('id') or result.get('from') or 'An item'} was not stored: {reason}")  # noqa: T201
+            line = f"{result.get('id') or result.get('from') or 'An item'} was not stored: {reason}"
+            encoding = getattr(sys.stdout, "encoding", None) or "utf-8"  # a code page, if Windows redirects it
+            print(line.encode(encoding, "backslashreplace").decode(encoding))  # noqa: T201
 
 
 def is_weaviate_domain(url: str) -> bool:

@@ -7,8 +7,9 @@ import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from weaviate.console import CommandParser, escape_unknown_characters, write_document
 from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.output import check_package_name, outdated, replace_file, replace_folder
+from weaviate_codegen.output import check_package_name, outdated, read_source, replace_file, replace_folder
 from weaviate_codegen.source import access, add_source_arguments, endpoint, fetch_json, read_json
 
 if TYPE_CHECKING:
@@ -23,7 +24,8 @@ _PROTO = "the folder grpc/proto of Weaviate's source code, or a wheel of weaviat
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run a command. Returns 0 on success, 1 after an error or if `--check` finds a difference."""
-    parser = argparse.ArgumentParser(prog="weaviate-codegen", description="Typed Python code for a Weaviate server.")
+    escape_unknown_characters()
+    parser = CommandParser(prog="weaviate-codegen", description="Typed Python code for a Weaviate server.")
     commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND")
     for name, (purpose, add_arguments, _) in _COMMANDS.items():
         add_arguments(commands.add_parser(name, help=purpose, description=f"{purpose[0].upper()}{purpose[1:]}."))
@@ -228,7 +230,7 @@ def _diff(args: Namespace) -> int:
         text, breaks = compare_with_installed(args.first, access(args))
     else:
         text, breaks = compare_sources(args.first, args.second, access(args))
-    sys.stdout.write(text)
+    write_document(text)
     return 1 if breaks else 0
 
 
@@ -269,7 +271,7 @@ def _write_document(path: Path, content: bytes, *, check: bool) -> list[str]:
     if not check:
         replace_file(path, content)
         return []
-    return [] if path.is_file() and path.read_bytes() == content else [f"differs  {path}"]
+    return [] if path.is_file() and read_source(path) == content else [f"differs  {path}"]
 
 
 def _report(differences: Sequence[str]) -> int:

@@ -49,11 +49,16 @@ class Difference:
 
 
 def read_tree(folder: Path) -> Files:
-    """Read all files of a folder, without Python's caches."""
+    """Read all files of a folder, without Python's caches and the line ends that git and tools write on Windows."""
     if not folder.is_dir():
         return {}
     found = (path for path in sorted(folder.rglob("*")) if path.is_file() and "__pycache__" not in path.parts)
-    return {path.relative_to(folder).as_posix(): path.read_bytes() for path in found}
+    return {path.relative_to(folder).as_posix(): read_source(path) for path in found}
+
+
+def read_source(path: Path) -> bytes:
+    """Read a file with the line ends of Unix."""
+    return path.read_bytes().replace(b"\r\n", b"\n")
 
 
 def compare(folder: Path, files: Mapping[str, bytes]) -> Difference:
@@ -194,7 +199,7 @@ def format_folder(folder: Path) -> None:
         done = subprocess.run(  # noqa: S603 - our own tool on our own folder
             [ruff, *command, "--isolated", "--no-cache", "--quiet", "--target-version", "py311", str(folder)],
             capture_output=True,
-            text=True,
+            encoding="utf-8",
             check=False,
         )
         if done.returncode:

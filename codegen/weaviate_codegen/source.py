@@ -17,6 +17,7 @@ from urllib.request import getproxies
 
 import httpx2
 
+from weaviate.console import unset_variable
 from weaviate_codegen.errors import CodegenError
 
 if TYPE_CHECKING:
@@ -59,7 +60,7 @@ def access(args: argparse.Namespace) -> Access:
     if name is not None:
         key = os.environ.get(name, "").strip()
         if not key:
-            raise CodegenError(f"--api-key-env: the environment variable {name} is not set")
+            raise CodegenError(f"--api-key-env: {unset_variable(name)}")
         headers.append(("Authorization", f"Bearer {key}"))
     for position, text in enumerate(args.header, start=1):
         match = _HEADER.fullmatch(text)

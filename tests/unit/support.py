@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import json
+import sys
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
 import httpx
+import pytest
 
 import weaviate
 from weaviate.config import Retry
@@ -65,6 +67,15 @@ class ScriptedTransport:
 
     def close(self) -> None:
         self.closed += 1
+
+
+def not_on_windows(reason: str) -> pytest.MarkDecorator:
+    return pytest.mark.skipif(sys.platform == "win32", reason=f"Windows: {reason}")
+
+
+forks = not_on_windows("there is no fork")
+sends_signals = not_on_windows("a signal can't be sent to one process or thread")
+runs_embedded_server = not_on_windows("Weaviate has no binary")
 
 
 def answer(status: int = 200, body: Any = None, **headers: str) -> Response:

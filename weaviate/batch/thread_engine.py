@@ -22,6 +22,8 @@ if TYPE_CHECKING:
 IDLE_SECONDS = 10.0
 """A worker thread ends after this time without work."""
 
+_WAKE_SECONDS = 0.25  # on Windows, Ctrl-C does not interrupt the wait for a lock
+
 
 class _Depth(threading.local):
     """The number of deliveries that this thread is inside of. Callbacks may use the batch."""
@@ -135,7 +137,7 @@ class ThreadEngine(Engine):
                     if may_send:
                         items = self._take_next_locked()
                     if not items:
-                        changed.wait(left)
+                        changed.wait(_WAKE_SECONDS if left is None else min(left, _WAKE_SECONDS))
             self._deliver(items, until)
 
     def _deliver(self, items: list[Item], until: float | None = None, *, keep_results: bool = False) -> Result:

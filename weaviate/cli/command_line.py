@@ -15,6 +15,7 @@ from weaviate.cli.connection_options import UsageError, add_connection_options, 
 from weaviate.cli.file_options import add_file_options, file_options
 from weaviate.cli.run_report import RunReport, printable
 from weaviate.cli.schema_changes import add_apply_options, add_diff_options, run_apply, run_diff
+from weaviate.console import CommandParser, escape_unknown_characters, write_document
 from weaviate.exceptions import AuthenticationFailedException, WeaviateBaseError
 
 if TYPE_CHECKING:
@@ -28,18 +29,19 @@ INTERRUPTED = 130
 """The exit status after Ctrl-C, as of shells."""
 
 
-class Parser(argparse.ArgumentParser):
+class Parser(CommandParser):
     """A parser whose errors take one line."""
 
     def error(self, message: str) -> NoReturn:
         """Print the error and exit with status 2."""
-        self.exit(2, f"{self.prog}: {message}. See {self.prog} --help\n")
+        self.exit(2, f"{self.prog}: {self.without_secrets(message)}. See {self.prog} --help\n")
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run a command. Returns 0 if everything was stored, 1 if something failed, 2 if the arguments are wrong."""
     from weaviate.cli.weaviate_cli import is_for_weaviate_cli, run_weaviate_cli
 
+    escape_unknown_characters()
     given = sys.argv[1:] if arguments is None else arguments
     parser = Parser(prog=_program(), description="Import, export and copy the objects of a Weaviate server.")
     commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND")
@@ -263,7 +265,7 @@ def _show_schema(args: Namespace) -> int:
     with connect(args.url, args, must_exist=True) as client:
         schema = client.schema.get(args.class_name)
     if args.json:
-        sys.stdout.write(orjson.dumps(schema, None, orjson.OPT_INDENT_2).decode() + "\n")
+        write_document(orjson.dumps(schema, None, orjson.OPT_INDENT_2).decode() + "\n")
         return 0
     classes: list[JsonObject] = [schema] if args.class_name else schema.get("classes") or []
     sys.stdout.write("\n".join(_shown(definition) for definition in classes))

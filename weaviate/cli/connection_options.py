@@ -7,6 +7,8 @@ import re
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from weaviate.console import unset_variable
+
 if TYPE_CHECKING:
     import argparse
 
@@ -86,5 +88,5 @@ def _header(text: str, option: str) -> tuple[str, str]:
 def _variable(name: str, option: str) -> str:
     value = os.environ.get(name, "").strip()
     if not value:
-        raise UsageError(f"{option}: the environment variable {name} is not set")
+        raise UsageError(f"{option}: {unset_variable(name)}")
     return value

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -44,7 +44,7 @@ class EmbeddedOptions:
     version: str = DEFAULT_VERSION
     port: int = 8079
     hostname: str = "127.0.0.1"
-    additional_env_vars: dict[str, str] | None = None
+    additional_env_vars: dict[str, str] | None = field(default=None, repr=False)  # has the keys of providers
     grpc_port: int = 50060
 
     def __post_init__(self) -> None:

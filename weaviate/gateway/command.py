@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING
 from weaviate.connect.flow import drive
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.network import Network
+from weaviate.console import CommandParser, escape_unknown_characters
 from weaviate.gateway.limits import Limits
 from weaviate.gateway.proxy import Gateway, upstream_url
 from weaviate.local.grpc_server import GrpcServer
@@ -100,7 +101,8 @@ def _positive(text: str) -> int:
 
 
 def _parser() -> argparse.ArgumentParser:
-    parser = argparse.ArgumentParser(
+    escape_unknown_characters()
+    parser = CommandParser(
         prog="python -m weaviate.gateway",
         description=DESCRIPTION,
         epilog=EPILOG,

@@ -7,6 +7,7 @@ import os
 import sys
 from typing import TYPE_CHECKING
 
+from weaviate.console import CommandParser, escape_unknown_characters
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.embedding_model import DEFAULT_MODEL, ModelVectorizer
 from weaviate.local.http_server import wait_for_signal
@@ -52,7 +53,8 @@ def _vectorizer(given: argparse.Namespace) -> HashingVectorizer | ModelVectorize
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run the command and return its exit code."""
-    parser = argparse.ArgumentParser(
+    escape_unknown_characters()
+    parser = CommandParser(
         prog="python -m weaviate.local",
         description=DESCRIPTION,
         epilog=VARIABLES,

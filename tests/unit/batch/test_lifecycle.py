@@ -12,6 +12,7 @@ import pytest
 
 from tests.unit.batch.fault_server import FaultServer, batch_on
 from tests.unit.connect.loopback import Loopback, respond, silence
+from tests.unit.support import forks, sends_signals
 
 ROOT = Path(__file__).parents[3]
 START = """
@@ -61,6 +62,7 @@ def batches(server):
 
 
 @pytest.mark.parametrize(("workers", "dynamic"), [(1, True), (4, False)])
+@sends_signals
 def test_ctrl_c_while_the_server_stalls_returns_soon_and_reports_the_rest(workers, dynamic):
     program = f"""
 try:
@@ -96,6 +98,7 @@ except KeyboardInterrupt:
 """
 
 
+@sends_signals
 def test_ctrl_c_ends_an_asyncio_batch_with_an_account():
     program = """
         try:
@@ -211,6 +214,7 @@ def test_a_batch_can_be_collected_while_its_queue_is_locked(caplog):
 
 
 @pytest.mark.parametrize("workers", [1, 3])
+@forks
 def test_a_forked_child_has_an_empty_batch_that_works(workers):
     program = f"""
 import warnings

@@ -22,6 +22,7 @@ from hypothesis import strategies as st
 import weaviate
 from tests import copied_library, local_mode
 from tests.copied_library import UUIDS
+from tests.unit.support import sends_signals
 from weaviate.connect.transport import Request, Response
 from weaviate.local.server import Server
 
@@ -185,6 +186,7 @@ def test_standard_input_and_output(library: Path) -> None:
     assert done.stdout == rows
 
 
+@sends_signals
 def test_ctrl_c_ends_an_import_with_the_summary(library: Path) -> None:
     """The command has reported a broken line and waits for more input when it is interrupted."""
     command = [sys.executable, "-m", "weaviate", "import", "-", "--class", "Article", "--url", str(library)]
@@ -201,6 +203,7 @@ def test_ctrl_c_ends_an_import_with_the_summary(library: Path) -> None:
     assert len(articles(library)) == 150
 
 
+@sends_signals
 def test_ctrl_c_while_the_server_does_not_answer(tmp_path: Path) -> None:
     server, is_sent, is_over = Server(), threading.Event(), threading.Event()
 

@@ -20,6 +20,7 @@ import pytest
 
 from tests.unit.connect.loopback import Loopback, drip, raw, reset, respond, silence
 from tests.unit.connect.transports import blocking
+from tests.unit.support import sends_signals
 from weaviate.connect import Deadline, Request
 from weaviate.connect.async_http import AsyncHttpTransport
 from weaviate.connect.encoding import ServerUrl
@@ -503,6 +504,7 @@ def test_a_forked_child_has_its_own_connections(serve):
 
 
 @blocking
+@sends_signals
 def test_an_interrupted_exchange_leaves_the_pool_clean(serve):
     def interrupt(exchange):
         exchange.socket.sendall(b"HTTP/1.1 200 X\r\n")

@@ -15,6 +15,7 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 import weaviate
+from tests.unit.support import forks
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateQueryError
 
 NESTED = [
@@ -181,6 +182,7 @@ def test_an_export_continues_after_the_last_batch(client, where):
     assert sorted(found) == (sorted(map(str, RANDOM)) if where is None else third)
 
 
+@forks
 def test_an_export_goes_on_in_a_forked_process(client, monkeypatch):
     fill(client, SEQUENTIAL[:90])
     transport, may_read = type(client._connection._transport), threading.Event()

@@ -13,6 +13,7 @@ from pathlib import Path
 import pytest
 
 import weaviate
+from tests.unit.support import runs_embedded_server
 from weaviate.embedded import EmbeddedDB, EmbeddedOptions, process
 from weaviate.exceptions import WeaviateConnectionError, WeaviateStartUpError
 
@@ -57,6 +58,7 @@ def wait_for_the_end_of(pid):
         time.sleep(0.01)
 
 
+@runs_embedded_server
 def test_a_client_starts_and_stops_the_server(binary, options):
     with weaviate.Client(embedded_options=options) as client:
         assert client._connection.embedded_db.options is options
@@ -70,6 +72,7 @@ def test_a_client_starts_and_stops_the_server(binary, options):
     assert "the server has begun" in Path(options.persistence_data_path, "weaviate-embedded.log").read_text()
 
 
+@runs_embedded_server
 def test_the_server_ends_with_a_client_that_was_not_closed(binary, options):
     client = weaviate.Client(embedded_options=options)
     pid = pid_of(options)
@@ -79,6 +82,7 @@ def test_the_server_ends_with_a_client_that_was_not_closed(binary, options):
     wait_for_the_end_of(pid)
 
 
+@runs_embedded_server
 def test_the_server_ends_although_a_forked_process_goes_on(binary, options):
     client = weaviate.Client(embedded_options=options)
     pid = pid_of(options)
@@ -97,6 +101,7 @@ def test_the_server_ends_although_a_forked_process_goes_on(binary, options):
     assert not is_running(pid)
 
 
+@runs_embedded_server
 def test_invalid_arguments_start_nothing(binary, options, monkeypatch):
     monkeypatch.setenv("WEAVIATE_BINARY", str(binary))
 
@@ -108,6 +113,7 @@ def test_invalid_arguments_start_nothing(binary, options, monkeypatch):
     assert not Path(options.persistence_data_path).exists()
 
 
+@runs_embedded_server
 def test_a_server_that_has_ended_is_started_again(binary, options):
     with weaviate.Client(embedded_options=options) as client:
         first = pid_of(options)
@@ -119,6 +125,7 @@ def test_a_server_that_has_ended_is_started_again(binary, options):
         assert Path(options.persistence_data_path, "weaviate-embedded.log.1").exists()
 
 
+@runs_embedded_server
 def test_a_closed_client_does_not_start_the_server(binary, options):
     client = weaviate.Client(embedded_options=options, additional_config=weaviate.Config(retry=None))
     client.close()
@@ -129,6 +136,7 @@ def test_a_closed_client_does_not_start_the_server(binary, options):
         client.get_meta()
 
 
+@runs_embedded_server
 def test_the_environment_of_the_server(binary, options, monkeypatch):
     monkeypatch.setenv("QUERY_DEFAULTS_LIMIT", "7")
     options.additional_env_vars = {"ENABLE_MODULES": "", "LOG_LEVEL": "debug"}
@@ -154,6 +162,7 @@ def test_the_environment_of_the_server(binary, options, monkeypatch):
     assert int(settings["CLUSTER_DATA_BIND_PORT"]) == int(settings["CLUSTER_GOSSIP_BIND_PORT"]) + 1
 
 
+@runs_embedded_server
 def test_two_servers_with_the_default_grpc_port(binary, options):
     with socket.create_server(("", 0)) as taken:
         options.grpc_port = taken.getsockname()[1]
@@ -163,6 +172,7 @@ def test_two_servers_with_the_default_grpc_port(binary, options):
     assert settings["GRPC_PORT"] not in {"0", str(options.grpc_port)}
 
 
+@runs_embedded_server
 def test_a_server_that_listens_on_the_port_is_used(binary, options):
     with weaviate.Client(embedded_options=options) as first:
         options.port = int(first._connection.url.rpartition(":")[2])
@@ -175,6 +185,7 @@ def test_a_server_that_listens_on_the_port_is_used(binary, options):
         assert first.is_ready()
 
 
+@runs_embedded_server
 def test_a_server_that_ends_at_start(binary, options):
     options.additional_env_vars = {"FAKE": "die"}
 
@@ -185,6 +196,7 @@ def test_a_server_that_ends_at_start(binary, options):
     assert str(caught.value).endswith("weaviate-embedded.log, and ends with:\nthe server has begun\n")
 
 
+@runs_embedded_server
 def test_a_server_that_does_not_become_ready(options, tmp_path, monkeypatch):
     silent = tmp_path / "silent"
     silent.write_text("#!/bin/sh\nexec sleep 60\n")
@@ -199,6 +211,7 @@ def test_a_server_that_does_not_become_ready(options, tmp_path, monkeypatch):
     assert database.process.poll() is not None
 
 
+@runs_embedded_server
 def test_a_start_is_repeated_if_a_port_is_in_use(binary, options):
     options.additional_env_vars = {"FAKE": "taken"}
 
@@ -206,6 +219,7 @@ def test_a_start_is_repeated_if_a_port_is_in_use(binary, options):
         assert client.is_ready()
 
 
+@runs_embedded_server
 def test_a_server_that_ignores_sigterm_is_killed(binary, options, monkeypatch, tmp_path):
     quick = tmp_path / "process.py"
     quick.write_text(Path(process.__file__).read_text().replace("SECONDS_TO_STOP = 10.0", "SECONDS_TO_STOP = 0.1"))
@@ -237,6 +251,7 @@ def program(options, then):
 @pytest.mark.parametrize(
     "then", ["", "sys.exit(3)", "raise KeyboardInterrupt", "os.kill(os.getpid(), signal.SIGKILL)", "os._exit(0)"]
 )
+@runs_embedded_server
 def test_the_server_ends_with_the_process(then, binary, options):
     process = program(options, f"sys.stderr.close(); {then}")
     process.communicate(timeout=60)
@@ -245,6 +260,7 @@ def test_the_server_ends_with_the_process(then, binary, options):
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs PR_SET_PDEATHSIG")
+@runs_embedded_server
 def test_the_server_ends_with_its_parent_process(binary, options):
     database = EmbeddedDB(options)
     database.start()
@@ -256,6 +272,7 @@ def test_the_server_ends_with_its_parent_process(binary, options):
     database.stop()
 
 
+@runs_embedded_server
 def test_a_forked_child_does_not_stop_the_server(binary, options):
     with weaviate.Client(embedded_options=options) as client:
         pid = os.fork()
@@ -268,6 +285,7 @@ def test_a_forked_child_does_not_stop_the_server(binary, options):
         assert is_running(pid_of(options))
 
 
+@runs_embedded_server
 def test_a_pickled_client_uses_the_server_but_does_not_stop_it(binary, options):
     import pickle
 
@@ -305,6 +323,7 @@ def test_a_missing_binary(options, monkeypatch, tmp_path):
         EmbeddedDB(options).start()
 
 
+@runs_embedded_server
 def test_a_folder_that_cannot_be_created(binary, options):
     options.persistence_data_path = "/dev/null/data"
 
@@ -320,6 +339,7 @@ def test_a_platform_without_a_server(options, monkeypatch):
         EmbeddedDB(options).start()
 
 
+@runs_embedded_server
 def test_the_steps_of_a_start_can_be_called_as_in_v3(binary, options):
     database = EmbeddedDB(options)
 

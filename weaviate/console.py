@@ -1,0 +1,61 @@
+"""What all commands have in common: output in any encoding, and errors that show no key."""
+
+from __future__ import annotations
+
+import argparse
+import re
+import sys
+from itertools import pairwise
+from typing import TYPE_CHECKING, Any, NoReturn
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+_SECRET_OPTION = re.compile(r"-[\w-]*(api|key|token|secret|password|header)[\w-]*", re.IGNORECASE)
+_VARIABLE_NAME = re.compile(r"[A-Z]{1,12}\d?(_[A-Z]{0,12}\d?)*")
+
+
+class CommandParser(argparse.ArgumentParser):
+    """A parser whose errors don't repeat the value of an option such as `--api-key`, which ends up in logs."""
+
+    _given: Sequence[str] = ()
+
+    def parse_known_args(self, args: Iterable[str] | None = None, namespace: Any = None) -> Any:
+        """Parse the arguments, and keep them for `without_secrets`."""
+        self._given = sys.argv[1:] if args is None else list(args)
+        return super().parse_known_args(self._given, namespace)
+
+    def error(self, message: str) -> NoReturn:
+        """Print the usage and the error, and exit with status 2."""
+        super().error(self.without_secrets(message))
+
+    def without_secrets(self, message: str) -> str:
+        """Return a message with stars in place of the arguments that may be keys."""
+        for option, value in [*pairwise(self._given), *(word.partition("=")[::2] for word in self._given)]:
+            if value and not value.startswith("--") and _SECRET_OPTION.fullmatch(option):
+                message = re.sub(rf"(?<![\w-]){re.escape(value)}(?![\w-])", "***", message)
+        return message
+
+
+def unset_variable(name: str) -> str:
+    """Return the error for an environment variable without a value. A key that was given as its name is not shown."""
+    if _VARIABLE_NAME.fullmatch(name):
+        return f"the environment variable {name} is not set"
+    return "the environment variable is not set: give its name, such as WEAVIATE_API_KEY, and not the key itself"
+
+
+def escape_unknown_characters() -> None:
+    """Let stdout write escapes for what its encoding lacks. On Windows, redirected output has a code page."""
+    if getattr(sys.stdout, "errors", None) in {"strict", "surrogateescape"}:
+        _reconfigure(errors="backslashreplace")
+
+
+def write_document(text: str) -> None:
+    """Write JSON or another document to stdout, as UTF-8 on every system."""
+    _reconfigure(encoding="utf-8", errors="backslashreplace", newline="\n")
+    sys.stdout.write(text)
+
+
+def _reconfigure(**settings: str) -> None:
+    if reconfigure := getattr(sys.stdout, "reconfigure", None):  # the streams of notebooks have none
+        reconfigure(**settings)
