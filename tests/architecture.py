@@ -45,6 +45,8 @@ LAYERS = (
         "schema",
         "data",
         "batch",
+        "alias",
+        "rbac",
         "backup",
         "cluster",
         "classification",

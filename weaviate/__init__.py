@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from weaviate import exceptions as exceptions
     from weaviate import gql as gql
     from weaviate import local as local
+    from weaviate import rbac as rbac
     from weaviate import schema as schema
     from weaviate import types as types
     from weaviate import util as util
@@ -94,7 +95,7 @@ _MODULES = {
     "gql.get": ("AdditionalProperties", "LinkTo"),
     "schema": ("Tenant", "TenantActivityStatus"),
     **dict.fromkeys(("backup", "classification", "cluster", "connect", "contextionary"), ()),
-    **dict.fromkeys(("local", "types", "util", "warnings"), ()),
+    **dict.fromkeys(("local", "rbac", "types", "util", "warnings"), ()),
 }
 """The modules that `import weaviate` makes available, with their names in `__all__`.
 

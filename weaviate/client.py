@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from typing_extensions import TypeVar
 
     from weaviate import responses
+    from weaviate.alias import Aliases
     from weaviate.auth import AuthCredentials
     from weaviate.backup.backup import Backup
     from weaviate.batch.crud_batch import Batch
@@ -51,6 +52,8 @@ if TYPE_CHECKING:
     from weaviate.gql.bridge import GraphQLBridge
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.query import Query
+    from weaviate.rbac.roles import Roles
+    from weaviate.rbac.users import Users
     from weaviate.schema.crud_schema import Schema
     from weaviate.types import AnyDict, JsonObject, TimeoutConfig
 
@@ -255,6 +258,27 @@ class Client(BaseClient[Connection, "BlockingTransport", RestT_co, GeneratedApi[
         from weaviate.backup.backup import Backup
 
         return Backup(self._connection)
+
+    @resource
+    def alias(self) -> Aliases:
+        """Create, switch and delete second names of classes."""
+        from weaviate.alias import Aliases
+
+        return Aliases(self._connection)
+
+    @resource
+    def roles(self) -> Roles:
+        """Create roles, and change their permissions."""
+        from weaviate.rbac.roles import Roles
+
+        return Roles(self._connection)
+
+    @resource
+    def users(self) -> Users:
+        """Create users, rotate their API keys, and assign roles to users and OIDC groups."""
+        from weaviate.rbac.users import Users
+
+        return Users(self._connection)
 
     @resource
     def cluster(self) -> Cluster:

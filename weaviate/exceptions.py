@@ -14,6 +14,7 @@ WeaviateBaseError
 │   └── GraphQLRequiredError                               the GraphQL API is off, and a clause needs it
 ├── WeaviateGraphQLError                                   the server answered a query with errors
 ├── BatchError                                             objects or references of a batch were not stored
+├── ServerTooOldError                  (ValueError)        a call needs a newer server, and was not sent
 ├── ObjectAlreadyExistsException
 ├── AuthenticationFailedException
 ├── MissingScopeException
@@ -241,6 +242,10 @@ class BatchError(WeaviateBaseError):
         self.failed = failed
         first = f", first: {failed[0].reason}" if failed else ""
         super().__init__(f"{len(failed)} item(s) of the batch failed{first}")
+
+
+class ServerTooOldError(WeaviateBaseError, ValueError):
+    """A call or an option needs a newer server. The message names the version."""
 
 
 class ObjectAlreadyExistsException(WeaviateBaseError):

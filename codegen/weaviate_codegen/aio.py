@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from pathlib import Path
 
 MODULES = {
+    "alias": ["alias.py"],
     "backup": ["backup/backup.py"],
     "batch": ["batch/crud_batch.py"],
     "builder": ["gql/builder.py"],
@@ -29,6 +30,7 @@ MODULES = {
     "contextionary": ["contextionary/crud_contextionary.py"],
     "data": ["data/references/crud_references.py", "data/crud_data.py"],
     "query": ["gql/get.py", "gql/aggregate.py", "gql/multi_get.py", "gql/query.py"],
+    "rbac": ["rbac/roles.py", "rbac/users.py"],
     "schema": ["schema/properties/crud_properties.py", "schema/crud_schema.py"],
     "typed_queries": ["classes/queries.py"],
 }
@@ -43,6 +45,7 @@ _WAITING = {
     ),
     "import_objects",
     "json_object",
+    "update_objects",
 }
 """Functions that become coroutines."""
 
@@ -58,6 +61,7 @@ _NAMES = {
     "ThreadEngine": "TaskEngine",
     "import_objects": "import_objects_async",
     "json_object": "json_object_async",
+    "update_objects": "update_objects_async",
 }
 _SETTINGS = {"configure"}
 """Methods that stay functions, for `async with client.batch.configure(...)`. Statements that wait are left out."""

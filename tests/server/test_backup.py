@@ -4,7 +4,8 @@ from uuid import uuid4
 
 import pytest
 
-from weaviate.exceptions import BackupFailedException, UnexpectedStatusCodeException
+from tests import local_mode
+from weaviate.exceptions import BackupFailedException, ServerTooOldError, UnexpectedStatusCodeException
 
 
 @pytest.fixture(autouse=True)
@@ -68,3 +69,35 @@ def test_what_the_server_refuses(client, backup_id):
     with pytest.raises(UnexpectedStatusCodeException) as caught:
         client.backup.create(backup_id, "s3")
     assert caught.value.status_code == 422
+
+
+@pytest.mark.since("1.30")
+def test_a_complete_backup_is_listed_and_can_not_be_canceled(client, article, backup_id):
+    client.backup.create(backup_id, "filesystem", article, None, True, compression="BestSpeed", cpu_percentage=30)
+
+    (found,) = [each for each in client.backup.get_all("filesystem") if each.backup_id == backup_id.lower()]
+
+    assert (found.status, found.classes, found.base_backup_id) == ("SUCCESS", (article,), None)
+    with pytest.raises(UnexpectedStatusCodeException, match="Cancel backup"):
+        client.backup.cancel(backup_id, "filesystem")
+
+
+@pytest.mark.since("1.30")
+@pytest.mark.not_for(*local_mode.BACK_ENDS, reason="it has one location")
+def test_a_backup_in_another_location_is_restored_from_there(client, article, backup_id, tmp_path):
+    client.backup.create(backup_id, "filesystem", article, wait_for_completion=True, path=str(tmp_path))
+    client.schema.delete_class(article)
+
+    client.backup.restore(backup_id, "filesystem", wait_for_completion=True, path=str(tmp_path))
+
+    assert (tmp_path / backup_id.lower()).is_dir()
+    assert client.backup.get_create_status(backup_id, "filesystem", path=str(tmp_path))["status"] == "SUCCESS"
+    assert client.schema.exists(article)
+
+
+@pytest.mark.only("1.24")
+def test_an_option_that_an_old_server_would_ignore_is_refused(client, backup_id):
+    with pytest.raises(ServerTooOldError, match=r"restore_users needs Weaviate 1\.30\.10"):
+        client.backup.restore(backup_id, "filesystem", restore_users=True)
+    with pytest.raises(ServerTooOldError, match=r"get_all needs Weaviate 1\.30"):
+        client.backup.get_all("filesystem")

@@ -78,3 +78,15 @@ def test_a_tenant_is_needed(client, shared):
     with pytest.raises(UnexpectedStatusCodeException) as caught:
         list(client.data_object.iterate(shared, tenant="unknown"))
     assert caught.value.status_code == 422
+
+
+def test_one_tenant_is_found_by_its_name(client, shared):
+    client.schema.add_class_tenants(shared, [Tenant("ada"), Tenant("bob", COLD)])
+
+    assert client.schema.get_class_tenant(shared, "bob") == Tenant("bob", COLD)
+    assert [client.schema.tenant_exists(shared, name) for name in ("ada", Tenant("bob"), "Ada")] == [True, True, False]
+
+
+def test_one_tenant_of_a_class_without_tenants_is_an_error(client, make_class):
+    with pytest.raises(UnexpectedStatusCodeException):
+        client.schema.tenant_exists(make_class(), "ada")

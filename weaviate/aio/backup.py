@@ -6,12 +6,14 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, cast
+from typing import TYPE_CHECKING, Unpack, cast
 
 from weaviate.arguments import check_type
-from weaviate.backup.backup import _check_place, _chosen_classes, _chosen_users, _run, _status
+from weaviate.backup.backup import BackupInfo, _check_place, _chosen_classes, _chosen_users, _info, _run, _status
+from weaviate.backup.backup_options import BackupLocation, BackupOptions, RestoreOptions, location_of, options_body
 from weaviate.backup.stored_names import names_in_backup, names_on_server, send_with_stored_names
 from weaviate.connect import operations
+from weaviate.connect.operations import require_server, typed_result
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -40,32 +42,34 @@ class AsyncBackup:
         wait_for_completion: bool = False,
         *,
         include_users: Sequence[str] | str | None = None,
+        **options: Unpack[BackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
         `include_users` are names of users, with the wildcards * and ?. `wait_for_completion` returns when the backup is
-        complete, and raises `BackupFailedException` if it fails.
+        complete, and raises `BackupFailedException` if it fails. See `BackupOptions` for the others.
         """
         name, storage = _check_place(backup_id, backend)
         body = {"id": name, **_chosen_classes(include_classes, exclude_classes)}
+        body |= options_body(options, BackupOptions, self._connection.server_version)
         if include_users is not None:
             body["includeUsers"] = _chosen_users(include_users, self._connection.server_version)
         start = send_with_stored_names(partial(operations.backups_create.build, storage), body, names_on_server)
-        status = operations.backups_create_status.build(storage, name)
+        status = operations.backups_create_status.build(storage, name, **location_of(options))
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
         return cast(
             "responses.BackupCreateResponse",
             await self._connection.run(_run(start, status, f"backup {name}", wait=wait)),
         )
 
-    async def get_create_status(self, backup_id: str, backend: str) -> responses.BackupCreateStatusResponse:
+    async def get_create_status(
+        self, backup_id: str, backend: str, **location: Unpack[BackupLocation]
+    ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
         name, storage = _check_place(backup_id, backend)
+        status = operations.backups_create_status.build(storage, name, **self._checked(location))
         return cast(
-            "responses.BackupCreateStatusResponse",
-            await self._connection.run(
-                _status(operations.backups_create_status.build(storage, name), f"backup {name}")
-            ),
+            "responses.BackupCreateStatusResponse", await self._connection.run(_status(status, f"backup {name}"))
         )
 
     async def restore(
@@ -75,27 +79,58 @@ class AsyncBackup:
         include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None,
         wait_for_completion: bool = False,
+        **options: Unpack[RestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
         `wait_for_completion` returns when the classes are restored, and raises `BackupFailedException` if that fails.
+        Users and roles are only restored on request: see `RestoreOptions`.
         """
         name, storage = _check_place(backup_id, backend)
         body: JsonObject = {"config": {}, **_chosen_classes(include_classes, exclude_classes)}
+        body |= options_body(options, RestoreOptions, self._connection.server_version)
         build = partial(operations.backups_restore.build, storage, name)
         start = send_with_stored_names(build, body, partial(names_in_backup, storage, name))
-        status = operations.backups_restore_status.build(storage, name)
+        status = operations.backups_restore_status.build(storage, name, **location_of(options))
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
         return cast(
             "responses.BackupRestoreResponse",
             await self._connection.run(_run(start, status, f"restore of backup {name}", wait=wait)),
         )
 
-    async def get_restore_status(self, backup_id: str, backend: str) -> responses.BackupRestoreStatusResponse:
+    async def get_restore_status(
+        self, backup_id: str, backend: str, **location: Unpack[BackupLocation]
+    ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
         name, storage = _check_place(backup_id, backend)
-        status = operations.backups_restore_status.build(storage, name)
+        status = operations.backups_restore_status.build(storage, name, **self._checked(location))
         return cast(
             "responses.BackupRestoreStatusResponse",
             await self._connection.run(_status(status, f"restore of backup {name}")),
         )
+
+    async def get_all(self, backend: str) -> list[BackupInfo]:
+        """List the backups in a storage, also running and failed ones, the oldest first (server 1.30 and later)."""
+        _, storage = _check_place("", backend)
+        require_server("1.30", "backup.get_all", self._connection.server_version)
+        found = await self._connection.run(typed_result(operations.backups_list.build(storage), "List backups"))
+        backups = [_info(each.to_dict()) for each in found]
+        return sorted(backups, key=lambda each: (each.started_at.timestamp() if each.started_at else 0, each.backup_id))
+
+    async def cancel(self, backup_id: str, backend: str, **location: Unpack[BackupLocation]) -> None:
+        """Stop a backup that is running. The server refuses it for one that is complete."""
+        name, storage = _check_place(backup_id, backend)
+        require_server("1.24.25", "backup.cancel", self._connection.server_version)
+        operation = operations.backups_cancel.build(storage, name, **self._checked(location))
+        await self._connection.run(typed_result(operation, f"Cancel backup {name}"))
+
+    async def cancel_restore(self, backup_id: str, backend: str, **location: Unpack[BackupLocation]) -> None:
+        """Stop a restore that is running (server 1.36 and later)."""
+        name, storage = _check_place(backup_id, backend)
+        require_server("1.36", "backup.cancel_restore", self._connection.server_version)
+        operation = operations.backups_restore_cancel.build(storage, name, **self._checked(location))
+        await self._connection.run(typed_result(operation, f"Cancel restore of backup {name}"))
+
+    def _checked(self, location: BackupLocation) -> BackupLocation:
+        options_body(location, BackupLocation, self._connection.server_version)
+        return location

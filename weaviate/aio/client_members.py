@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from weaviate import responses
+    from weaviate.aio.alias import AsyncAliases
     from weaviate.aio.backup import AsyncBackup
     from weaviate.aio.batch import AsyncBatch
     from weaviate.aio.classification import AsyncClassification
@@ -26,6 +27,7 @@ if TYPE_CHECKING:
     from weaviate.aio.contextionary import AsyncContextionary
     from weaviate.aio.data import AsyncDataObject
     from weaviate.aio.query import AsyncQuery
+    from weaviate.aio.rbac import AsyncRoles, AsyncUsers
     from weaviate.aio.schema import AsyncSchema
     from weaviate.gql.bridge import AsyncGraphQLBridge
     from weaviate.types import JsonObject
@@ -61,6 +63,27 @@ class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, RestT_co, Async
         from weaviate.aio.backup import AsyncBackup
 
         return AsyncBackup(self._connection)
+
+    @resource
+    def alias(self) -> AsyncAliases:
+        """Create, switch and delete second names of classes."""
+        from weaviate.aio.alias import AsyncAliases
+
+        return AsyncAliases(self._connection)
+
+    @resource
+    def roles(self) -> AsyncRoles:
+        """Create roles, and change their permissions."""
+        from weaviate.aio.rbac import AsyncRoles
+
+        return AsyncRoles(self._connection)
+
+    @resource
+    def users(self) -> AsyncUsers:
+        """Create users, rotate their API keys, and assign roles to users and OIDC groups."""
+        from weaviate.aio.rbac import AsyncUsers
+
+        return AsyncUsers(self._connection)
 
     @resource
     def cluster(self) -> AsyncCluster:

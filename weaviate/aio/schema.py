@@ -23,6 +23,7 @@ from weaviate.schema.crud_schema import (
     _exists,
     _get,
     _get_shards,
+    _get_tenant,
     _get_tenants,
     _listed,
     _replace,
@@ -253,6 +254,15 @@ class AsyncSchema:
     async def get_class_tenants(self, class_name: ClassName) -> list[Tenant]:
         """Return the tenants of a class."""
         return await self._connection.run(_get_tenants(class_name_of(class_name)))
+
+    async def get_class_tenant(self, class_name: ClassName, tenant: Tenant | str) -> Tenant | None:
+        """Return one tenant of a class, or None if the class has no such tenant."""
+        name = tenant.name if isinstance(tenant, Tenant) else check_type(tenant, str, "tenant")
+        return await self._connection.run(_get_tenant(class_name_of(class_name), name, self._connection.server_version))
+
+    async def tenant_exists(self, class_name: ClassName, tenant: Tenant | str) -> bool:
+        """Return True if a class has this tenant, whatever its activity status."""
+        return await self.get_class_tenant(class_name, tenant) is not None
 
     async def update_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant]) -> None:
         """Set the activity status of tenants."""

@@ -1,5 +1,5 @@
 """Backups: create, restore, and watch their progress."""
 
-from weaviate.backup.backup import Backup
+from weaviate.backup.backup import Backup, BackupInfo
 
-__all__ = ["Backup"]
+__all__ = ["Backup", "BackupInfo"]

@@ -2,19 +2,29 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any, Unpack, cast
 
-from weaviate.arguments import check_type, class_name_of, is_at_least
+from weaviate.arguments import check_type, class_name_of
+from weaviate.backup.backup_options import BackupLocation, BackupOptions, RestoreOptions, location_of, options_body
 from weaviate.backup.stored_names import names_in_backup, names_on_server, send_with_stored_names
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
-from weaviate.connect.operations import decode, decode_object, expect
+from weaviate.connect.operations import (
+    decode,
+    decode_object,
+    expect,
+    moment_of,
+    require_server,
+    typed_result,
+)
 from weaviate.exceptions import BackupFailedException, EmptyResponseException
 from weaviate.types import is_list_or_tuple
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
+    from datetime import datetime
 
     from weaviate import responses
     from weaviate.connect.connection import Connection
@@ -25,6 +35,19 @@ if TYPE_CHECKING:
 
 STORAGE_NAMES = ("filesystem", "s3", "gcs", "azure")
 POLL_SECONDS = 1.0
+
+
+@dataclass(frozen=True, slots=True)
+class BackupInfo:
+    """A backup in a storage. `status` is "SUCCESS" if it is complete. What a server does not tell is None."""
+
+    backup_id: str
+    status: str
+    classes: tuple[str, ...]
+    started_at: datetime | None
+    completed_at: datetime | None
+    size_gib: float | None
+    base_backup_id: str | None
 
 
 class Backup:
@@ -46,30 +69,32 @@ class Backup:
         wait_for_completion: bool = False,
         *,
         include_users: Sequence[str] | str | None = None,
+        **options: Unpack[BackupOptions],
     ) -> responses.BackupCreateResponse:
         """Start a backup and return its status. By default it has all classes and all database users.
 
         `include_users` are names of users, with the wildcards * and ?. `wait_for_completion` returns when the backup is
-        complete, and raises `BackupFailedException` if it fails.
+        complete, and raises `BackupFailedException` if it fails. See `BackupOptions` for the others.
         """
         name, storage = _check_place(backup_id, backend)
         body = {"id": name, **_chosen_classes(include_classes, exclude_classes)}
+        body |= options_body(options, BackupOptions, self._connection.server_version)
         if include_users is not None:
             body["includeUsers"] = _chosen_users(include_users, self._connection.server_version)
         start = send_with_stored_names(partial(operations.backups_create.build, storage), body, names_on_server)
-        status = operations.backups_create_status.build(storage, name)
+        status = operations.backups_create_status.build(storage, name, **location_of(options))
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
         return cast(
             "responses.BackupCreateResponse", self._connection.run(_run(start, status, f"backup {name}", wait=wait))
         )
 
-    def get_create_status(self, backup_id: str, backend: str) -> responses.BackupCreateStatusResponse:
+    def get_create_status(
+        self, backup_id: str, backend: str, **location: Unpack[BackupLocation]
+    ) -> responses.BackupCreateStatusResponse:
         """Return the status of a backup."""
         name, storage = _check_place(backup_id, backend)
-        return cast(
-            "responses.BackupCreateStatusResponse",
-            self._connection.run(_status(operations.backups_create_status.build(storage, name), f"backup {name}")),
-        )
+        status = operations.backups_create_status.build(storage, name, **self._checked(location))
+        return cast("responses.BackupCreateStatusResponse", self._connection.run(_status(status, f"backup {name}")))
 
     def restore(
         self,
@@ -78,29 +103,72 @@ class Backup:
         include_classes: Sequence[ClassName] | ClassName | None = None,
         exclude_classes: Sequence[ClassName] | ClassName | None = None,
         wait_for_completion: bool = False,
+        **options: Unpack[RestoreOptions],
     ) -> responses.BackupRestoreResponse:
         """Start to restore a backup and return the status. The restored classes must not exist.
 
         `wait_for_completion` returns when the classes are restored, and raises `BackupFailedException` if that fails.
+        Users and roles are only restored on request: see `RestoreOptions`.
         """
         name, storage = _check_place(backup_id, backend)
         body: JsonObject = {"config": {}, **_chosen_classes(include_classes, exclude_classes)}
+        body |= options_body(options, RestoreOptions, self._connection.server_version)
         build = partial(operations.backups_restore.build, storage, name)
         start = send_with_stored_names(build, body, partial(names_in_backup, storage, name))
-        status = operations.backups_restore_status.build(storage, name)
+        status = operations.backups_restore_status.build(storage, name, **location_of(options))
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
         return cast(
             "responses.BackupRestoreResponse",
             self._connection.run(_run(start, status, f"restore of backup {name}", wait=wait)),
         )
 
-    def get_restore_status(self, backup_id: str, backend: str) -> responses.BackupRestoreStatusResponse:
+    def get_restore_status(
+        self, backup_id: str, backend: str, **location: Unpack[BackupLocation]
+    ) -> responses.BackupRestoreStatusResponse:
         """Return the status of a restore."""
         name, storage = _check_place(backup_id, backend)
-        status = operations.backups_restore_status.build(storage, name)
+        status = operations.backups_restore_status.build(storage, name, **self._checked(location))
         return cast(
             "responses.BackupRestoreStatusResponse", self._connection.run(_status(status, f"restore of backup {name}"))
         )
+
+    def get_all(self, backend: str) -> list[BackupInfo]:
+        """List the backups in a storage, also running and failed ones, the oldest first (server 1.30 and later)."""
+        _, storage = _check_place("", backend)
+        require_server("1.30", "backup.get_all", self._connection.server_version)
+        found = self._connection.run(typed_result(operations.backups_list.build(storage), "List backups"))
+        backups = [_info(each.to_dict()) for each in found]
+        return sorted(backups, key=lambda each: (each.started_at.timestamp() if each.started_at else 0, each.backup_id))
+
+    def cancel(self, backup_id: str, backend: str, **location: Unpack[BackupLocation]) -> None:
+        """Stop a backup that is running. The server refuses it for one that is complete."""
+        name, storage = _check_place(backup_id, backend)
+        require_server("1.24.25", "backup.cancel", self._connection.server_version)
+        operation = operations.backups_cancel.build(storage, name, **self._checked(location))
+        self._connection.run(typed_result(operation, f"Cancel backup {name}"))
+
+    def cancel_restore(self, backup_id: str, backend: str, **location: Unpack[BackupLocation]) -> None:
+        """Stop a restore that is running (server 1.36 and later)."""
+        name, storage = _check_place(backup_id, backend)
+        require_server("1.36", "backup.cancel_restore", self._connection.server_version)
+        operation = operations.backups_restore_cancel.build(storage, name, **self._checked(location))
+        self._connection.run(typed_result(operation, f"Cancel restore of backup {name}"))
+
+    def _checked(self, location: BackupLocation) -> BackupLocation:
+        options_body(location, BackupLocation, self._connection.server_version)
+        return location
+
+
+def _info(body: JsonObject) -> BackupInfo:
+    return BackupInfo(
+        backup_id=body.get("id", ""),
+        status=body.get("status", ""),
+        classes=tuple(sorted(body.get("classes", ()))),
+        started_at=moment_of(body.get("startedAt")),
+        completed_at=moment_of(body.get("completedAt")),
+        size_gib=body.get("size"),
+        base_backup_id=body.get("incremental_base_backup_id"),
+    )
 
 
 def _run(start: Flow[Response], status: Operation[Any], name: str, *, wait: bool) -> Flow[JsonObject]:
@@ -151,8 +219,7 @@ def _chosen_users(users: Sequence[str] | str, server_version: str) -> list[str]:
     names = [check_type(user, str, "include_users") for user in ([users] if isinstance(users, str) else users)]
     if not names:
         raise ValueError("include_users is empty: name at least one user, or leave it out to save all")
-    if not is_at_least(server_version, (1, 39)):
-        raise ValueError(f"include_users needs Weaviate 1.39 or newer, the server is {server_version}")
+    require_server("1.39", "include_users", server_version)
     return names
 
 

@@ -6,11 +6,18 @@ Other modules import generated operations from here.
 from __future__ import annotations
 
 from dataclasses import replace
+from datetime import datetime
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from weaviate.arguments import release_numbers
 from weaviate.connect.encoding import encode_json
-from weaviate.exceptions import ResponseCannotBeDecodedException, UnauthorizedException, UnexpectedStatusCodeException
+from weaviate.exceptions import (
+    ResponseCannotBeDecodedException,
+    ServerTooOldError,
+    UnauthorizedException,
+    UnexpectedStatusCodeException,
+)
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -61,10 +68,34 @@ class AsyncRestTransport:
         return await self._connection.run(typed_result(operation))
 
 
-def typed_result(operation: Operation[T]) -> Flow[T]:
-    """Send an operation of the generated API, and parse its response."""
-    context = f"{operation.method} {operation.path}"
-    response = expect((yield operation), context, *operation.success)
+def typed_result(operation: Operation[T], context: str = "") -> Flow[T]:
+    """Send an operation of the generated API, and parse its response. Errors start with `context`."""
+    return _parsed(operation, (yield operation), context or f"{operation.method} {operation.path}")
+
+
+def typed_or_none(operation: Operation[T], context: str) -> Flow[T | None]:
+    """`typed_result`, but None if the server does not have what the operation names."""
+    response = yield operation
+    return None if is_not_found(response) else _parsed(operation, response, context)
+
+
+def is_not_found(response: Response) -> bool:
+    """Return True for status 404, unless it is about the endpoint or is the page of a proxy."""
+    if response.status_code != 404:
+        return False
+    return not response.content.strip() or (
+        "error" in (object_or_none(response) or {}) and "path /v1/" not in response.text
+    )
+
+
+def require_server(minimum: str, feature: str, version: str) -> None:
+    """Raise `ServerTooOldError` if a server's version is below `minimum`. An unknown version counts as new."""
+    if () < release_numbers(version) < release_numbers(minimum):
+        raise ServerTooOldError(f"{feature} needs Weaviate {minimum} or newer, the server is {version}")
+
+
+def _parsed(operation: Operation[T], response: Response, context: str) -> T:
+    expect(response, context, *operation.success)
     try:
         value = response.json() if response.content.strip() else None
         return operation.parse(response.status_code, value)
@@ -182,3 +213,8 @@ def decode_list(response: Response, context: str) -> list[Any]:
     if is_list(value):
         return value
     raise ResponseCannotBeDecodedException(context, response)
+
+
+def moment_of(text: str | None) -> datetime | None:
+    """Return a time of a response, or None for a missing one, which Go writes as the year 1."""
+    return datetime.fromisoformat(text) if text and not text.startswith("0001-") else None

@@ -8,11 +8,11 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, cast, overload
 
 from weaviate.alias_mark import marked_alias, with_mark
-from weaviate.arguments import check_type, class_name_of, release_numbers
+from weaviate.arguments import check_type, class_name_of, is_at_least, release_numbers
 from weaviate.connect import operations
 from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, resolve, send_to_class, with_aliases
 from weaviate.connect.json_source import json_object
-from weaviate.connect.operations import decode_list, decode_object, expect
+from weaviate.connect.operations import decode_list, decode_object, expect, is_not_found
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.schema.definitions import (
     checked_class,
@@ -284,6 +284,15 @@ class Schema:
         """Return the tenants of a class."""
         return self._connection.run(_get_tenants(class_name_of(class_name)))
 
+    def get_class_tenant(self, class_name: ClassName, tenant: Tenant | str) -> Tenant | None:
+        """Return one tenant of a class, or None if the class has no such tenant."""
+        name = tenant.name if isinstance(tenant, Tenant) else check_type(tenant, str, "tenant")
+        return self._connection.run(_get_tenant(class_name_of(class_name), name, self._connection.server_version))
+
+    def tenant_exists(self, class_name: ClassName, tenant: Tenant | str) -> bool:
+        """Return True if a class has this tenant, whatever its activity status."""
+        return self.get_class_tenant(class_name, tenant) is not None
+
     def update_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant]) -> None:
         """Set the activity status of tenants."""
         self._connection.run(_update_tenants(class_name_of(class_name), _tenant_bodies(tenants)))
@@ -416,7 +425,21 @@ def _delete_tenants(class_name: str, names: list[str]) -> Flow[None]:
 def _get_tenants(class_name: str) -> Flow[list[Tenant]]:
     response = yield operations.tenants_get.build(class_name)
     items: list[JsonObject] = decode_list(response, f"Get tenants of class {class_name}")
-    return [Tenant(item["name"], TenantActivityStatus(item.get("activityStatus") or "HOT")) for item in items]
+    return [_read_tenant(item) for item in items]
+
+
+def _get_tenant(class_name: str, name: str, server_version: str) -> Flow[Tenant | None]:
+    if not is_at_least(server_version, (1, 28)):  # which can only list all
+        tenants = yield from _get_tenants(class_name)
+        return next((tenant for tenant in tenants if tenant.name == name), None)
+    response = yield from send_to_class(class_name, lambda stored: operations.tenants_get_one.build(stored, name))
+    if is_not_found(response):
+        return None
+    return _read_tenant(decode_object(response, f"Get tenant {name} of class {class_name}"))
+
+
+def _read_tenant(item: JsonObject) -> Tenant:
+    return Tenant(item["name"], TenantActivityStatus(item.get("activityStatus") or "HOT"))
 
 
 def _update_tenants(class_name: str, tenants: list[JsonObject]) -> Flow[None]:

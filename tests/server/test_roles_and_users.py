@@ -1,0 +1,186 @@
+"""`client.roles` and `client.users`, on real servers with the settings of the guide."""
+
+from datetime import UTC, datetime
+from uuid import uuid4
+
+import pytest
+
+import weaviate
+from tests.blocking_facade import blocking_client
+from tests.docs.test_examples import ROOT, blocks, shown_output
+from weaviate.exceptions import ServerTooOldError, UnauthorizedException, UnexpectedStatusCodeException
+from weaviate.rbac import CurrentUser, Permissions, Role, RoleMember
+
+GUIDE = ROOT / "docs" / "guides" / "roles-and-users.md"
+SETTINGS = dict(line.split("=") for _, lines in blocks(GUIDE, ("sh",)) for line in lines)
+ALL = {"create": True, "read": True, "update": True, "delete": True}
+
+
+@pytest.fixture(params=["1.30", "1.39", "1.39_asyncio"])
+def admin(request, server):
+    connect = blocking_client if "asyncio" in request.param else weaviate.Client
+    with connect(
+        url=server(request.param[:4], SETTINGS).url, auth_client_secret=weaviate.AuthApiKey("root-key")
+    ) as client:
+        yield client
+
+
+@pytest.fixture
+def name():
+    return f"n{uuid4().hex}"
+
+
+def is_new(client):
+    return client.get_meta()["version"].startswith("1.39")
+
+
+def who_has(key, admin):
+    try:
+        return admin.with_options(headers={"Authorization": f"Bearer {key}"}).users.get_current()
+    except UnauthorizedException:
+        return None
+
+
+def test_the_guide_runs_and_prints_what_it_shows(server, capsys):
+    url, namespace = server("1.39", SETTINGS).url, {}
+
+    for line, code in blocks(GUIDE, ("python no-run",)):
+        exec(compile("\n" * line + "\n".join(code).replace("http://localhost:8080", url), GUIDE, "exec"), namespace)
+
+        assert capsys.readouterr().out.splitlines() == list(shown_output(code))
+
+
+def test_every_permission_reads_back_as_it_was_written(admin, name):
+    permissions = [
+        *Permissions.data("note*", tenant="anna", **ALL),
+        *Permissions.classes("Note", **ALL),
+        *Permissions.tenants("Note", tenant="a*", **ALL),
+        *Permissions.roles("app-*", **ALL),
+        *Permissions.roles("other", scope="all", read=True),
+        *Permissions.users("app-*", assign_and_revoke=True, **ALL),
+        *Permissions.backups("Note"),
+        *Permissions.cluster(),
+        *Permissions.nodes(),
+        *Permissions.nodes("Note"),
+    ]
+    if is_new(admin):
+        permissions += Permissions.aliases("Latest", class_name="Note", **ALL)
+        permissions += Permissions.groups("support", read=True, assign_and_revoke=True)
+        permissions += Permissions.replication("Note", shard="one", **ALL)
+        permissions += Permissions.mcp(read=True) + Permissions.namespaces("*")
+
+    admin.roles.create(name, permissions)
+
+    assert set(admin.roles.get(name).permissions) == set(permissions)
+
+
+def test_a_role_is_changed_and_deleted(admin, name):
+    reading, writing = Permissions.data("Note", read=True), Permissions.data("Note", update=True)
+    admin.roles.create(name, reading)
+    assert not admin.roles.has_permissions(name, [reading, writing])
+    with pytest.raises(UnexpectedStatusCodeException, match=f"Create role {name}.*409"):
+        admin.roles.create(name, writing)
+
+    admin.roles.add_permissions(name, writing)
+    assert admin.roles.has_permissions(name, [reading, writing])
+    admin.roles.remove_permissions(name, reading)
+    assert Role(name, tuple(writing)) in admin.roles.get_all()
+
+    admin.roles.delete(name)
+    admin.roles.delete(name)
+    assert not admin.roles.exists(name)
+
+
+def test_a_user_gets_and_loses_roles(admin, name):
+    admin.roles.create(name, Permissions.cluster())
+    key = admin.users.create(name)
+    assert (admin.users.get_roles(name), admin.roles.get_users(name)) == ([], [])
+
+    admin.users.assign_roles(name, name)
+    user = admin.users.get(name, with_last_used=True)
+    assert (user.roles, user.is_active, user.is_static, user.last_used_at) == ((name,), True, False, None)
+    assert key.startswith(user.key_prefix)
+    assert user.created_at <= datetime.now(UTC)
+    assert admin.users.get_roles(name) == [name]
+    assert admin.roles.get_users(name) == [RoleMember(name, oidc=False)]
+    assert who_has(key, admin) == CurrentUser(name, (admin.roles.get(name),), ())
+
+    admin.users.revoke_roles(name, [name])
+    assert who_has(key, admin).roles == ()
+    assert {(name, False), ("root", True)} <= {(each.name, each.is_static) for each in admin.users.get_all()}
+
+
+def test_a_key_stops_working_after_rotation_deactivation_and_deletion(admin, name):
+    first = admin.users.create(name)
+    second = admin.users.rotate_key(name)
+    assert who_has(first, admin) is None
+
+    admin.users.deactivate(name)
+    assert who_has(second, admin) is None
+    admin.users.activate(name)
+    admin.users.activate(name)
+    assert who_has(second, admin).name == name
+
+    admin.users.delete(name)
+    admin.users.delete(name)
+    assert who_has(second, admin) is None
+    assert not admin.users.exists(name)
+
+
+@pytest.mark.parametrize("was_inactive", [False, True])
+def test_a_revoked_key_stays_invalid(admin, name, was_inactive):
+    key = admin.users.create(name)
+    if was_inactive:
+        admin.users.deactivate(name)
+
+    admin.users.deactivate(name, revoke_key=True)
+    assert not admin.users.get(name).is_active
+    admin.users.activate(name)
+
+    assert who_has(key, admin) is None
+
+
+def test_a_group_gets_and_loses_roles(admin, name):
+    group = f"/teams/{name} ü"
+    admin.roles.create(name, Permissions.cluster())
+
+    admin.users.groups.assign_roles(group, name)
+
+    if not is_new(admin):
+        with pytest.raises(ServerTooOldError, match=r"1\.32"):
+            admin.users.groups.get_roles(group)
+        return
+    assert (admin.users.groups.get_roles(group), admin.roles.get_groups(name)) == ([name], [group])
+    assert group in admin.users.groups.get_all()
+    admin.users.groups.revoke_roles(group, name)
+    assert (admin.users.groups.get_roles(group), admin.roles.get_groups(name)) == ([], [])
+
+
+def test_an_old_server_names_the_version_that_is_needed(server):
+    with weaviate.Client(server("1.24").url) as client:
+        with pytest.raises(ServerTooOldError, match=r"client\.roles needs Weaviate 1\.29"):
+            client.roles.exists("reader")
+        with pytest.raises(ServerTooOldError, match=r"client\.users needs Weaviate 1\.30"):
+            client.users.delete("anna")
+
+
+def test_an_incremental_backup_restores_users_roles_and_aliases(server, name):
+    with weaviate.Client(server("1.39", SETTINGS).url, weaviate.AuthApiKey("root-key")) as admin:
+        admin.schema.create({"classes": [{"class": name}, {"class": f"{name}New"}]})
+        admin.backup.create(f"{name}-base", "filesystem", name, wait_for_completion=True)
+        key = admin.users.create(name)
+        admin.roles.create(name, Permissions.cluster())
+        admin.alias.create(f"Of{name}", name)
+        admin.backup.create(name, "filesystem", name, wait_for_completion=True, base_backup_id=f"{name}-base")
+        admin.users.delete(name)
+        admin.roles.delete(name)
+        admin.alias.update(f"Of{name}", f"{name}New")
+        admin.schema.delete_class(name)
+
+        options = {"restore_users": True, "restore_roles": True, "overwrite_aliases": True}
+        admin.backup.restore(name, "filesystem", wait_for_completion=True, **options)
+
+        assert admin.backup.get_all("filesystem")[-1].base_backup_id == f"{name}-base"
+        assert who_has(key, admin).name == name
+        assert admin.roles.exists(name)
+        assert admin.alias.get(f"Of{name}").class_name == name.capitalize()

@@ -1,0 +1,40 @@
+"""The options of backups, and canceling."""
+
+import httpx
+import pytest
+
+from tests.unit.support import client_of
+
+
+def test_a_backup_and_a_restore_are_canceled_in_their_location():
+    client, server = client_of(httpx.Response(204))
+
+    client.backup.cancel("Monday", "s3", bucket="archive")
+    client.backup.cancel_restore("Monday", "s3", path="2026")
+
+    assert server.lines == [
+        "DELETE /v1/backups/s3/monday?bucket=archive",
+        "DELETE /v1/backups/s3/monday/restore?path=2026",
+    ]
+
+
+def test_only_the_options_that_are_set_are_sent():
+    client, server = client_of()
+
+    client.backup.restore("monday", "s3", restore_users=False, restore_roles=True, path=None, node_mapping={"a": "b"})
+
+    assert server.bodies == [
+        {"config": {"rolesOptions": "all"}, "node_mapping": {"a": "b"}, "include": [], "exclude": []}
+    ]
+
+
+@pytest.mark.parametrize(
+    "options", [{"compression": "zip"}, {"cpu_percentage": 0}, {"path": 1}, {"restore_users": True}]
+)
+def test_a_wrong_option_starts_no_backup(options):
+    client, server = client_of()
+
+    with pytest.raises((TypeError, ValueError), match=next(iter(options))):
+        client.backup.create("monday", "s3", **options)
+
+    assert server.requests == []

@@ -1,0 +1,61 @@
+# Made by `scripts/codegen`. Not to be edited: change the source and run it again.
+# Source: alias.py
+# pyright: reportPrivateUsage=false
+"""`client.alias`: second names for classes."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate.alias import Alias, T
+from weaviate.arguments import class_name_of
+from weaviate.connect import operations
+from weaviate.connect.operations import require_server, typed_or_none, typed_result
+
+if TYPE_CHECKING:
+    from weaviate.connect.connection import AsyncConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import ClassName
+
+
+class AsyncAliases:
+    """Create, read, switch and delete aliases (server 1.32 and later). Queries and writes take them like class names."""
+
+    def __init__(self, connection: AsyncConnection) -> None:
+        self._connection = connection
+
+    async def create(self, alias: ClassName, class_name: ClassName) -> None:
+        """Give a class a second name. No class or alias may have that name."""
+        body = {"alias": class_name_of(alias, "alias"), "class": class_name_of(class_name)}
+        await self._run(typed_result(operations.aliases_create.build(body=body), f"Create alias {body['alias']}"))
+
+    async def get(self, alias: ClassName) -> Alias | None:
+        """Return an alias, or None if it does not exist."""
+        name = class_name_of(alias, "alias")
+        found = await self._run(typed_or_none(operations.aliases_get_alias.build(name), f"Get alias {name}"))
+        return None if found is None else Alias(found.alias or name, found.class_ or "")
+
+    async def get_all(self, class_name: ClassName | None = None) -> list[Alias]:
+        """Return all aliases, or those of one class, ordered by name."""
+        wanted = None if class_name is None else class_name_of(class_name)
+        found = (await self._run(typed_result(operations.aliases_get.build(), "Get aliases"))).aliases or []
+        pairs = sorted((each.alias or "", each.class_ or "") for each in found)
+        return [Alias(name, target) for name, target in pairs if wanted in {None, target}]
+
+    async def exists(self, alias: ClassName) -> bool:
+        """Return True if an alias has this name. The name of a class gives False."""
+        return await self.get(alias) is not None
+
+    async def update(self, alias: ClassName, class_name: ClassName) -> None:
+        """Point an existing alias to another class, in one step."""
+        name, body = class_name_of(alias, "alias"), {"class": class_name_of(class_name)}
+        await self._run(typed_result(operations.aliases_update.build(name, body=body), f"Update alias {name}"))
+
+    async def delete(self, alias: ClassName) -> None:
+        """Delete an alias. Its class stays. An unknown alias is no error."""
+        name = class_name_of(alias, "alias")
+        await self._run(typed_or_none(operations.aliases_delete.build(name), f"Delete alias {name}"))
+
+    async def _run(self, flow: Flow[T]) -> T:
+        require_server("1.32", "client.alias", self._connection.server_version)
+        return await self._connection.run(flow)

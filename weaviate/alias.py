@@ -1,0 +1,78 @@
+"""`client.alias`: second names for classes."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, TypeVar
+
+from weaviate.arguments import class_name_of
+from weaviate.connect import operations
+from weaviate.connect.operations import require_server, typed_or_none, typed_result
+
+if TYPE_CHECKING:
+    from weaviate.connect.connection import Connection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import ClassName
+
+__all__ = ["Alias", "Aliases"]
+
+T = TypeVar("T")
+
+
+@dataclass(frozen=True, slots=True)
+class Alias:
+    """An alias, and the class that it points to."""
+
+    name: str
+    class_name: str
+
+
+class Aliases:
+    """Create, read, switch and delete aliases (server 1.32 and later). Queries and writes take them like class names.
+
+    >>> import weaviate
+    >>> client = weaviate.Client(":memory:")
+    >>> client.schema.create_class({"class": "ArticleV1"})
+    >>> client.alias.create("Article", "ArticleV1")
+    >>> client.alias.get("Article")
+    Alias(name='Article', class_name='ArticleV1')
+    """
+
+    def __init__(self, connection: Connection) -> None:
+        self._connection = connection
+
+    def create(self, alias: ClassName, class_name: ClassName) -> None:
+        """Give a class a second name. No class or alias may have that name."""
+        body = {"alias": class_name_of(alias, "alias"), "class": class_name_of(class_name)}
+        self._run(typed_result(operations.aliases_create.build(body=body), f"Create alias {body['alias']}"))
+
+    def get(self, alias: ClassName) -> Alias | None:
+        """Return an alias, or None if it does not exist."""
+        name = class_name_of(alias, "alias")
+        found = self._run(typed_or_none(operations.aliases_get_alias.build(name), f"Get alias {name}"))
+        return None if found is None else Alias(found.alias or name, found.class_ or "")
+
+    def get_all(self, class_name: ClassName | None = None) -> list[Alias]:
+        """Return all aliases, or those of one class, ordered by name."""
+        wanted = None if class_name is None else class_name_of(class_name)
+        found = self._run(typed_result(operations.aliases_get.build(), "Get aliases")).aliases or []
+        pairs = sorted((each.alias or "", each.class_ or "") for each in found)
+        return [Alias(name, target) for name, target in pairs if wanted in {None, target}]
+
+    def exists(self, alias: ClassName) -> bool:
+        """Return True if an alias has this name. The name of a class gives False."""
+        return self.get(alias) is not None
+
+    def update(self, alias: ClassName, class_name: ClassName) -> None:
+        """Point an existing alias to another class, in one step."""
+        name, body = class_name_of(alias, "alias"), {"class": class_name_of(class_name)}
+        self._run(typed_result(operations.aliases_update.build(name, body=body), f"Update alias {name}"))
+
+    def delete(self, alias: ClassName) -> None:
+        """Delete an alias. Its class stays. An unknown alias is no error."""
+        name = class_name_of(alias, "alias")
+        self._run(typed_or_none(operations.aliases_delete.build(name), f"Delete alias {name}"))
+
+    def _run(self, flow: Flow[T]) -> T:
+        require_server("1.32", "client.alias", self._connection.server_version)
+        return self._connection.run(flow)

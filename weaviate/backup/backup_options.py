@@ -1,0 +1,111 @@
+"""The options of backups and restores. Servers ignore those that they don't know, so their versions are checked."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypedDict, get_args
+
+from weaviate.arguments import check_type
+from weaviate.connect.operations import require_server
+
+if TYPE_CHECKING:
+    from weaviate.types import JsonObject
+
+Compression: TypeAlias = Literal[
+    "DefaultCompression",
+    "BestSpeed",
+    "BestCompression",
+    "ZstdDefaultCompression",
+    "ZstdBestSpeed",
+    "ZstdBestCompression",
+    "NoCompression",
+]
+
+
+class BackupLocation(TypedDict, total=False):
+    """Another `bucket` or `path` than the server is configured for (server 1.27.2 and later)."""
+
+    bucket: str | None
+    path: str | None
+
+
+class BackupOptions(BackupLocation, total=False):
+    """The options of `backup.create`, beside `bucket` and `path`.
+
+    `base_backup_id`: save only what changed since this backup, which a restore needs too (server 1.37 and later).
+    `compression`: gzip by default. Zstandard and "NoCompression" need server 1.35.
+    `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
+    """
+
+    base_backup_id: str | None
+    compression: Compression | None
+    cpu_percentage: int | None
+
+
+class RestoreOptions(BackupLocation, total=False):
+    """The options of `backup.restore`, beside `bucket` and `path`.
+
+    `restore_users`, `restore_roles`: replace the server's users or roles by those of the backup (1.30.10 and later).
+    `overwrite_aliases`: point existing aliases back to the restored classes (server 1.32 and later).
+    `node_mapping`: the new name of each node, for a cluster with other names.
+    `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
+    """
+
+    restore_users: bool
+    restore_roles: bool
+    overwrite_aliases: bool
+    node_mapping: Mapping[str, str] | None
+    cpu_percentage: int | None
+
+
+_OPTIONS: dict[str, tuple[type, str, str]] = {
+    "base_backup_id": (str, "1.37", "incremental_base_backup_id"),
+    "bucket": (str, "1.27.2", "config.Bucket"),
+    "compression": (str, "1.24", "config.CompressionLevel"),
+    "cpu_percentage": (int, "1.24", "config.CPUPercentage"),
+    "node_mapping": (Mapping, "1.24", "node_mapping"),
+    "overwrite_aliases": (bool, "1.32", "overwriteAlias"),
+    "path": (str, "1.27.2", "config.Path"),
+    "restore_roles": (bool, "1.30.10", "config.rolesOptions"),
+    "restore_users": (bool, "1.30.10", "config.usersOptions"),
+}
+"""The type of each option, the first server version that has it, and its place in the request."""
+
+
+def options_body(options: Mapping[str, Any], kind: type, server_version: str) -> JsonObject:
+    """Check options of one of the three kinds, and return them as a part of a request."""
+    body: JsonObject = {}
+    for name, value in options.items():
+        if name not in kind.__annotations__:
+            raise TypeError(f"there is no option {name!r}: use {', '.join(sorted(kind.__annotations__))}")
+        type_, since, place = _OPTIONS[name]
+        if value is None or check_type(value, (type_,), name) is False:
+            continue
+        require_server(since, name, server_version)
+        section, _, key = place.rpartition(".")
+        (body.setdefault(section, {}) if section else body)[key] = _value(name, value, server_version)
+    return body
+
+
+def _value(name: str, value: Any, server_version: str) -> Any:
+    match name:
+        case "base_backup_id":
+            return value.lower()
+        case "compression" if value not in get_args(Compression):
+            raise ValueError(f"compression must be one of {', '.join(get_args(Compression))}, {value!r} was given")
+        case "compression" if value.startswith(("Zstd", "No")):
+            require_server("1.35", f"compression={value!r}", server_version)
+            return value
+        case "cpu_percentage" if not 1 <= value <= 80:
+            raise ValueError(f"cpu_percentage must be between 1 and 80, {value} was given")
+        case "node_mapping":
+            return dict(value)
+        case "restore_roles" | "restore_users":
+            return "all"
+        case _:
+            return value
+
+
+def location_of(options: BackupLocation) -> BackupLocation:
+    """Return the options that say where a backup is."""
+    return {"bucket": options.get("bucket"), "path": options.get("path")}

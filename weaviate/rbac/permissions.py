@@ -1,0 +1,255 @@
+"""What a role allows, and its form in the REST API."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass, fields
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias
+
+from weaviate.arguments import check_type, class_name_of, type_name
+from weaviate.connect.operations import require_server
+
+if TYPE_CHECKING:
+    from weaviate.types import ClassName, JsonObject
+
+_KEYS = {
+    "aliases": {"collection": "class_name", "alias": "alias"},
+    "backups": {"collection": "class_name"},
+    "collections": {"collection": "class_name"},
+    "data": {"collection": "class_name", "tenant": "tenant"},
+    "groups": {"group": "group"},
+    "namespaces": {"namespace": "namespace"},
+    "nodes": {"collection": "class_name", "verbosity": "verbosity"},
+    "replicate": {"collection": "class_name", "shard": "shard"},
+    "roles": {"role": "role", "scope": "scope"},
+    "tenants": {"collection": "class_name", "tenant": "tenant"},
+    "users": {"users": "user"},
+}
+"""For the last word of an action: the server's keys that limit it, and their fields in `Permission`."""
+
+_FIXED = {"data": {"object": "*"}, "groups": {"groupType": "oidc"}}
+_SINCE = {"aliases": "1.32", "groups": "1.32", "mcp": "1.37", "replicate": "1.31"}
+
+
+@dataclass(frozen=True, slots=True, repr=False)
+class Permission:
+    """One action, such as "read_data", and the names that it is limited to. `Permissions` creates them.
+
+    Fields that don't apply to the action are None. `other` keeps the limits that only newer servers have.
+    """
+
+    action: str
+    class_name: str | None = None
+    tenant: str | None = None
+    alias: str | None = None
+    shard: str | None = None
+    role: str | None = None
+    user: str | None = None
+    group: str | None = None
+    namespace: str | None = None
+    scope: str | None = None
+    verbosity: str | None = None
+    other: tuple[tuple[str, Any], ...] = ()
+
+    def __post_init__(self) -> None:
+        # Servers ignore a limit that an action does not have, and take an empty name for all.
+        allowed = {"action", "other", *_KEYS.get(_subject(check_type(self.action, str, "action")), {}).values()}
+        for name, value in self._given().items():
+            if name not in allowed:
+                raise ValueError(f"{self.action} can't be limited by {name}={value!r}: leave it out")
+            if value == "":
+                raise ValueError(f'{name} is empty: give a name, or "*" for all')
+
+    def __repr__(self) -> str:
+        return f"Permission({', '.join(f'{name}={value!r}' for name, value in self._given().items())})"
+
+    def _given(self) -> JsonObject:
+        return {each.name: value for each in fields(self) if (value := getattr(self, each.name)) != each.default}
+
+
+PermissionList: TypeAlias = Permission | Iterable[Permission | Iterable[Permission]]
+"""One permission, the result of a method of `Permissions`, or a list of these."""
+
+
+class Permissions:
+    """Creates permissions, one for each action that is True.
+
+    Names are patterns: "*" matches all, "Article*" all that begin so, and servers also read regular expressions.
+
+    >>> Permissions.data("Note", tenant="anna", read=True)
+    [Permission(action='read_data', class_name='Note', tenant='anna')]
+    """
+
+    @staticmethod
+    def data(
+        class_name: ClassName,
+        *,
+        tenant: str = "*",
+        create: bool = False,
+        read: bool = False,
+        update: bool = False,
+        delete: bool = False,
+    ) -> list[Permission]:
+        """Objects and their references. Queries need `read`; batch imports need `create` and `update`."""
+        actions = {"create": create, "read": read, "update": update, "delete": delete}
+        return _allowed("data", actions, class_name=class_name_of(class_name), tenant=tenant)
+
+    @staticmethod
+    def classes(
+        class_name: ClassName, *, create: bool = False, read: bool = False, update: bool = False, delete: bool = False
+    ) -> list[Permission]:
+        """The definitions of classes (collections). `delete` deletes a class with its objects."""
+        actions = {"create": create, "read": read, "update": update, "delete": delete}
+        return _allowed("collections", actions, class_name=class_name_of(class_name))
+
+    @staticmethod
+    def tenants(
+        class_name: ClassName,
+        *,
+        tenant: str = "*",
+        create: bool = False,
+        read: bool = False,
+        update: bool = False,
+        delete: bool = False,
+    ) -> list[Permission]:
+        """The tenants of a class and their activity status. For their objects, see `data`."""
+        actions = {"create": create, "read": read, "update": update, "delete": delete}
+        return _allowed("tenants", actions, class_name=class_name_of(class_name), tenant=tenant)
+
+    @staticmethod
+    def aliases(
+        alias: ClassName,
+        *,
+        class_name: ClassName = "*",
+        create: bool = False,
+        read: bool = False,
+        update: bool = False,
+        delete: bool = False,
+    ) -> list[Permission]:
+        """Aliases that point to these classes."""
+        actions = {"create": create, "read": read, "update": update, "delete": delete}
+        return _allowed("aliases", actions, alias=class_name_of(alias, "alias"), class_name=class_name_of(class_name))
+
+    @staticmethod
+    def roles(
+        role: str,
+        *,
+        scope: Literal["match", "all"] = "match",
+        create: bool = False,
+        read: bool = False,
+        update: bool = False,
+        delete: bool = False,
+    ) -> list[Permission]:
+        """Roles. With the scope "match", only those whose permissions the user has too."""
+        actions = {"create": create, "read": read, "update": update, "delete": delete}
+        return _allowed("roles", actions, role=role, scope=scope)
+
+    @staticmethod
+    def users(
+        user: str,
+        *,
+        create: bool = False,
+        read: bool = False,
+        update: bool = False,
+        delete: bool = False,
+        assign_and_revoke: bool = False,
+    ) -> list[Permission]:
+        """Users. `update` rotates keys and deactivates; `assign_and_revoke` changes their roles."""
+        actions = {
+            "create": create,
+            "read": read,
+            "update": update,
+            "delete": delete,
+            "assign_and_revoke": assign_and_revoke,
+        }
+        return _allowed("users", actions, user=user)
+
+    @staticmethod
+    def groups(group: str, *, read: bool = False, assign_and_revoke: bool = False) -> list[Permission]:
+        """The roles of OIDC groups."""
+        actions = {"read": read, "assign_and_revoke": assign_and_revoke}
+        return _allowed("groups", actions, group=group)
+
+    @staticmethod
+    def replication(
+        class_name: ClassName,
+        *,
+        shard: str = "*",
+        create: bool = False,
+        read: bool = False,
+        update: bool = False,
+        delete: bool = False,
+    ) -> list[Permission]:
+        """Moving and copying the replicas of shards."""
+        actions = {"create": create, "read": read, "update": update, "delete": delete}
+        return _allowed("replicate", actions, class_name=class_name_of(class_name), shard=shard)
+
+    @staticmethod
+    def mcp(*, create: bool = False, read: bool = False, update: bool = False) -> list[Permission]:
+        """The tools of the server's Model Context Protocol endpoint."""
+        actions = {"create": create, "read": read, "update": update}
+        return _allowed("mcp", actions)
+
+    @staticmethod
+    def backups(class_name: ClassName) -> list[Permission]:
+        """Creating and restoring backups of classes."""
+        return _allowed("backups", {"manage": True}, class_name=class_name_of(class_name))
+
+    @staticmethod
+    def namespaces(namespace: str) -> list[Permission]:
+        """Managing namespaces."""
+        return _allowed("namespaces", {"manage": True}, namespace=namespace)
+
+    @staticmethod
+    def cluster() -> list[Permission]:
+        """Reading the statistics of the cluster."""
+        return [Permission("read_cluster")]
+
+    @staticmethod
+    def nodes(class_name: ClassName | None = None) -> list[Permission]:
+        """Reading the status of nodes. With `class_name`, the verbose status, which has the shards of these classes."""
+        if class_name is None:
+            return [Permission("read_nodes", verbosity="minimal")]
+        return [Permission("read_nodes", class_name=class_name_of(class_name), verbosity="verbose")]
+
+
+def _allowed(subject: str, actions: dict[str, bool], **names: Any) -> list[Permission]:
+    for name, value in names.items():
+        check_type(value, str, name)  # None would allow all
+    chosen = [action for action, is_allowed in actions.items() if check_type(is_allowed, bool, action)]
+    if not chosen:
+        raise ValueError(f"this permission allows nothing: set at least one of {', '.join(actions)} to True")
+    return [Permission(f"{action}_{subject}", **names) for action in chosen]
+
+
+def _subject(action: str) -> str:
+    return action.rpartition("_")[2]
+
+
+def permission_bodies(permissions: Any, server_version: str) -> list[JsonObject]:
+    """Return a `PermissionList` as the server takes it."""
+    if isinstance(permissions, Permission):
+        return [_body(permissions, server_version)]
+    kind = type_name(permissions)
+    if isinstance(permissions, (str, dict)) or not hasattr(permissions, "__iter__"):
+        raise TypeError(f'expected permissions such as Permissions.data("Article", read=True), {kind} was given')
+    return [body for item in permissions for body in permission_bodies(item, server_version)]
+
+
+def _body(permission: Permission, server_version: str) -> JsonObject:
+    subject = _subject(permission.action)
+    if subject in _SINCE:
+        require_server(_SINCE[subject], f"the permission {permission.action}", server_version)
+    named = {key: value for key, name in _KEYS.get(subject, {}).items() if (value := getattr(permission, name))}
+    limits = _FIXED.get(subject, {}) | named | dict(permission.other)
+    return {"action": permission.action, **({subject: limits} if limits else {})}
+
+
+def read_permission(body: JsonObject) -> Permission:
+    """Return a permission of a response."""
+    subject = _subject(body["action"])
+    keys, fixed = _KEYS.get(subject, {}), _FIXED.get(subject, {})
+    limits: JsonObject = body.get(subject) or {}
+    other = tuple((key, value) for key, value in sorted(limits.items()) if key not in keys and value != fixed.get(key))
+    named: JsonObject = {name: limits.get(key) or None for key, name in keys.items()}
+    return Permission(body["action"], other=other, **named)

@@ -1,0 +1,116 @@
+"""`client.roles`: named sets of permissions."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, TypeVar
+
+from weaviate.arguments import check_type
+from weaviate.connect import operations
+from weaviate.connect.operations import require_server, typed_or_none, typed_result
+from weaviate.rbac.permissions import Permission, permission_bodies, read_permission
+
+if TYPE_CHECKING:
+    from weaviate.connect.connection import Connection
+    from weaviate.connect.flow import Flow
+    from weaviate.rbac.permissions import PermissionList
+    from weaviate.types import JsonObject
+
+T = TypeVar("T")
+
+
+@dataclass(frozen=True, slots=True)
+class Role:
+    """A role with its permissions."""
+
+    name: str
+    permissions: tuple[Permission, ...]
+
+
+@dataclass(frozen=True, slots=True, order=True)
+class RoleMember:
+    """A user who has a role. `oidc` is True for a user of an identity provider, False for one with an API key."""
+
+    name: str
+    oidc: bool
+
+
+class Roles:
+    """Create, read, change and delete roles (server 1.29 and later, with AUTHORIZATION_RBAC_ENABLED).
+
+    `permissions` come from the methods of `Permissions`, alone or in a list. `client.users` assigns roles.
+    """
+
+    def __init__(self, connection: Connection) -> None:
+        self._connection = connection
+
+    def create(self, role: str, permissions: PermissionList) -> None:
+        """Create a role. Raises `UnexpectedStatusCodeException` with status 409 if it exists."""
+        body = {"name": check_type(role, str, "role"), "permissions": self._bodies(permissions)}
+        self._run(typed_result(operations.create_role.build(body=body), f"Create role {role}"))
+
+    def get(self, role: str) -> Role | None:
+        """Return a role, or None if it does not exist."""
+        found = self._run(typed_or_none(operations.get_role.build(role), f"Get role {role}"))
+        return None if found is None else read_role(found.to_dict())
+
+    def get_all(self) -> list[Role]:
+        """Return all roles, also the built-in ones, ordered by name."""
+        found = self._run(typed_result(operations.get_roles.build(), "Get roles"))
+        return sorted((read_role(each.to_dict()) for each in found), key=lambda role: role.name)
+
+    def exists(self, role: str) -> bool:
+        """Return True if a role has this name."""
+        return self.get(role) is not None
+
+    def delete(self, role: str) -> None:
+        """Delete a role, and revoke it from its users and groups. An unknown role is no error."""
+        self._run(typed_result(operations.delete_role.build(role), f"Delete role {role}"))
+
+    def add_permissions(self, role: str, permissions: PermissionList) -> None:
+        """Add permissions to a role."""
+        operation = operations.add_permissions.build(role, body={"permissions": self._bodies(permissions)})
+        self._run(typed_result(operation, f"Add permissions to role {role}"))
+
+    def remove_permissions(self, role: str, permissions: PermissionList) -> None:
+        """Remove permissions as they were added. Removing one for "Article" does not narrow one for "*"."""
+        operation = operations.remove_permissions.build(role, body={"permissions": self._bodies(permissions)})
+        self._run(typed_result(operation, f"Remove permissions from role {role}"))
+
+    def has_permissions(self, role: str, permissions: PermissionList) -> bool:
+        """Return True if a role allows all of these."""
+        return self._run(_has_all(role, self._bodies(permissions)))
+
+    def get_users(self, role: str) -> list[RoleMember]:
+        """Return the users who were assigned a role (server 1.30 and later)."""
+        require_server("1.30", "roles.get_users", self._connection.server_version)
+        found = self._run(typed_result(operations.get_users_for_role.build(role), f"Get users of role {role}"))
+        return sorted(RoleMember(each.user_id or "", each.user_type == "oidc") for each in found)
+
+    def get_groups(self, role: str) -> list[str]:
+        """Return the OIDC groups that were assigned a role (server 1.32 and later)."""
+        require_server("1.32", "roles.get_groups", self._connection.server_version)
+        found = self._run(typed_result(operations.get_groups_for_role.build(role), f"Get groups of role {role}"))
+        return sorted(each.group_id or "" for each in found)
+
+    def _bodies(self, permissions: PermissionList) -> list[JsonObject]:
+        return permission_bodies(permissions, self._connection.server_version)
+
+    def _run(self, flow: Flow[T]) -> T:
+        require_server("1.29", "client.roles", self._connection.server_version)
+        return self._connection.run(flow)
+
+
+def _has_all(role: str, permissions: list[JsonObject]) -> Flow[bool]:
+    if not permissions:
+        raise ValueError("permissions is empty: give at least one to check")
+    for body in permissions:
+        if not (yield from typed_result(operations.has_permission.build(role, body=body), f"Check role {role}")):
+            return False
+    return True
+
+
+def read_role(body: JsonObject) -> Role:
+    """Return a role of a response."""
+    permissions: list[JsonObject] = body.get("permissions") or []
+    return Role(body["name"], tuple(sorted(map(read_permission, permissions), key=repr)))
