@@ -183,7 +183,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, RestT_co, ApiT]):
 
         types = None if self._generated.query_types is None else self._generated.query_types.module
         api = QueryApi(self._connection, is_local=self._is_local)
-        return QuerySettings.of(self._config, types, api.execute)
+        return QuerySettings.of(self._config, types, api.execute, self._connection.apis)
 
     def __repr__(self) -> str:
         return f"<weaviate.{type(self).__name__} {self._shown}>"

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from graphql import parse
 
 import weaviate
+from tests.unit.search.support import run
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.protobuf import decode, encode
@@ -27,18 +28,21 @@ INT32 = range(-(2**31), 2**31)
 
 
 class Server:
-    """A server that has both APIs, and a client for each."""
+    """A server that has both APIs, and a client for each. `calls` are those of its modules."""
 
-    def __init__(self, url: str) -> None:
+    def __init__(self, url: str, calls: list[str] | None = None) -> None:
+        self.calls = [] if calls is None else calls
         self.transport = RecordingTransport(HttpTransport(ServerUrl.parse(url)))
         self._graphql = weaviate.Client(url, additional_config=weaviate.Config(query_api="graphql"))
         config = weaviate.Config(query_api="search")
         self._search = weaviate.Client(url, additional_config=config, transport=self.transport)
 
     def ask_graphql(self, query: str) -> Reply:
+        self.calls.clear()
         return _ask(self._graphql, query)
 
     def ask_messages(self, query: str) -> Reply:
+        self.calls.clear()
         return _ask(self._search, query)
 
 
@@ -55,7 +59,7 @@ def _ask(client: weaviate.Client, query: str) -> Reply:
 
 @dataclass
 class RecordingTransport:
-    """Passes requests on, and keeps messages with their replies. Refused ones and other requests are kept as None."""
+    """Passes requests on, and keeps messages with their replies. Refused ones are kept as None."""
 
     inner: HttpTransport
     exchanges: list[Any] = field(default_factory=list)
@@ -66,7 +70,7 @@ class RecordingTransport:
         if request.template.startswith("/grpc-web/") and response.status_code == 200:
             parts = (request.content or b"", response.content)
             self.exchanges.append([method, *(b64encode(part).decode() for part in parts)])
-        elif method not in {"ready", "meta", "openid-configuration"}:
+        elif request.method != "GET":
             self.exchanges.append(None)
         return response
 
@@ -76,19 +80,17 @@ class RecordingTransport:
 
 def answer_recorded(query: str, exchanges: list[Any]) -> Reply:
     """Answer a query with recorded replies. The messages must be those that were recorded."""
-    rest = iter(exchanges)
-    flow = answer_document(parse(query))
-    try:
-        call = next(flow)
-        while True:
-            method, message, reply = next(rest)
-            sent = [
-                decode(f"{method}Request", part) for part in (encode(f"{method}Request", call.body), b64decode(message))
-            ]
-            assert sent[0] == sent[1], query
-            call = flow.send(Response(200, {"content-type": "application/proto"}, b64decode(reply)))
-    except StopIteration as stop:
-        return stop.value
+    rest = [(decode(f"{method}Request", b64decode(message)), reply) for method, message, reply in exchanges]
+
+    def reply_to(call: Any) -> Response:
+        name = f"{call.operation_id}Request"
+        sent, recorded = decode(name, encode(name, call.body)), [message for message, _ in rest]
+        assert sent in recorded, query  # generations run at the same time, in any order
+        return Response(200, {"content-type": "application/proto"}, b64decode(rest.pop(recorded.index(sent))[1]))
+
+    answer = run(answer_document(parse(query)), reply_to)
+    assert not rest, query
+    return answer
 
 
 def difference(graphql: Any, messages: Any, path: str = "") -> str | None:
@@ -118,7 +120,7 @@ def difference(graphql: Any, messages: Any, path: str = "") -> str | None:
     if path.endswith(".explainScore"):
         graphql, messages = (sorted(str(text).split(", ")) for text in (graphql, messages))
     if path.endswith(".error"):
-        graphql = POINTER.sub(r"\1", graphql)
+        graphql, messages = (POINTER.sub(r"\1", str(text)) for text in (graphql, messages))
     if graphql is None and type(messages) is int and messages not in INT32:
         return None
     return None if repr(graphql) == repr(messages) else f"{path} is {graphql!r} and {messages!r}"

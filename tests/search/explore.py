@@ -11,6 +11,8 @@ from __future__ import annotations
 import argparse
 import gzip
 import json
+import logging
+import re
 import tempfile
 import time
 from collections import Counter
@@ -37,11 +39,12 @@ ATTEMPTS = 8
 
 @contextmanager
 def filled_server() -> Iterator[Server]:
-    with modules.serving() as url, tempfile.TemporaryDirectory() as folder:
+    calls: list[str] = []
+    with modules.serving(calls) as url, tempfile.TemporaryDirectory() as folder:
         started = servers.start("1.39", Path(folder), modules.environment(url))
         try:
             library.load(exchange_with(started.url), url)
-            yield Server(started.url)
+            yield Server(started.url, calls)
         finally:
             started.database.stop()
 
@@ -74,14 +77,18 @@ def compare(server: Server, query: str) -> str:
         answer = server.ask_messages(query)
         if "needs GraphQL" in answer:
             return f"needs GraphQL: {answer['needs GraphQL']}"
+        paid = Counter(call for call in server.calls if call != "embed")
         graphql = server.ask_graphql(query)
+        if more := paid - Counter(server.calls):
+            found = f"messages cost more: {dict(more)}"
+            continue
         if "error" in graphql:
             return "GraphQL failed"
         if "errors" in graphql and "errors" in answer:
             return "both refused"
         found = difference(graphql, answer)
         if found is None:
-            return "equal"
+            return "equal, with modules" if paid else "equal"
     return f"different: {found}"
 
 
@@ -91,6 +98,7 @@ def main() -> None:
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--record", action="store_true")
     arguments = parser.parse_args()
+    logging.getLogger("weaviate").setLevel(logging.ERROR)  # many queries are refused
     with filled_server() as server:
         if arguments.record:
             record(server)
@@ -120,7 +128,10 @@ def record(server: Server) -> None:
         server.transport.exchanges = exchanges = []
         answer = server.ask_messages(query)
         graphql = server.ask_graphql(query)
-        if exchanges and None not in exchanges and "errors" not in graphql and difference(graphql, answer) is None:
+        is_whole = (
+            exchanges and None not in exchanges and not re.search(r"generate.*\bby\b", query)
+        )  # these may read the class
+        if is_whole and "errors" not in graphql and difference(graphql, answer) is None:
             found.append([query, graphql, exchanges])
 
     explored(visit, 0)

@@ -94,7 +94,16 @@ SCENE: dict[str, Any] = {
     "class": "Scene",
     "vectorizer": "multi2vec-bind",
     "vectorIndexConfig": {"distance": "cosine"},
-    "properties": [prop("title", "text"), prop("size", "int"), prop("place", "geoCoordinates")],
+    "properties": [
+        prop("title", "text"),
+        prop("size", "int"),
+        prop("place", "geoCoordinates"),
+        prop("note", "text"),
+        prop("shot", "date"),
+        prop("light", "number"),
+        {"name": "stage", "dataType": ["object"], "nestedProperties": [prop("name", "text")]},
+        prop("by", "Author"),
+    ],
 }
 """A class that needs the modules of `tests.search.modules`."""
 
@@ -225,10 +234,18 @@ def drafts(tenant: str) -> list[dict[str, Any]]:
 
 
 def scenes() -> list[dict[str, Any]]:
-    return [
-        {"class": "Scene", "id": uid(600 + number), "properties": {"title": f"scene {'x' * number}", "size": number}}
-        for number in range(5)
-    ]
+    found = []
+    for number in range(12):
+        values: dict[str, Any] = {"title": f"scene {'x' * number}", "size": number * 5 % 4, "light": number % 3 / 4}
+        if number % 3:
+            values |= {
+                "note": ["", "fail", "calm", "{size}"][number % 4],
+                "shot": f"20{30 - number}-01-01T00:00:00+02:00",
+            }
+        if number % 2:
+            values |= {"stage": {"name": f"stage {number}"}, "by": [beacon("Author", 200)]}
+        found.append({"class": "Scene", "id": uid(600 + number), "properties": values})
+    return found
 
 
 def load(exchange: Exchange, modules_url: str) -> None:

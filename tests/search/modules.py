@@ -12,6 +12,7 @@ from contextlib import contextmanager
 from hashlib import sha256
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from typing import TYPE_CHECKING, Any
+from zlib import crc32
 
 if TYPE_CHECKING:
     from collections.abc import Iterator
@@ -39,9 +40,13 @@ def environment(url: str) -> dict[str, str]:
 
 
 @contextmanager
-def serving() -> Iterator[str]:
-    """The stand-in on a free port of loopback; its URL."""
-    with ThreadingHTTPServer(("127.0.0.1", 0), _Handler) as server:
+def serving(calls: list[str] | None = None) -> Iterator[str]:
+    """The stand-in on a free port of loopback; its URL.
+
+    `calls` gets "embed" for each text, "rerank" for each document and "generate" for each prompt.
+    """
+    with _Server(("127.0.0.1", 0), _Handler) as server:
+        server.calls = calls
         threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True).start()
         try:
             yield f"http://127.0.0.1:{server.server_port}"
@@ -59,24 +64,44 @@ def reply(path: str, body: Any) -> tuple[int, Any]:
     if path == "/vectorize":
         return 200, {f"{KINDS[kind]}Vectors": [embedding(value) for value in values] for kind, values in body.items()}
     if path == "/rerank":
-        scores = [{"document": text, "score": len(text) / 7} for text in body["documents"]]
+        scores = [
+            {"document": text, "score": len(text) / 7 + crc32(text.encode()) / 2**36} for text in body["documents"]
+        ]
         return 200, {"query": body["query"], "scores": scores}
     if path == "/v1/chat/completions":
         prompt = body.pop("messages")[0]["content"]
         if "fail" in str(prompt):
             return 429, {"error": {"message": "no more words", "type": "quota"}}
         message = {"role": "assistant", "content": f"{prompt} {json.dumps(body, sort_keys=True)}"}
+        if "silent" in str(prompt):
+            message["content"] = ""
         usage = {"prompt_tokens": len(prompt), "completion_tokens": 2, "total_tokens": len(prompt) + 2}
         return 200, {"choices": [{"index": 0, "message": message}], "usage": usage}
     return 200, {}
 
 
+def billed(path: str, body: Any) -> list[str]:
+    """What a provider would charge for a request."""
+    if path == "/vectorize":
+        return ["embed"] * sum(map(len, body.values()))
+    return ["rerank"] * len(body["documents"]) if path == "/rerank" else ["generate"]
+
+
+class _Server(ThreadingHTTPServer):
+    request_queue_size = 256
+    calls: list[str] | None
+
+
 class _Handler(BaseHTTPRequestHandler):
+    server: _Server
+
     def do_GET(self) -> None:
         self._send(200, {})
 
     def do_POST(self) -> None:
         body = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
+        if self.server.calls is not None:
+            self.server.calls.extend(billed(self.path, body))
         self._send(*reply(self.path, body))
 
     def _send(self, status: int, body: Any) -> None:

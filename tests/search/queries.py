@@ -65,7 +65,7 @@ def queries(draw: st.DrawFn) -> str:
 @st.composite
 def gets(draw: st.DrawFn) -> str:
     """`Get` of one class."""
-    name = draw(st.sampled_from(["Article", "Article", "Article", "Author", "Photo", "Draft", "Scene", "Star"]))
+    name = draw(st.sampled_from(["Article", "Article", "Article", "Author", "Photo", "Draft", "Star", *["Scene"] * 4]))
     arguments: dict[str, Any] = {"tenant": draw(st.sampled_from(TENANTS))} if name == "Draft" else {}
     ways = ["where", "where", "sort", "bm25", "hybrid", "after", "nearVector", "nearObject"]
     ways += sorted(MEDIA) if name == "Scene" else []
@@ -89,7 +89,8 @@ def gets(draw: st.DrawFn) -> str:
         arguments["groupBy"] = draw(values("GroupBy", name, "groupBy"))
         for threshold in ("certainty", "distance"):  # equally near objects come in another order with them
             arguments[way].pop(threshold, None)
-        return f"Get{{{call(name, arguments, '_additional{group{' + draw(groups(name)) + '}}')}}}"
+        selection = f"_additional{{group{{{draw(groups(name))}}} {draw(modules(name))}}}"
+        return f"Get{{{call(name, arguments, selection)}}}"
     below = draw(st.sampled_from(["", "", "id", "creationTimeUnix id", "vector"]))
     return f"Get{{{call(name, arguments, draw(selections(name, way, below)))}}}"
 
@@ -266,6 +267,8 @@ def selections(draw: st.DrawFn, class_name: str, way: str, below: str, depth: in
     parts = [draw(selected(properties[name], below, depth)) for name in names]
     if way and (not parts or draw(st.booleans())):
         below = draw(additional(class_name, way))
+    if way:
+        below = f"{below} {draw(modules(class_name))}".strip()
     if below or not parts:
         parts.append(f"_additional{{{below or 'id'}}}")
     return " ".join(parts)
@@ -312,9 +315,7 @@ def spelled(draw: st.DrawFn, name: str) -> str:
 @st.composite
 def additional(draw: st.DrawFn, class_name: str, way: str) -> str:
     """Fields of `_additional`."""
-    left_out = LEFT_OUT | {"group"}
-    if class_name != "Scene" or not way:
-        left_out |= {"generate", "rerank"}
+    left_out = LEFT_OUT | {"generate", "group", "rerank"}
     if class_name == "Photo":
         left_out |= {"certainty"}
     if "vectorConfig" not in DOCUMENTS[class_name]:
@@ -326,13 +327,28 @@ def additional(draw: st.DrawFn, class_name: str, way: str) -> str:
 
 
 @st.composite
+def modules(draw: st.DrawFn, class_name: str) -> str:
+    """`generate` and `rerank`, for the class that has these modules."""
+    if class_name != "Scene":
+        return ""
+    # Servers rerank before or after a grouped task by chance.
+    kinds = draw(st.sampled_from(["single", "grouped", "rerank", "single grouped", "single rerank", ""]))
+    arguments: dict[str, Any] = {}
+    if "single" in kinds:
+        prompts = ["Translate {title}", "{note}", "{stage} {size} {shot}", "{by}", "fail", "silent", "Why?"]
+        arguments["singleResult"] = {"prompt": draw(st.sampled_from(prompts)), "debug": True}
+    if "grouped" in kinds:
+        names = draw(st.sampled_from([["title"], ["stage", "size"], ["title", "by"], None]))
+        task = {"task": draw(st.sampled_from(["Sum up", "About {title}", "fail"]))}
+        arguments["groupedResult"] = task | ({"properties": names} if names else {})
+    results = "singleResult groupedResult error debug{prompt} mistral{usage{total_tokens}}"
+    generate = call("generate", arguments, results) if arguments else ""
+    return generate + (' rerank(property:"title" query:"x"){score}' if "rerank" in kinds else "")
+
+
+@st.composite
 def field(draw: st.DrawFn, name: str, known: Field, class_name: str) -> str:
     """A field with its arguments and some of its fields."""
-    if name == "generate":
-        prompt = draw(st.sampled_from(["Translate {title}", "fail", "Why?"]))
-        return f'generate(singleResult:{{prompt:"{prompt}" debug:true}}){{singleResult error debug{{prompt}} mistral{{usage{{total_tokens}}}}}}'
-    if name == "rerank":
-        return 'rerank(property:"title" query:"x"){score}'
     if name == "vectors":
         return f"vectors{{{' '.join(draw(targets(class_name)))}}}"
     return name if known.selection is None else f"{name}{{{' '.join(known.selection)}}}"

@@ -57,7 +57,7 @@ _REST_STATUSES = {
 }
 """For the statuses of the message API: texts of errors for which the REST API has another status."""
 
-_SCHEMA_PATHS = ("/schema", "/aliases", "/backups")
+_SCHEMA_PATHS = ("/v1/schema", "/v1/aliases", "/v1/backups")
 _REPEATABLE_WRITES = frozenset(
     {
         ("PUT", "/objects/{className}/{id}"),
@@ -217,7 +217,7 @@ class BaseConnection:
         while True:
             attempt += 1
             outcome = yield from send(request, deadline, attempt)
-            if request.method != "GET" and request.template.startswith(_SCHEMA_PATHS):
+            if request.method != "GET" and request.target.startswith(_SCHEMA_PATHS):
                 self.apis.saw_schema_change()
             if is_paid_query and may_be_timeout(outcome):
                 raise _timeout_of_paid_query(outcome)

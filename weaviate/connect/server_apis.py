@@ -51,9 +51,14 @@ class ServerApis:
         return self._clock() >= self._graphql_off_until
 
     @property
+    def allows_messages(self) -> bool:
+        """True if a query that GraphQL can't answer is to try messages, whatever became of earlier ones."""
+        return self.choice != "graphql" and self.release >= FIRST_WITH_MESSAGES
+
+    @property
     def has_messages(self) -> bool:
         """True if messages are the first choice. Set it only to what is known before the first request."""
-        if self.choice == "graphql" or self.release < FIRST_WITH_MESSAGES or self._clock() < self._paused_until:
+        if not self.allows_messages or self._clock() < self._paused_until:
             return False
         return self.prefers_messages or self.choice == "search" or (self.messages_arrive and not self.has_graphql)
 

@@ -13,9 +13,9 @@ from weaviate.search.query_api import known_names
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
+    from weaviate.connect.server_apis import ServerApis
     from weaviate.connect.transport import Request
-    from weaviate.gql.validation import SchemaCheck
-    from weaviate.types import JsonObject
+    from weaviate.search.known_names import KnownNames
 
 _LIFETIME = 10.0
 """Seconds until the server is asked again whether it accepts a caller."""
@@ -32,13 +32,14 @@ class Caller:
     expires: float
     is_graphql_off: bool = False
     cors_headers: Mapping[str, str] = field(default_factory=dict[str, str])
-    names: SchemaCheck[JsonObject] = field(default_factory=known_names)
+    names: KnownNames = field(default_factory=known_names)
 
 
 class Callers:
     """The callers of the last seconds, by a hash of their credentials. Safe for use by several threads."""
 
-    def __init__(self, clock: Callable[[], float]) -> None:
+    def __init__(self, clock: Callable[[], float], apis: ServerApis) -> None:
+        self._apis = apis
         self._clock = clock
         self._lock = threading.Lock()
         self._callers: OrderedDict[bytes, Caller] = OrderedDict()
@@ -53,7 +54,9 @@ class Callers:
         """Return the caller of a request whose credentials the server has just accepted."""
         with self._lock:
             self._drop_oldest()
-            return self._callers.setdefault(_key(request), Caller(self._clock() + _LIFETIME))
+            return self._callers.setdefault(
+                _key(request), Caller(self._clock() + _LIFETIME, names=known_names(self._apis))
+            )
 
     def forget(self, request: Request) -> None:
         """Forget the caller of a request."""

@@ -16,6 +16,7 @@ from weaviate.connect.connection import BaseConnection
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import drive, respond
 from weaviate.connect.retry import RetryPolicy
+from weaviate.connect.server_apis import ServerApis
 from weaviate.connect.transport import Request, Response, Timeouts
 from weaviate.exceptions import (
     GraphQLRequiredError,
@@ -96,7 +97,8 @@ class Gateway:
     ) -> None:
         self._url, self._transport = ServerUrl.parse(url), transport
         self._limits = limits or Limits()
-        self._callers = Callers(clock)
+        self._apis = ServerApis(clock)
+        self._callers = Callers(clock, self._apis)
         self._unchanged = self._connect(())
         # Without the default content type: servers refuse a body that has none, as any web page can send it.
         self._unchanged.headers = cluster_headers(self._url)
@@ -130,9 +132,11 @@ class Gateway:
 
     def _connect(self, headers: tuple[tuple[str, str], ...]) -> BaseConnection:
         headers = (*cluster_headers(self._url), *headers)
-        return BaseConnection(
+        connection = BaseConnection(
             self._transport, url=self._url, headers=headers, timeouts=_TIMEOUTS, retry=RetryPolicy(None)
         )
+        connection.apis = self._apis
+        return connection
 
     def _body_limit(self, request: Request) -> BodyLimit:
         size, option = self._limits.max_body_bytes, "--max-body-bytes"

@@ -164,15 +164,15 @@ def fragment_node(type_name: str, selections: Iterable[SelectionNode]) -> Inline
     )
 
 
-def query_document(root: FieldNode) -> DocumentNode:
-    """Return an anonymous query with one root field."""
+def query_document(*roots: FieldNode) -> DocumentNode:
+    """Return an anonymous query with these root fields."""
     operation = _operation(
         operation=OperationType.QUERY,
         description=None,
         name=None,
         variable_definitions=(),
         directives=(),
-        selection_set=_selection_set(selections=(root,)),
+        selection_set=_selection_set(selections=roots),
     )
     return _document(definitions=(operation,))
 

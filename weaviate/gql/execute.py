@@ -3,13 +3,20 @@
 from __future__ import annotations
 
 import logging
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cache
 from typing import TYPE_CHECKING, Any, Protocol, cast
 
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object
-from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
+from weaviate.connect.server_apis import ServerApis
+from weaviate.exceptions import (
+    QueryValueError,
+    UnexpectedStatusCodeException,
+    WeaviateConnectionError,
+    WeaviateGraphQLError,
+)
 from weaviate.gql.argument_checker import ArgumentChecker, default_checker
 from weaviate.gql.document import print_node
 from weaviate.gql.parsing import parse_document
@@ -43,20 +50,26 @@ class QuerySettings:
 
     checker: ArgumentChecker = field(default_factory=default_checker)
     raise_errors: bool = False
-    validation: SchemaCheck[str] | None = None
+    validation: SchemaCheck | None = None
     send: SendQuery | None = None
 
     @classmethod
-    def of(cls, config: Config, query_types: ModuleType | None, send: SendQuery | None = None) -> QuerySettings:
+    def of(
+        cls,
+        config: Config,
+        query_types: ModuleType | None,
+        send: SendQuery | None = None,
+        apis: ServerApis | None = None,
+    ) -> QuerySettings:
         """Return the settings for a client's `Config` and its `query_types`, which replace the built-in tables."""
         level = config.validation
         tables = None if query_types is None else cast("QueryTables", query_types.tables)
         checker = default_checker(level) if tables is None else ArgumentChecker(tables, validation=level)
         validation = None
         if level == "schema":
-            from weaviate.gql.validation import SchemaCheck, schema_errors
+            from weaviate.gql.validation import SchemaCheck
 
-            validation = SchemaCheck(schema_errors)
+            validation = SchemaCheck(apis or ServerApis())
         return cls(checker, config.raise_graphql_errors, validation, send)
 
 
@@ -128,14 +141,21 @@ def run_query(query: QueryLike, settings: QuerySettings, *, raise_errors: bool =
 
     Errors in the answer are logged, or raised if `raise_errors` is set here or in the settings.
     """
-    if settings.validation is not None and not isinstance(query, QueryText):
-        mistakes = yield from settings.validation.errors(query.ast())
-        if mistakes:
-            raise QueryValueError(f"the query does not fit the server's schema: {'; '.join(mistakes)}")
+    validation = None if isinstance(query, QueryText) else settings.validation
+    if validation is not None:
+        _refuse((yield from validation.errors(query.ast())))
     result = yield from send_query(query, settings)
     if result.get("errors"):
+        if validation is not None:  # the schema may have changed. If it can't be fetched, the server's errors stay
+            with suppress(UnexpectedStatusCodeException, WeaviateConnectionError):
+                _refuse((yield from validation.errors(query.ast(), fresh=True)))
         error = WeaviateGraphQLError(cast("list[dict[str, Any]]", result["errors"]), result.get("data"))
         if raise_errors or settings.raise_errors:
             raise error
         _LOG.warning("the server answered a query with errors: %s", error)
     return result
+
+
+def _refuse(mistakes: list[str]) -> None:
+    if mistakes:
+        raise QueryValueError(f"the query does not fit the server's schema: {'; '.join(mistakes)}")

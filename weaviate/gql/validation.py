@@ -1,13 +1,12 @@
-"""Check whole queries against the server's classes: `Config(validation="schema")`, and names where GraphQL is off.
+"""Check whole queries against the server's classes: `Config(validation="schema")`.
 
 The GraphQL schema is built from the server's class definitions, without introspection.
 """
 
 from __future__ import annotations
 
-import threading
-from collections import OrderedDict
-from typing import TYPE_CHECKING, Any, Generic, TypeAlias, TypeVar
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any
 
 from graphql import GraphQLError, GraphQLSchema, validate
 from graphql.language import (
@@ -17,6 +16,7 @@ from graphql.language import (
     FieldNode,
     ListValueNode,
     Node,
+    ObjectFieldNode,
     ObjectValueNode,
     OperationDefinitionNode,
     StringValueNode,
@@ -41,11 +41,12 @@ from weaviate.gql.document import VectorValueNode
 from weaviate.gql.ranking import MESSAGE_ARGUMENTS
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping
+    from collections.abc import Iterator, Mapping
 
     from graphql.language import ValueNode
 
     from weaviate.connect.flow import Flow
+    from weaviate.connect.server_apis import ServerApis
 
 _RULES = (
     FieldsOnCorrectTypeRule,
@@ -60,50 +61,63 @@ _RULES = (
 _CACHE_SIZE = 1024
 
 
-ErrorT = TypeVar("ErrorT")
-FindErrors: TypeAlias = "Callable[[DocumentNode, dict[str, Any], GraphQLSchema | None], list[ErrorT]]"
+@dataclass(frozen=True, slots=True)
+class _Description:
+    """All that a server's GraphQL schema is made from."""
+
+    definitions: dict[str, Any]
+    meta: dict[str, Any]
+    aliases: dict[str, str]
+
+    def schema(self, *, exact: bool = False) -> GraphQLSchema | None:
+        from weaviate.gql.server_schema import ServerFeatures, build_server_schema
+
+        if not self.definitions.get("classes"):
+            return None
+        features = ServerFeatures.from_meta(self.meta)
+        return build_server_schema(self.definitions, features, exact=exact, aliases=self.aliases)
 
 
-class SchemaCheck(Generic[ErrorT]):
-    """Checks the queries of one client with `find_errors`. Queries that differ only in their values are checked once.
+@dataclass(frozen=True, slots=True)
+class _Known:
+    """A schema, and the shapes of the queries that fit it."""
 
-    The schema is fetched before the first check, and again if a query does not fit, because it may have changed.
+    stamp: tuple[int, float]
+    description: _Description
+    schema: GraphQLSchema | None
+    valid: set[tuple[Any, ...]]
+
+    def errors(self, document: DocumentNode) -> list[str]:
+        shape = document_shape(document)
+        errors = [] if shape in self.valid else schema_errors(document, self.description.definitions, self.schema)
+        if not errors and len(self.valid) < _CACHE_SIZE:
+            self.valid.add(shape)
+        return errors
+
+
+class SchemaCheck:
+    """Checks the queries of one client. Queries that differ only in their values are checked once.
+
+    The schema is fetched again if a query does not fit, after the client changed it, and when it has expired.
     """
 
-    def __init__(self, find_errors: FindErrors[ErrorT]) -> None:
-        self._find_errors = find_errors
-        self._lock = threading.Lock()
-        self._schema: tuple[dict[str, Any], GraphQLSchema | None] | None = None
-        self._valid: OrderedDict[tuple[Any, ...], None] = OrderedDict()
+    def __init__(self, apis: ServerApis) -> None:
+        self._apis = apis
+        self._known: _Known | None = None
 
-    @property
-    def schema(self) -> GraphQLSchema | None:
-        """The schema of the last check, None if the server has no classes that the user may read."""
-        return None if self._schema is None else self._schema[1]
-
-    def errors(self, document: DocumentNode) -> Flow[list[ErrorT]]:
-        """Return what does not fit the server's schema."""
-        shape = _shape(document)
-        with self._lock:
-            if shape in self._valid:
-                self._valid.move_to_end(shape)
-                return []
-            schema = self._schema
-        if schema is None or self._find_errors(document, *schema):
-            schema = yield from fetch_server_schema()
-            with self._lock:
-                self._schema = schema
-                self._valid.clear()
-            if errors := self._find_errors(document, *schema):
-                return errors
-        with self._lock:
-            self._valid[shape] = None
-            while len(self._valid) > _CACHE_SIZE:
-                self._valid.popitem(last=False)
-        return []
+    def errors(self, document: DocumentNode, *, fresh: bool = False) -> Flow[list[str]]:
+        """Return what does not fit the server's schema. `fresh` fetches it in any case."""
+        known = self._known
+        if known is not None and not fresh and self._apis.is_current(known.stamp) and not known.errors(document):
+            return []
+        stamp = self._apis.stamp()
+        description = yield from _fetch_description()
+        schema = known.schema if known is not None and known.description == description else description.schema()
+        self._known = known = _Known(stamp, description, schema, set())
+        return known.errors(document)
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return type(self), (self._find_errors,)
+        return type(self), (self._apis,)
 
 
 def fetch_server_schema(*, exact: bool = False) -> Flow[tuple[dict[str, Any], GraphQLSchema | None]]:
@@ -111,18 +125,21 @@ def fetch_server_schema(*, exact: bool = False) -> Flow[tuple[dict[str, Any], Gr
 
     `exact` is that of `build_server_schema`, whose errors are raised.
     """
-    from weaviate.gql.server_schema import ServerFeatures, build_server_schema
+    description = yield from _fetch_description()
+    return description.definitions, description.schema(exact=exact)
+
+
+def _fetch_description() -> Flow[_Description]:
+    from weaviate.gql.server_schema import ServerFeatures
 
     definitions = decode_object((yield operations.schema_dump.build()), "Get schema")
-    features = ServerFeatures.from_meta(decode_object((yield META), "Get meta"))
-    if not definitions.get("classes"):
-        return definitions, None
+    meta = decode_object((yield META), "Get meta")
     aliases: dict[str, str] = {}
-    if features.since(1, 32):
-        response = yield Request("GET", "/v1/aliases", template="/aliases")
-        found = decode_object(response, "Get aliases").get("aliases") if response.status_code == 200 else None
+    if definitions.get("classes") and ServerFeatures.from_meta(meta).since(1, 32):
+        response = yield Request("GET", "/v1/aliases", template="/aliases", repeatable=True)
+        found = None if response.status_code in {403, 404} else decode_object(response, "Get aliases").get("aliases")
         aliases = {item["alias"]: item["class"] for item in found or ()}
-    return definitions, build_server_schema(definitions, features, exact=exact, aliases=aliases)
+    return _Description(definitions, meta, aliases)
 
 
 def schema_errors(document: DocumentNode, definitions: dict[str, Any], schema: GraphQLSchema | None) -> list[str]:
@@ -140,14 +157,16 @@ def _is_for_messages(error: GraphQLError) -> bool:
     )
 
 
-def _shape(node: Any) -> tuple[Any, ...]:
-    """Return everything in a document except the values of strings, numbers, booleans and vectors."""
+def document_shape(node: Any) -> tuple[Any, ...]:
+    """Return everything in a document except the values of strings, numbers, booleans and vectors. Paths are names."""
+    if isinstance(node, ObjectFieldNode) and node.name.value == "path":
+        return ("path", *_steps(node.value))
     if isinstance(node, Node):
         if node.kind in _VALUES or (isinstance(node, VectorValueNode) and node.vector is not None):
             return (node.kind,)
-        return (node.kind, *(_shape(getattr(node, key)) for key in node.keys if key != "loc"))
+        return (node.kind, *(document_shape(getattr(node, key)) for key in node.keys if key != "loc"))
     if isinstance(node, (tuple, list)):
-        return tuple(_shape(item) for item in node)  # pyright: ignore[reportUnknownVariableType]
+        return tuple(document_shape(item) for item in node)  # pyright: ignore[reportUnknownVariableType]
     return (node,)
 
 

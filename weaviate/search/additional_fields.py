@@ -30,18 +30,30 @@ _GRAPHQL_ONLY = frozenset(
 
 
 class AdditionalFields:
-    """The selected fields below `_additional` of one class."""
+    """The selected fields below `_additional` of one class. With aliases, it can be selected several times."""
 
-    def __init__(self, selection: Selection, class_name: str, *, is_reference: bool) -> None:
+    def __init__(self, selections: Sequence[Selection], class_name: str, *, is_reference: bool) -> None:
         self._type = f"{class_name}Additional"
-        self._fields = selection.of_any().fields
-        self._readers = {field.key: _reader(field, self._type) for field in self._fields if field.name != "__typename"}
+        self._parts = [selection.of_any().fields for selection in selections]
+        self._fields = [field for part in self._parts for field in part]
+        self._readers = [
+            {field.key: _reader(field, self._type) for field in part if field.name != "__typename"}
+            for part in self._parts
+        ]
         never_null = _STORED if is_reference else _STORED | _SCORES
         self.is_never_null = not never_null.isdisjoint(field.name for field in self._fields)
 
     def named(self, name: str) -> Field | None:
         """Return the first field of that name."""
         return next((field for field in self._fields if field.name == name), None)
+
+    def only(self, name: str) -> Field | None:
+        """Return the field of that name, for fields of which a message has one."""
+        found = [field for field in self._fields if field.name == name]
+        for field in found[1:]:
+            if field.arguments != found[0].arguments or (name == "group" and field.selection != found[0].selection):
+                raise GraphQLRequiredError(f"a second _additional.{name}")
+        return found[0] if found else None
 
     def request(self) -> messages.MetadataRequest:
         """Return the metadata to request."""
@@ -57,14 +69,15 @@ class AdditionalFields:
                 request["uuid" if name == "id" else name] = True
         return cast("messages.MetadataRequest", request)
 
-    def read(self, metadata: AnyDict) -> JsonObject | None:
-        """Return the value of `_additional`, which is null if the server has no value for any field."""
-        values = {key: read(metadata) for key, read in self._readers.items()}
-        if not self.is_never_null and all(value is None for value in values.values()):
+    def read(self, metadata: AnyDict, number: int = 0) -> JsonObject | None:
+        """Return the value of one selection, which is null if the server has no value for any field of them all."""
+        values = {key: read(metadata) for key, read in self._readers[number].items()}
+        may_be_null = not self.is_never_null and all(value is None for value in values.values())
+        if may_be_null and all(read(metadata) is None for readers in self._readers for read in readers.values()):
             return None
-        if len(values) == len(self._fields):
+        if len(values) == len(self._parts[number]):
             return values
-        return select(self._fields, self._type, lambda field: values[field.key])
+        return select(self._parts[number], self._type, lambda field: values[field.key])
 
 
 def _reader(field: Field, type_name: str) -> Callable[[AnyDict], Any]:

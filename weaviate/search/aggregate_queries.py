@@ -141,8 +141,8 @@ def _figure(field: Field, type_name: str, figures: JsonObject) -> Any:
 
 
 def _occurrences(field: Field) -> int:
-    limit: int = field.arguments.get("limit", _DEFAULT_OCCURRENCES)
-    return limit
+    limit = Content(field.name, field.arguments).take_count("limit")
+    return _DEFAULT_OCCURRENCES if limit is None else limit
 
 
 def _group_text(grouped_by: JsonObject) -> str | None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Self, TypeVar, cast
 
@@ -24,17 +25,44 @@ from graphql.language import (
 )
 
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError, QueryValueError
-from weaviate.gql.document import VectorValueNode
+from weaviate.gql.argument_checker import json_value
+from weaviate.gql.document import (
+    VectorValueNode,
+    argument_node,
+    enum_node,
+    field_node,
+    fragment_node,
+    list_node,
+    object_node,
+    query_document,
+)
 from weaviate.types import is_list, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Container, Iterable, Mapping
+    from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 
-    from graphql.language import DirectiveNode, NamedTypeNode, SelectionSetNode, ValueNode
+    from graphql.language import (
+        ArgumentNode,
+        DirectiveNode,
+        NamedTypeNode,
+        ObjectFieldNode,
+        SelectionNode,
+        SelectionSetNode,
+        ValueNode,
+    )
 
     from weaviate.types import JsonObject
 
 T = TypeVar("T")
+
+_MOST_FIELDS = 10_000
+"""The fields that fragments may add to a document. Those that use each other double it with each level."""
+
+
+class EnumName(str):
+    """A value of an enum. Unlike other strings, it is printed without quotes."""
+
+    __slots__ = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,6 +87,16 @@ class Selection:
         if not self.by_class:
             return self
         return merged([replace(self, by_class={}), *(selection.of_any() for selection in self.by_class.values())])
+
+    def every_field(self) -> Iterator[Field]:
+        """Return the fields for all classes, without merging them."""
+        yield from self.fields
+        for selection in self.by_class.values():
+            yield from selection.every_field()
+
+    def size(self) -> int:
+        """Return the number of fields at any depth."""
+        return sum(1 if item.selection is None else 1 + item.selection.size() for item in self.every_field())
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,11 +168,39 @@ def selected_fields(document: DocumentNode, variables: Mapping[str, Any], operat
     return _Reader(fragments, {**values, **variables}).selection(operation.selection_set)
 
 
+def document_of(roots: Iterable[Field]) -> DocumentNode:
+    """Return the document with these root fields. The reverse of `selected_fields`."""
+    return query_document(*map(_field_node, roots))
+
+
+def _field_node(item: Field) -> FieldNode:
+    arguments = [argument_node(name, _value_node(value)) for name, value in item.arguments.items() if value is not None]
+    selections = None if item.selection is None else _selection_nodes(item.selection)
+    return field_node(item.name, selections, arguments=arguments, alias=None if item.key == item.name else item.key)
+
+
+def _selection_nodes(selection: Selection) -> list[SelectionNode]:
+    fragments = [fragment_node(name, _selection_nodes(inner)) for name, inner in selection.by_class.items()]
+    return [*map(_field_node, selection.fields), *fragments]
+
+
+def _value_node(value: Any) -> ValueNode:
+    if is_mapping(value):
+        return object_node((key, _value_node(item)) for key, item in value.items() if item is not None)
+    if is_list(value):
+        return (
+            VectorValueNode(vector=value) if value and type(value[0]) is float else list_node(map(_value_node, value))
+        )
+    return enum_node(str(value)) if isinstance(value, EnumName) else json_value(value, "an argument")
+
+
 class _Reader:
     def __init__(self, fragments: Mapping[str, FragmentDefinitionNode], variables: Mapping[str, Any]) -> None:
         self._fragments = fragments
         self._variables = variables
         self._open: list[str] = []
+        self._resolved: dict[str, tuple[Selection, int]] = {}
+        self._spread_fields = 0
 
     def selection(self, node: SelectionSetNode) -> Selection:
         fields: list[Field] = []
@@ -155,7 +221,7 @@ class _Reader:
         return Field(
             node.name.value,
             (node.alias or node.name).value,
-            {item.name.value: _literal(item.value, self._variables) for item in node.arguments or ()},
+            _entries(node.arguments, self._variables) if node.arguments else {},
             None if node.selection_set is None else self.selection(node.selection_set),
         )
 
@@ -164,43 +230,67 @@ class _Reader:
             raise QueryValueError(f"the fragment {name!r} is not defined")
         if name in self._open:
             raise QueryValueError(f"the fragment {name!r} contains itself")
-        self._open.append(name)
-        fragment = self._fragments[name]
-        selection = self._typed(fragment.type_condition, fragment.selection_set)
-        self._open.pop()
+        if name not in self._resolved:
+            self._open.append(name)
+            fragment = self._fragments[name]
+            selection = self._typed(fragment.type_condition, fragment.selection_set)
+            self._resolved[self._open.pop()] = selection, selection.size()
+        selection, size = self._resolved[name]
+        self._spread_fields += size or 1
+        if self._spread_fields > _MOST_FIELDS:
+            raise QueryValueError(f"the fragments select more than {_MOST_FIELDS} fields: divide the query")
         return selection
 
     def _typed(self, condition: NamedTypeNode | None, node: SelectionSetNode) -> Selection:
         selection = self.selection(node)
+        if condition is None or not (selection.fields or selection.by_class):
+            return selection
         # Servers call the type of a class `String` `_String`; no class has a name that begins with _.
-        return selection if condition is None else Selection((), {condition.name.value.lstrip("_"): selection})
+        name = condition.name.value.lstrip("_")
+        return Selection((), {name: selection.of(name)})
 
     def _includes(self, directive: DirectiveNode) -> bool:
-        condition = {item.name.value: _literal(item.value, self._variables) for item in directive.arguments or ()}
-        return bool(condition.get("if")) is not (directive.name.value == "skip")
+        name, arguments = directive.name.value, _entries(directive.arguments or (), self._variables)
+        if name not in {"include", "skip"} or len(arguments) != 1 or type(arguments.get("if")) is not bool:
+            raise QueryValueError(f"the directive @{name} is invalid: use @include or @skip, with (if: true) or false")
+        return arguments["if"] is not (name == "skip")
+
+
+def _entries(nodes: Sequence[ArgumentNode | ObjectFieldNode], variables: Mapping[str, Any]) -> JsonObject:
+    entries = {item.name.value: _literal(item.value, variables) for item in nodes}
+    if len(entries) < len(nodes):
+        ((name, _),) = Counter(item.name.value for item in nodes).most_common(1)
+        raise QueryValueError(f"{name} is given twice: remove one")
+    return entries
 
 
 def _literal(node: ValueNode, variables: Mapping[str, Any]) -> Any:
-    """Return the value of a node in plain Python. Enum values are str."""
+    """Return the value of a node in plain Python."""
     match node:
-        case StringValueNode() | BooleanValueNode() | EnumValueNode():
+        case StringValueNode() | BooleanValueNode():
             return node.value
-        case IntValueNode():
+        case EnumValueNode():
+            return EnumName(node.value)
+        case IntValueNode() if len(node.value) < 400:  # longer ones are infinite, and `int` may refuse them
             return int(node.value)
-        case FloatValueNode():
+        case FloatValueNode() | IntValueNode():
             return float(node.value)
         case VectorValueNode() if node.vector is not None:
             return node.vector
         case ListValueNode():
             return [_literal(item, variables) for item in node.values]
         case ObjectValueNode():
-            return {item.name.value: _literal(item.value, variables) for item in node.fields}
+            return _entries(node.fields, variables)
         case VariableNode():
-            if node.name.value not in variables:
-                raise QueryValueError(f"the variable ${node.name.value} has no value")
-            return variables[node.name.value]
+            return _variable(node.name.value, variables)
         case _:
             return None
+
+
+def _variable(name: str, variables: Mapping[str, Any]) -> Any:
+    if name not in variables:
+        raise QueryValueError(f"the variable ${name} has no value")
+    return variables[name]
 
 
 class Content:
@@ -232,6 +322,13 @@ class Content:
         value = self.take(key)
         if value is not None and type(value) is not int:
             raise QueryTypeError(f"{self.name}.{key} must be a whole number, {value!r} was given")
+        return value
+
+    def take_count(self, key: str) -> int | None:
+        """Return the value of a key for a field without a sign."""
+        value = self.take_int(key)
+        if value is not None and not 0 <= value < 2**31:
+            raise QueryValueError(f"{self.name}.{key} is {value}: it must be between 0 and {2**31 - 1}")
         return value
 
     def take_list(self, key: str) -> list[Any]:

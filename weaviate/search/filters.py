@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import re
+from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
@@ -39,6 +41,7 @@ _VALUES = {
     "valueString": "valueText",
     "valueText": "valueText",
 }
+_VALUE_KEYS = frozenset({*_VALUES, "valueGeoRange"})
 _TIMES = frozenset({"_creationTimeUnix", "_lastUpdateTimeUnix"})
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _FIRST, _LAST = -62_135_596_800_000, 253_402_300_799_999
@@ -53,6 +56,10 @@ def filter_message(where: Content) -> messages.Filters:
     path = where.take_list("path")
     if not path:
         raise QueryValueError(f"{where.name} has neither a path nor operands")
+    if len(path) % 2 == 0:
+        raise QueryValueError(f"{where.name}.path is {path}: a reference is followed by a class and a property")
+    if len(keys := where.among(_VALUE_KEYS)) > 1:
+        raise QueryValueError(f"{where.name} has {' and '.join(keys)}: give one value")
     message: messages.Filters = {"operator": operator, "target": _target(path)}
     for key, field in _VALUES.items():
         if key in where:
@@ -81,20 +88,23 @@ def _value(field: str, value: Any, *, is_time: bool) -> Any:
         values = [_whole_number(item) for item in values]
     elif is_time:
         values = [_date(item) for item in values]
+    if field == "valueText" and not all(isinstance(item, str) for item in values):
+        raise QueryTypeError(f"valueText and valueDate must be strings, {value!r:.80} was given")
     return {f"{field}Array": {"values": values}} if is_list(value) else {field: values[0]}
 
 
 def _whole_number(value: Any) -> int:
-    try:
-        return int(value)
-    except (TypeError, ValueError):
-        raise QueryValueError(f"valueInt must be a whole number, {value!r} was given") from None
+    with suppress(OverflowError, TypeError, ValueError):
+        number = int(value)
+        if (isinstance(value, str) or number == value) and type(value) is not bool and -(2**63) <= number < 2**63:
+            return number
+    raise QueryValueError(f"valueInt must be a whole number of 64 bits, {value!r:.80} was given")
 
 
 def _date(value: Any) -> Any:
     """Convert milliseconds to an RFC 3339 date, because messages accept nothing else for the times of an object."""
     text = str(value)
-    if not text.lstrip("-").isdigit():
+    if not re.fullmatch("-?[0-9]{1,100}", text):
         return value
     moment = _EPOCH + timedelta(milliseconds=min(max(int(text), _FIRST), _LAST))
     return moment.isoformat(timespec="milliseconds").replace("+00:00", "Z")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from weaviate.exceptions import GraphQLRequiredError
+from weaviate.exceptions import GraphQLRequiredError, QueryValueError
 from weaviate.search.fields import Content, select
 from weaviate.search.replies import inner, inner_list
 from weaviate.types import is_list
@@ -15,6 +15,7 @@ if TYPE_CHECKING:
 
     from weaviate.connect.protobuf import messages
     from weaviate.search.fields import Field
+    from weaviate.search.replies import FoundObject
     from weaviate.types import AnyDict, JsonObject
 
 _RESULTS = frozenset({"__typename", "debug", "error", "groupedResult", "singleResult"})
@@ -33,12 +34,15 @@ _METADATA: dict[str, frozenset[str]] = {
 
 _PROVIDERS = frozenset({*_METADATA, "anthropic", "anyscale", "aws", "contextualai", "ollama"})
 _SPELLINGS = {"baseURL": "baseUrl", "logprobs": "logProbs", "topLogprobs": "topLogProbs"}
+_PLACEHOLDER = re.compile(r"\{([\w\s]*)\}", re.ASCII)
 _ENUMS = {"reasoningEffort": "REASONING_EFFORT_", "verbosity": "VERBOSITY_"}
 
 
 def rerank_message(field: Field) -> messages.Rerank:
     """Return the message for `rerank(property: ..., query: ...)`."""
     with Content("rerank", field.arguments) as rerank:
+        if not field.arguments.get("property"):
+            raise QueryValueError("rerank needs the argument property: the text that the reranker reads")
         return {"property": rerank.take("property"), "query": rerank.take("query")}
 
 
@@ -51,21 +55,44 @@ def generate_message(field: Field) -> messages.GenerativeSearch:
             raise GraphQLRequiredError(f"_additional.generate.{name}")
 
     def single(content: Content) -> JsonObject:
-        return {"prompt": content.take("prompt"), **_call(content, metadata)}
+        # GraphQL ignores spaces around a name, and messages take them for a part of it.
+        prompt = _PLACEHOLDER.sub(lambda name: f"{{{name[1].strip()}}}", content.take("prompt") or "")
+        return {"prompt": prompt, **_call(content, metadata)}
 
     def grouped(content: Content) -> JsonObject:
         properties = _option("properties", content.take_list("properties") or None)
         return {"task": content.take("task"), "properties": properties, **_call(content, metadata)}
 
-    with Content("generate", field.arguments) as given:
+    with Content("generate", with_shared_settings(field.arguments)) as given:
         return {"single": given.translate("singleResult", single), "grouped": given.translate("groupedResult", grouped)}
+
+
+def with_shared_settings(arguments: AnyDict) -> JsonObject:
+    """Give both kinds of generation the provider's options and `debug` of either, as servers do within one query."""
+    parts = {name: part for name, part in arguments.items() if part is not None}
+    given = [item for part in parts.values() for item in part.items()]
+    shared = {key: value for key, value in given if key not in {"prompt", "properties", "task"}}
+    return {name: part if _PROVIDERS & part.keys() else shared | part for name, part in parts.items()}
+
+
+def prompt_properties(prompt: str) -> list[str]:
+    """Return the names in the braces of a single prompt."""
+    return list(dict.fromkeys(_PLACEHOLDER.findall(prompt)))
+
+
+def add_generated(result: FoundObject, **parts: Any) -> None:
+    """Add `single`, `grouped` or `error` to what was generated for a result. An earlier error stays."""
+    given = {name: part for name, part in parts.items() if part is not None}
+    result.add_metadata(generated=given | result.metadata.get("generated", {}))
 
 
 def _call(content: Content, metadata: list[str]) -> JsonObject:
     """Return the settings of a call: at most one provider with its options."""
     message: JsonObject = {"debug": bool(content.take("debug"))}
     content.refuse("octoai")
-    for name in sorted(content.among(_PROVIDERS)):
+    if len(providers := content.among(_PROVIDERS)) > 1:
+        raise QueryValueError(f"{content.name} has options for {' and '.join(providers)}: give one provider")
+    for name in providers:
         options = {_SPELLINGS.get(key, key): _option(key, value) for key, value in content.take(name).items()}
         message["queries"] = [{name: options}]
     if metadata:
@@ -89,13 +116,14 @@ def generate_reader(fields: Sequence[Field], class_name: str) -> Callable[[AnyDi
         generated = metadata.get("generated")
         if generated is None:
             return None
-        single, grouped = (_first(generated[name]) for name in ("single", "grouped"))
+        single, grouped = (_first(generated.get(name)) for name in ("single", "grouped"))
+        call = single if "single" in generated else grouped
         values: JsonObject = {
-            "debug": _debug(single.get("debug") or grouped.get("debug")),
-            "error": generated["error"],
-            "groupedResult": grouped.get("result") or None,
-            "singleResult": single.get("result") or None,
-            **_call_metadata(inner(single, "metadata") or inner(grouped, "metadata")),
+            "debug": _debug(call.get("debug")),
+            "error": generated.get("error"),
+            "groupedResult": grouped.get("result"),
+            "singleResult": single.get("result"),
+            **_call_metadata(inner(call, "metadata")),
         }
         return select(
             fields,

@@ -11,7 +11,7 @@ from graphql.validation import FieldsOnCorrectTypeRule, KnownTypeNamesRule, Poss
 
 from weaviate.gql.document import print_node
 from weaviate.gql.parsing import parse_document
-from weaviate.types import is_list
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -30,7 +30,7 @@ def error_of(reason: str, document: DocumentNode, root: Field, query: Field) -> 
     """Return the GraphQL error for a rejected call."""
     for prefix in _PREFIXES:
         reason = reason.removeprefix(prefix)
-    if reason.startswith(_UNKNOWN_IN_FILTER):
+    if reason.startswith(_UNKNOWN_IN_FILTER) and query.arguments.get("where"):
         reason = f"invalid 'where' filter: {reason}"
     return {"locations": _locations(document, query.key), "message": reason, "path": [root.key, query.key]}
 
@@ -56,38 +56,36 @@ def _fields(node: Node) -> Iterator[FieldNode]:
         yield from _fields(item)
 
 
-def has_all_values(selection: Selection, objects: Sequence[JsonObject]) -> bool:
-    """Return True if each selected field has a value in at least one of the objects, and so exists."""
-    if len(selection.by_class) > 1:
-        return False  # the objects don't tell their classes
-    for field in selection.of_any().fields:
-        if field.selection is None:
-            if field.name != "__typename" and all(item[field.key] is None for item in objects):
-                return False
-            continue
-        inner: list[JsonObject] = []
-        for item in objects:
-            value = item[field.key]
-            if is_list(value):
-                inner += value
-            elif value is not None:
-                inner.append(value)
-        if not has_all_values(field.selection, inner):
-            return False
-    return True
+def fields_without_values(
+    selection: Selection, objects: Sequence[JsonObject], *, is_nested: bool = False
+) -> Iterator[bool]:
+    """Return an item for each selected field that has no value in any object, and so may not exist.
 
-
-def name_errors(document: DocumentNode, _definitions: Any, schema: GraphQLSchema | None) -> list[JsonObject]:
-    """Return the errors that GraphQL has for unknown properties and other fields.
-
-    Classes that the schema lacks are left out: it has only those that the user may read.
+    It is True if only the class definition can tell. Servers refuse unknown properties, but not unknown nested fields,
+    and they make a first capital small.
     """
-    errors = [] if schema is None else all_name_errors(document, schema)
-    return [error for error in errors if not _UNKNOWN_CLASS.match(error["message"])]
+    for field in selection.every_field():
+        if field.selection is None:
+            if field.name != "__typename" and all(item.get(field.key) is None for item in objects):
+                yield is_nested or field.name[0].isupper()
+            continue
+        values = [item.get(field.key) for item in objects]
+        inner = [item for value in values for item in (value if is_list(value) else [value]) if is_object(item)]
+        if field.name == "_additional":
+            yield from (False for _ in fields_without_values(field.selection, inner))
+        else:
+            yield from fields_without_values(field.selection, inner, is_nested=not field.selection.by_class)
+    if len(selection.by_class) > 1:
+        yield False  # the objects don't tell their classes
 
 
-def all_name_errors(document: DocumentNode, schema: GraphQLSchema | None) -> list[JsonObject]:
-    """Return the errors that GraphQL has for unknown names, also of classes."""
+def is_unknown_class(error: JsonObject) -> bool:
+    """Return True for an error of `name_errors` that is about a class."""
+    return _UNKNOWN_CLASS.match(error["message"]) is not None
+
+
+def name_errors(document: DocumentNode, schema: GraphQLSchema | None) -> list[JsonObject]:
+    """Return the errors that GraphQL has for unknown classes, properties and other fields."""
     if schema is None:
         return [{"locations": [], "message": "the server has no classes: create a class first", "path": None}]
     errors = validate(schema, document, _RULES)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 from graphql import execute_sync, validate  # pyright: ignore[reportUnknownVariableType]
 from graphql.language import REMOVE, FieldNode, FragmentDefinitionNode, OperationDefinitionNode, Visitor, visit
 
-from weaviate.search.graphql_errors import all_name_errors
+from weaviate.search.graphql_errors import name_errors
 from weaviate.search.translation import answer_document
 
 if TYPE_CHECKING:
@@ -43,7 +43,7 @@ def answer_introspection(
     except ValueError as error:
         return {"errors": [{"locations": [], "message": str(error), "path": None}]}
     if schema is None:
-        return {"errors": all_name_errors(document, schema)}
+        return {"errors": name_errors(document, schema)}
     if errors := validate(schema, document):
         return {"errors": _formatted(errors)}
     result = execute_sync(schema, document, variable_values=dict(variables or {}), operation_name=operation_name)

@@ -8,15 +8,22 @@ from typing import TYPE_CHECKING, Any, Unpack, cast
 
 from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
 from weaviate.connect.server_apis import ServerApis
-from weaviate.exceptions import QueryValueError
-from weaviate.gql.ranking import MESSAGE_ARGUMENTS
+from weaviate.exceptions import GraphQLRequiredError, QueryValueError
 from weaviate.search.fields import Content
 from weaviate.search.filters import filter_message, uuid_filter
 from weaviate.search.generative import generate_message, rerank_message
+from weaviate.search.module_calls import ModuleCalls, add_grouped, generation_error, with_properties
 from weaviate.search.replies import FoundObject, search
 from weaviate.search.rows import ClassSelection, GroupSelection
 from weaviate.search.search_messages import boost_message, has_multi_vector, mmr_message, take_searches
-from weaviate.search.thresholds import FIRST_STEP, MOST_RESULTS, asks_for_all
+from weaviate.search.thresholds import (
+    FIRST_STEP,
+    FIRST_STEP_WITH_EMBEDDING,
+    MOST_RESULTS,
+    asks_for_all,
+    has_threshold,
+    needs_embedding,
+)
 from weaviate.types import is_list, is_object
 from weaviate.warnings import Warnings
 
@@ -26,6 +33,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
     from weaviate.search.fields import Field
+    from weaviate.search.module_calls import Hit
     from weaviate.search.rows import Row
     from weaviate.types import AnyDict, JsonObject
 
@@ -36,6 +44,7 @@ _THRESHOLD_LIMITS = (FIRST_STEP, 1000, MOST_RESULTS, 10 * MOST_RESULTS, 100 * MO
 """The limits to try for all objects within a distance. Servers refuse those above QUERY_MAXIMUM_RESULTS."""
 
 _LEVELS = {level: f"CONSISTENCY_LEVEL_{level}" for level in ("ONE", "QUORUM", "ALL")}
+_OF_FIRST_ROW = ("generated", "queryProfile")
 _VECTORS = frozenset({"vector", "vectors"})
 """The metadata that a search does not need to find objects."""
 
@@ -50,6 +59,9 @@ class GetTranslation:
         # A message consists of what all messages of the query have in common, the search with its filter, and options.
         self._scope: messages.SearchRequest = {"collection": field.name, "uses127Api": True}
         self._options: messages.SearchRequest = {}
+        self._modules: JsonObject = {}  # "rerank", "single" and "grouped", as far as they need messages of their own
+        self._inputs: JsonObject = {}  # the properties that modules in the search read
+        self._arguments = field.arguments
         self._asks_for_all = asks_for_all(field.arguments)
         with Content(field.name, field.arguments, is_class=True) as arguments:
             searches = take_searches(arguments)
@@ -58,8 +70,11 @@ class GetTranslation:
             self._translate_options(arguments)
             self._translate_limits(arguments)
             self._sort = arguments.translate_each("sort", _sort_message)
+        if self._sort and "groupBy" in self._options:
+            raise GraphQLRequiredError("sort with groupBy")
         self._group = self._translate_additional(field.name)
-        self._arguments = field.arguments
+        self.is_paid = bool(self._modules)
+        self._place_modules()
 
     def _translate_search(self, arguments: Content, searches: JsonObject) -> messages.SearchRequest:
         if "mmr" in arguments:
@@ -94,34 +109,65 @@ class GetTranslation:
         self._offset = offset or 0
         self._limits = [_DEFAULT_LIMIT if is_plain else max(limit or 0, 0)]  # 0 is the default of the server
         if self._asks_for_all:
-            self._limits = [total - self._offset for total in _THRESHOLD_LIMITS if total > self._offset]
+            totals: Sequence[int] = _THRESHOLD_LIMITS
+            if needs_embedding(self._arguments):
+                totals = (FIRST_STEP_WITH_EMBEDDING, *totals[2:])
+            self._limits = [total - self._offset for total in totals if total > self._offset] or [1]
 
     def _translate_additional(self, class_name: str) -> GroupSelection | None:
         if (additional := self._selected.additional) is None:
             return None
-        if (generate := additional.named("generate")) is not None and generate.arguments:
-            self._options["generative"] = generate_message(generate)
+        if (generate := additional.only("generate")) is not None and generate.arguments:
+            self._modules = {name: part for name, part in generate_message(generate).items() if part}
         if self._search.get("hybridSearch", {}).get("fusionType") == "FUSION_TYPE_RANKED":
             additional.is_never_null = True
-        if (rerank := additional.named("rerank")) is not None:
-            self._options["rerank"] = rerank_message(rerank)
-        if (group := additional.named("group")) is None or "groupBy" not in self._options:
+        if (rerank := additional.only("rerank")) is not None:
+            self._modules["rerank"] = rerank_message(rerank)
+        if (group := additional.only("group")) is None or "groupBy" not in self._options:
             return None
         return GroupSelection(group, class_name, list(self._options["groupBy"].get("path", ())))
+
+    def _place_modules(self) -> None:
+        """Let the search itself run a module where it would get the same objects as with GraphQL, and only once."""
+        self._has_grouped_task = False
+        if not self._modules or self._asks_for_all or (self._sort and self._is_near):
+            return
+        selected = self._selected.request(0)[1]
+        loses_distances = "hybridSearch" in self._search and "distance" in selected and "uuid" not in selected
+        if loses_distances and (len(self._modules) > 1 or self._selected.size > 1):
+            return  # the search is sent twice, see `_results`
+        # Groups are numbered before they are reranked. Only keyword searches rerank first, and then form groups.
+        ranks_groups = "groupBy" in self._options and "bm25Search" not in self._search
+        if "rerank" in self._modules and not has_threshold(self._arguments) and not ranks_groups:
+            self._inputs = {"nonRefProperties": [self._modules["rerank"]["property"]]}
+            self._options["rerank"] = self._modules.pop("rerank")
+        else:
+            self._has_grouped_task = "grouped" in self._modules and not self._sort and "groupBy" not in self._options
 
     def traits(self) -> dict[str, bool]:
         """Return what decides which API answers the query. See `FIRST_CHOICE`."""
         return {
             "all objects within a distance": self._asks_for_all,
-            "boost or mmr": not MESSAGE_ARGUMENTS.isdisjoint(self._arguments),
             "hybrid search by a multi-vector": has_multi_vector(self._search.get("hybridSearch", {})),
             "several messages": self._selected.size > 1 or bool(self._sort and self._has_search),
-            "generated texts": "generative" in self._options,
+            "modules after the search": bool(self._modules),
         }
 
     def answer(self) -> Flow[list[JsonObject]]:
         """Return the objects as GraphQL does."""
-        if len(self._limits) == 1 or self._options.keys().isdisjoint({"autocut", "generative", "groupBy"}):
+        if not self._has_grouped_task:
+            return (yield from self._answer_within_threshold())
+        task = yield from self._calls().grouped_task(self._modules["grouped"])
+        whole = copy(self)
+        whole._modules = {name: part for name, part in self._modules.items() if name != "grouped"}
+        whole._options, whole._inputs = {**self._options, "generative": task["generative"]}, task["properties"]
+        return (yield from whole._answer_within_threshold())
+
+    def _calls(self) -> ModuleCalls:
+        return ModuleCalls(self._scope, self._selected.request(0)[0])
+
+    def _answer_within_threshold(self) -> Flow[list[JsonObject]]:
+        if not self._asks_for_all or self._options.keys().isdisjoint({"autocut", "groupBy"}):
             return (yield from self._answer(self._limits, self._offset))
         # These options are for the objects within the threshold alone, but messages apply them to all up to the limit.
         offset = self._offset if self._sort or "groupBy" in self._options else 0
@@ -137,19 +183,35 @@ class GetTranslation:
             return (yield from self._groups(limits))
         if self._sort and self._is_near:
             results = yield from self._sorted_search(limits)
-        elif self._sort and "generative" in self._options:
-            results = yield from self._sorted_generation(limits)
         else:
             results = yield from self._results(limits, order, offset=offset, sortBy=self._sort)
-        return self._selected.read((yield from self._rows(self._selected, results)))
+        rows = yield from self._rows(self._selected, results)
+        if self._modules:
+            by_result = dict(zip(results, rows, strict=True))
+            ranked = yield from self._run_modules([(result.uuid, result) for result in results])
+            rows = [by_result[result] for result in ranked]
+        return self._selected.read(rows)
+
+    def _run_modules(self, hits: list[Hit]) -> Flow[list[FoundObject]]:
+        """Rerank, then generate, and return the results in their final order."""
+        calls, modules = self._calls(), self._modules
+        if hits and "rerank" in modules:
+            first = hits[0][1]
+            moved = {key: first.metadata[key] for key in _OF_FIRST_ROW if key in first.metadata}
+            first.metadata = {key: value for key, value in first.metadata.items() if key not in moved}
+            if hits := (yield from calls.rerank(hits, modules["rerank"])):
+                hits[0][1].add_metadata(**moved)
+        if hits and "grouped" in modules:
+            yield from calls.generate_for_all(hits, modules["grouped"])
+        if hits and "single" in modules:
+            yield from calls.generate_for_each(hits, modules["single"])
+        return [result for _, result in hits]
 
     def _send(self, limits: Sequence[int], message: AnyDict) -> Flow[JsonObject]:
-        """Send a search with growing limits until its results don't fill the limit, and return the reply.
-
-        If a generative module fails, the search is repeated without: GraphQL gives the objects beside the error.
-        """
-        if "boost" in message:
-            message = {**message, "properties": _with_scored_properties(message["properties"], message["boost"])}
+        """Send a search with growing limits until its results don't fill the limit, and return the reply."""
+        if "boost" in message:  # servers score only the properties that are requested
+            scored = _properties_of(message["boost"]["conditions"])
+            message = {**message, "properties": with_properties(message["properties"], scored)}
         reply: JsonObject = {}
         offset = message.get("offset", 0)
         untried = [*limits]
@@ -159,16 +221,11 @@ class GetTranslation:
             try:
                 reply = yield from self._reply(sent)
             except RefusedCall as refused:
-                if self._asks_for_all and (total := ServerApis.lower_limit(limit + offset, refused)):
-                    lower = total - offset
-                    if lower <= 0:
-                        raise
-                    untried = [lower] if lower > len(reply.get("results", ())) else []
-                    continue
-                if "generative" not in sent:
+                total = ServerApis.lower_limit(limit + offset, refused) if self._asks_for_all else None
+                if total is None or total <= offset:
                     raise
-                reply = yield from search({key: value for key, value in sent.items() if key != "generative"})
-                reply["generativeError"] = str(refused)
+                untried = [total - offset] if total - offset > len(reply.get("results", ())) else []
+                continue
             if not limit or len(reply["results"]) < limit:
                 return reply
         if self._asks_for_all:
@@ -176,9 +233,20 @@ class GetTranslation:
         return reply
 
     def _reply(self, message: JsonObject) -> Flow[JsonObject]:
-        """Send a search. If the reply is too large for a message, read it in parts."""
+        """Send a search. If the reply is too large for a message, read it in parts.
+
+        If a grouped task fails, the search is repeated without: GraphQL gives the objects beside the error.
+        """
         try:
-            return (yield from search(message))
+            if not self._inputs:
+                return (yield from search(message))
+            inputs = self._inputs["nonRefProperties"], self._inputs.get("refProperties", ())
+            return (yield from search({**message, "properties": with_properties(message["properties"], *inputs)}))
+        except RefusedCall as refused:
+            if "generative" not in message:
+                raise
+            error = generation_error(refused)
+            return {**(yield from search({**message, "generative": None})), "generativeError": error}
         except ReplyTooLargeError:
             if not message.keys().isdisjoint({"boost", "generative", "groupBy", "rerank"}):
                 raise
@@ -220,10 +288,10 @@ class GetTranslation:
     def _results(
         self, limits: Sequence[int], order: Sequence[str] = (), **changes: Unpack[messages.SearchRequest]
     ) -> Flow[list[FoundObject]]:
-        """Return the results of the search with all selected fields, in this order unless they are reranked."""
-        places = {} if "rerank" in self._options else {uuid: place for place, uuid in enumerate(order)}
+        """Return the results of the search with all selected fields, in this order."""
+        places = {uuid: place for place, uuid in enumerate(order)}
         properties, selected = self._selected.request(0)
-        needs_uuids = places or (self._sort and self._is_near) or self._selected.size > 1
+        needs_uuids = places or self._modules or (self._sort and self._is_near) or self._selected.size > 1
         metadata = {**selected, "uuid": True} if needs_uuids else selected
         message = {**self._scope, **self._search, **self._options, **changes}
         reply = yield from self._send(limits, {**message, "properties": properties, "metadata": metadata})
@@ -235,24 +303,17 @@ class GetTranslation:
                 result.metadata = {**found.metadata, "id": result.uuid}
         if places:
             results.sort(key=lambda result: places[result.uuid])
-        self._add_generated(results, reply)
+        if results and "generative" in self._options:
+            add_grouped(results[0], reply)
         if results and reply.get("queryProfile") is not None:
             results[0].add_metadata(queryProfile=reply["queryProfile"])
         return results
 
-    def _add_generated(self, results: list[FoundObject], reply: JsonObject) -> None:
-        """Add generated texts to the metadata of objects. The first object also gets the text for all objects."""
-        if "generative" not in self._options:
-            return
-        # With groupBy, replies have an older field for the result.
-        text = reply["generativeGroupedResults"] or {"values": [{"result": reply["generativeGroupedResult"]}]}
-        for result in results if self._options["generative"].get("single") else results[:1]:
-            grouped, error = text if result is results[0] else None, reply.get("generativeError")
-            result.add_metadata(generated={"single": result.generated, "grouped": grouped, "error": error})
-
     def _sorted_search(self, limits: Sequence[int]) -> Flow[list[FoundObject]]:
         """Search, then let the server sort the objects: a message can't combine both."""
-        if not limits[0]:
+        if not limits[0] and needs_embedding(self._arguments):  # any objects show the server's default limit
+            limits = [len((yield from search({**self._scope, "properties": {}}))["results"])]
+        elif not limits[0]:
             limits = [len((yield from self._found(limits, offset=self._offset)))]
         results = yield from self._results([limit + self._offset for limit in limits])
         by_uuid = {result.uuid: result for result in results}
@@ -266,21 +327,12 @@ class GetTranslation:
             properties={"nonRefProperties": properties},
         )
         uuids: list[str] = []
+        places = {uuid: place for place, uuid in enumerate(by_uuid)}
         for _, group in groupby(in_order, lambda result: result.values):
             tied = [result.uuid for result in group]
             # Objects with equal values stay in the order of the search.
-            uuids += [uuid for uuid in by_uuid if uuid in tied] if properties == names and len(tied) > 1 else tied
-        page = [by_uuid[uuid] for uuid in uuids[self._offset :]]
-        if "rerank" in self._options:
-            page.sort(key=lambda result: result.metadata.get("rerankScore", 0), reverse=True)
-        return page
-
-    def _sorted_generation(self, limits: Sequence[int]) -> Flow[list[FoundObject]]:
-        """Find the sorted objects, then generate for them: a message can't combine both."""
-        uuids = yield from self._found(limits, offset=self._offset, sortBy=self._sort)
-        if not uuids:
-            return []
-        return (yield from self._results([len(uuids)], uuids, filters=uuid_filter(uuids), after=""))
+            uuids += sorted(tied, key=places.__getitem__) if properties == names else tied
+        return [by_uuid[uuid] for uuid in uuids[self._offset :]]
 
     def _rows(self, selected: ClassSelection, results: list[FoundObject]) -> Flow[list[Row]]:
         """Return the objects with all their references, which may take further messages."""
@@ -311,15 +363,12 @@ class GetTranslation:
                 group.add_metadata(group=self._group.read(number, result, rows))
             if result["rerank"] is not None:
                 group.add_metadata(rerankScore=result["rerank"]["score"], rerankScorePresent=True)
-            group.generated = {"values": [result["generative"]]}
-        self._add_generated(groups, reply)
+        if self._modules:
+            uuids = [result["objects"][0].uuid for result in reply["groupByResults"] if result["objects"]]
+            if len(uuids) < len(groups):
+                raise QueryValueError("groupBy.objectsPerGroup must be at least 1 to generate or rerank")
+            groups = yield from self._run_modules(list(zip(uuids, groups, strict=True)))
         return self._selected.read([[group] for group in groups])
-
-
-def _with_scored_properties(properties: JsonObject, boost: JsonObject) -> JsonObject:
-    """Also request the properties that a boost uses, because servers ignore the others."""
-    names = dict.fromkeys([*properties.get("nonRefProperties", ()), *_properties_of(boost["conditions"])])
-    return {**properties, "nonRefProperties": list(names)} if names else properties
 
 
 def _properties_of(message: Any) -> Iterator[str]:
@@ -337,7 +386,7 @@ def _properties_of(message: Any) -> Iterator[str]:
 
 def _sort_message(sort: Content) -> messages.SortBy:
     order = sort.take("order") or "asc"
-    if order not in {"asc", "desc"}:
+    if str(order) not in {"asc", "desc"}:
         raise QueryValueError(f"sort.order is {order!r}: it must be asc or desc")
     return {"path": sort.take_list("path"), "ascending": order == "asc"}
 

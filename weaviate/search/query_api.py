@@ -2,19 +2,35 @@
 
 from __future__ import annotations
 
-import re
-from typing import TYPE_CHECKING, Any
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from graphql import GraphQLError
 
-from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MessagesUnavailableError
+from weaviate.connect.flow import Concurrent, Pause
+from weaviate.connect.message_api import (
+    FIRST_WITH_MESSAGES,
+    MESSAGE_PATH,
+    MessagesUnavailableError,
+    RefusedCall,
+    call,
+    is_from_message_api,
+)
 from weaviate.connect.operations import decode_object, unexpected_status
-from weaviate.exceptions import WeaviateQueryError
+from weaviate.connect.paid_queries import is_paid, may_have_run
+from weaviate.connect.server_apis import ServerApis
+from weaviate.connect.transport import Request
+from weaviate.exceptions import (
+    UnexpectedStatusCodeException,
+    WeaviateBaseError,
+    WeaviateConnectionError,
+    WeaviateQueryError,
+    WeaviateTimeoutError,
+)
 from weaviate.gql.execute import QueryText, post_graphql
-from weaviate.gql.validation import SchemaCheck
-from weaviate.search.graphql_errors import name_errors
 from weaviate.search.introspection import answer_introspection, is_introspection
-from weaviate.search.thresholds import read_whole
+from weaviate.search.known_names import KnownNames
+from weaviate.search.thresholds import answer_whole, may_take_several_requests
 from weaviate.search.translation import Translation, answer_document
 
 if TYPE_CHECKING:
@@ -22,73 +38,138 @@ if TYPE_CHECKING:
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Response
     from weaviate.gql.execute import QueryLike
     from weaviate.types import JsonObject
 
+T = TypeVar("T")
+
 _NO_MESSAGES = "the server accepts no search messages"
 
 
-class QueryApi:
-    """Sends the queries of one client, and remembers which APIs its server has.
+class _GraphQLOffError(Exception):
+    def __init__(self, reason: str, response: Response) -> None:
+        super().__init__(reason)
+        self.response = response
 
-    With "auto", `FIRST_CHOICE` decides while the server has both. `is_local` is True for local mode, which returns all
-    objects within a distance at once.
+
+class _Spending:
+    """Watches the requests of one query. Once a paid one may have run, the query must not start again."""
+
+    has_paid = False
+
+    def watch(self, flow: Flow[T]) -> Flow[T]:
+        try:
+            step = next(flow)
+            while True:
+                # Only generations run concurrently.
+                before = self.has_paid or isinstance(step, Concurrent)
+                self.has_paid = before or (not isinstance(step, (Concurrent, Pause, Request)) and is_paid(step))
+                try:
+                    response = yield step
+                except WeaviateBaseError as error:
+                    step = flow.throw(error)
+                else:
+                    self.has_paid = before or (self.has_paid and may_have_run(response))
+                    step = flow.send(response)
+        except StopIteration as stop:
+            result: T = stop.value
+            return result
+
+
+class QueryApi:
+    """Sends the queries of one client, and reports to `ServerApis` what it sees.
+
+    With "auto", `FIRST_CHOICE` decides while the server has both APIs. `is_local` is True for local mode, which returns
+    all objects within a distance at once.
     """
 
     def __init__(self, connection: BaseConnection, *, is_local: bool = False) -> None:
         self._apis = connection.apis
         self._is_local = is_local
-        self._names = known_names()
+        self._names = known_names(connection.apis)
 
     def execute(self, query: QueryLike, operation_name: str | None = None) -> Flow[JsonObject]:
         """Send a query and return the server's answer: `{"data": ..., "errors": [...]}`."""
-        if self._apis.choice == "search":
+        apis, spending = self._apis, _Spending()
+        if apis.choice == "search":
             return (yield from self._answer(query, operation_name, _NO_MESSAGES))
-        translation = self._preferred_translation(query, operation_name)
-        failure = None
+        text = None if apis.has_messages else query.build()
+        translation = self._preferred_translation(query, operation_name, text)
+        failure: Outcome | None = None
         if translation is not None:
             try:
+                if translation.is_paid:
+                    return (yield from spending.watch(self._answer_paid(translation)))
                 return (yield from translation.answer(self._names))
             except MessagesUnavailableError as error:
+                if spending.has_paid or translation.needs_messages:
+                    raise _unavailable(error.response, "a search message failed") from None
                 failure = error.response
-        response = yield from post_graphql(query, operation_name)
-        reason = graphql_refusal(response)
-        self._apis.saw_graphql(is_on=reason is None)
-        if reason is None or (response.status_code == 403 and self._apis.release < FIRST_WITH_MESSAGES):
-            answer = decode_object(response, "Query")
+            except WeaviateConnectionError as error:
+                is_slow = isinstance(error, WeaviateTimeoutError) and not apis.needs_fallback(error)
+                if spending.has_paid or translation.needs_messages or is_slow or not error.sent:
+                    raise
+                failure = error.with_traceback(None)
+        return (yield from self._answer_by_graphql(query, operation_name, text or query.build(), failure))
+
+    def _answer_paid(self, translation: Translation) -> Flow[JsonObject]:
+        if not self._apis.messages_arrive:
+            # A free message finds out, because a paid one that gets lost can't be sent by GraphQL.
+            with suppress(RefusedCall):
+                yield from call("Search", translation.probe())
+        return (yield from translation.answer(self._names))
+
+    def _answer_by_graphql(
+        self, query: QueryLike, operation_name: str | None, text: str, failure: Outcome | None
+    ) -> Flow[JsonObject]:
+        """Answer by GraphQL, or by messages if it is off. `failure` is the outcome of a message for this query."""
+        spending = _Spending()
+        try:
+            if self._is_local or not may_take_several_requests(text):
+                answer = yield from self._post(QueryText(text), operation_name)
+            else:
+                answer = yield from spending.watch(answer_whole(query, operation_name, self._post, self._apis.release))
+        except _GraphQLOffError as off:
+            if self._apis.choice == "graphql":
+                raise unexpected_status(off.response, f'Query: {off}, and query_api="graphql" needs it') from None
+            if spending.has_paid:
+                raise unexpected_status(off.response, f"Query: {off}") from None
+            reason = f"{off}, and {_NO_MESSAGES}"
+        else:
             if failure is not None:
                 self._apis.saw_fallback_work(failure)
-            return (yield from self._whole(query, answer, operation_name))
-        if self._apis.choice == "graphql":
-            raise unexpected_status(response, f'Query: {reason}, and query_api="graphql" needs it')
-        return (yield from self._answer(query, operation_name, f"{reason}, and {_NO_MESSAGES}"))
+            return answer
+        if isinstance(failure, WeaviateTimeoutError):
+            raise failure
+        return (yield from self._answer(query, operation_name, reason))
+
+    def _post(self, query: QueryLike, operation_name: str | None) -> Flow[JsonObject]:
+        response = yield from post_graphql(query, operation_name)
+        reason = graphql_refusal(response)
+        if reason is not None or response.status_code == 200:
+            self._apis.saw_graphql(is_on=reason is None)
+        if reason is None or (response.status_code == 403 and self._apis.release < FIRST_WITH_MESSAGES):
+            return decode_object(response, "Query")
+        raise _GraphQLOffError(reason, response)
 
     def _answer(self, query: QueryLike, operation_name: str | None, reason: str) -> Flow[JsonObject]:
         return answer_by_messages(query, self._names, operation_name=operation_name, reason=reason)
 
-    def _whole(self, query: QueryLike, answer: JsonObject, operation_name: str | None) -> Flow[JsonObject]:
-        """Return the answer of the GraphQL API with all objects within a distance."""
-        if self._is_local or (isinstance(query, QueryText) and not _THRESHOLD.search(query.text)):
-            return answer
-
-        def ask(limited: QueryLike) -> Flow[JsonObject]:
-            return decode_object((yield from post_graphql(limited, operation_name)), "Query")
-
-        return (yield from read_whole(query, operation_name, answer, ask))
-
-    def _preferred_translation(self, query: QueryLike, operation_name: str | None) -> Translation | None:
-        """Translate a query if messages are the first choice for it."""
-        if not self._apis.has_messages:
+    def _preferred_translation(
+        self, query: QueryLike, operation_name: str | None, text: str | None
+    ) -> Translation | None:
+        """Translate a query if messages are the first choice for it. With `text`, only if GraphQL can't answer it."""
+        apis = self._apis
+        if text is not None and not (apis.allows_messages and any(word in text for word in ("boost", "mmr", "hybrid"))):
             return None
         try:
             translation = Translation(query.ast(), operation_name=operation_name)
-        except (GraphQLError, WeaviateQueryError):
+        except (GraphQLError, RecursionError, WeaviateQueryError):
             return None  # GraphQL may have an answer
-        return translation if not self._apis.has_graphql or translation.is_best_by_messages else None
-
-
-_THRESHOLD = re.compile("distance|certainty")
+        is_first_choice = text is None and (not apis.has_graphql or translation.is_best_by_messages)
+        return translation if is_first_choice or translation.needs_messages else None
 
 
 def graphql_refusal(response: Response) -> str | None:
@@ -100,14 +181,14 @@ def graphql_refusal(response: Response) -> str | None:
     return None
 
 
-def known_names() -> SchemaCheck[JsonObject]:
-    """Return a check for the names in queries, which remembers what exists."""
-    return SchemaCheck(name_errors)
+def known_names(apis: ServerApis | None = None) -> KnownNames:
+    """Return a check for the names in the queries of one credential. `apis` tells it of changes of the schema."""
+    return KnownNames(apis or ServerApis())
 
 
 def answer_by_messages(
     query: QueryLike,
-    names: SchemaCheck[JsonObject],
+    names: KnownNames,
     variables: Mapping[str, Any] | None = None,
     operation_name: str | None = None,
     *,
@@ -125,9 +206,20 @@ def answer_by_messages(
         return (yield from answer_document(document, variables, operation_name, names=names))
     except GraphQLError as error:
         return {"errors": [{"path": None, **error.formatted}]}
+    except RecursionError:
+        return {"errors": [{"locations": [], "message": "the query is nested too deeply", "path": None}]}
     except MessagesUnavailableError as error:
-        if error.response.status_code == 413:
-            reason = "the answer is larger than the server's GRPC_MAX_MESSAGE_SIZE: lower the limit or select less"
-        else:
-            reason += ", which need server 1.38.3 or later and its setting grpc_web_enabled"
-        raise unexpected_status(error.response, f"Query: {reason}") from None
+        raise _unavailable(error.response, reason) from None
+
+
+def _unavailable(response: Response, reason: str) -> UnexpectedStatusCodeException:
+    if not is_from_message_api(response):
+        reason += (
+            f". Messages need server 1.38.3 or later with its setting grpc_web_enabled, and any proxy must pass POST "
+            f"requests to {MESSAGE_PATH}"
+        )
+    elif response.status_code == 413:
+        reason = "the answer is larger than the server's GRPC_MAX_MESSAGE_SIZE: lower the limit or select less"
+    else:
+        reason = "a search message failed"
+    return unexpected_status(response, f"Query: {reason}")

@@ -7,9 +7,9 @@ from itertools import zip_longest
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.connect.floats import read_all_floats
-from weaviate.exceptions import QueryTypeError, QueryValueError
+from weaviate.exceptions import GraphQLRequiredError, QueryTypeError, QueryValueError
 from weaviate.search.additional_fields import AdditionalFields
-from weaviate.search.fields import Selection, merged, select, select_from
+from weaviate.search.fields import Selection, select, select_from
 from weaviate.search.replies import FoundObject
 from weaviate.types import is_list, is_object
 
@@ -49,10 +49,14 @@ class ClassSelection:
     ) -> None:
         self._type = type_name or class_name
         self._is_reference = is_reference
-        self.additional: AdditionalFields | None = None
         self._properties: dict[str, list[Field]] = {}
         self._references: list[_References] = []
         fields = selection.of(class_name).fields
+        self._additional = {
+            field.key: field.selection for field in fields if field.name == "_additional" and field.selection
+        }
+        selections = list(self._additional.values())
+        self.additional = AdditionalFields(selections, self._type, is_reference=is_reference) if selections else None
         self._names = {field.key: field.name for field in fields}
         self._empty: JsonObject = dict.fromkeys(self._names)
         self._has_aliases = any(field.key != field.name for field in fields)
@@ -95,7 +99,7 @@ class ClassSelection:
                 item.add_metadata(vector=vector)
         empty = self._empty
         objects = [empty | row[0].values for row in rows]
-        if self._has_aliases or sum(map(len, objects)) > len(empty) * len(rows):  # a boost requests more properties
+        if self._has_aliases or sum(map(len, objects)) > len(empty) * len(rows):  # modules and boosts add some
             objects = [{key: row[0].values.get(name) for key, name in self._names.items()} for row in rows]
         for key, read in self._computed:
             for values, row in zip(objects, rows, strict=True):
@@ -110,9 +114,9 @@ class ClassSelection:
         if selection is None:
             self._properties.setdefault(name, [])
             return None
-        if name == "_additional":
-            additional = self.additional = AdditionalFields(selection, self._type, is_reference=self._is_reference)
-            return lambda row: additional.read(row[0].metadata)
+        if name == "_additional" and (additional := self.additional) is not None:
+            number = list(self._additional).index(field.key)
+            return lambda row: additional.read(row[0].metadata, number)
         if selection.by_class:
             self._references.append(_References(name, selection))
             return self._references[-1].read
@@ -220,8 +224,10 @@ class GroupSelection:
         self._type = f"{class_name}AdditionalGroup"
         self._path = path
         selections = [item.selection for item in self._fields if item.name == "hits" and item.selection is not None]
+        if any(selection != selections[0] for selection in selections):
+            raise GraphQLRequiredError("a second _additional.group.hits")
         self.hits = (
-            ClassSelection(class_name, merged(selections), type_name=f"{self._type}Hits") if selections else None
+            ClassSelection(class_name, selections[0].of_any(), type_name=f"{self._type}Hits") if selections else None
         )
 
     def read(self, number: int, result: JsonObject, rows: Sequence[Row]) -> JsonObject:
@@ -300,6 +306,8 @@ def _selected_fields(selection: Selection, value: Any, type_name: str) -> Any:
         return None
     if is_list(value):
         return [_selected_fields(selection, item, type_name) for item in value]
+    if not is_object(value):
+        raise QueryValueError(f"a property with the value {value!r:.80} has no subfields: remove its selection")
 
     def value_of(field: Field) -> Any:
         inner = value.get(field.name)

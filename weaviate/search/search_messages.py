@@ -36,10 +36,12 @@ def _vector(vector: list[Any]) -> messages.Vectors:
     rows: list[list[float]] = vector if vector and isinstance(vector[0], list) else [vector]
     try:
         numbers = b"".join(pack_floats(row) or struct.pack(f"<{len(row)}f", *row) for row in rows)
-    except (struct.error, OverflowError) as error:
+    except (struct.error, OverflowError, TypeError) as error:
         raise QueryValueError(f"the vector has a value that is no 32-bit float: {error}") from None
     if rows[0] is vector:
         return {"vectorBytes": numbers, "type": "VECTOR_TYPE_SINGLE_FP32"}
+    if len(lengths := set(map(len, rows))) > 1 or len(rows[0]) >= 2**16:
+        raise QueryValueError(f"the rows of a multi-vector need one length below 65536, they have {sorted(lengths)}")
     header = struct.pack("<H", len(rows[0]))
     return {"vectorBytes": header + numbers, "type": "VECTOR_TYPE_MULTI_FP32"}
 
@@ -58,6 +60,8 @@ def _near(near: Content) -> Any:
 
 def _near_vector(near: Content) -> messages.NearVector:
     message: messages.NearVector = _near(near)
+    if "vector" in near and "vectorPerTarget" in near:
+        raise QueryValueError(f"{near.name} has both vector and vectorPerTarget: give one of them")
     if "vector" in near:
         message["vectors"] = [_vector(near.take("vector"))]
     if (by_target := near.take("vectorPerTarget")) is not None:
@@ -75,7 +79,7 @@ def _near_vector(near: Content) -> messages.NearVector:
 
 
 def _vectors_of(by_target: dict[str, list[Any]], name: str) -> list[messages.Vectors]:
-    if name not in by_target:
+    if by_target.get(name) is None:
         raise QueryValueError(f"nearVector.vectorPerTarget has no vector for the target {name!r}")
     vectors = by_target[name]
     return list(map(_vector, vectors)) if vectors and is_list(vectors[0]) else [_vector(vectors)]
@@ -96,7 +100,7 @@ def _move(move: Content) -> messages.NearTextSearchMove:
 def _uuid(content: Content) -> Any:
     """Return the id of an object that is given by id or beacon."""
     uuid, beacon = content.take("id"), content.take("beacon")
-    return str(beacon).rpartition("/")[2] if uuid is None else uuid
+    return str(beacon).rpartition("/")[2] if beacon and not uuid else uuid
 
 
 def _near_media(key: str) -> Callable[[Content], JsonObject]:
@@ -134,6 +138,8 @@ def _hybrid(search: Content) -> messages.Hybrid:
             message["nearText"] = text = searches.translate("nearText", _near_text)
         if text and (text["certainty"] or text["distance"] is not None):  # servers ignore them there
             raise GraphQLRequiredError("a hybrid search with the distance of a nearText search")
+        if text and any(text[move] and text[move]["uuids"] for move in ("moveTo", "moveAway")):  # and these
+            raise GraphQLRequiredError("a hybrid search with objects in moveTo or moveAwayFrom")
     return message
 
 
@@ -183,7 +189,7 @@ def take_searches(arguments: Content) -> JsonObject:
 def boost_message(boost: Content) -> messages.Boost:
     """Return the message for `boost`."""
     conditions = boost.translate_each("conditions", _condition)
-    return {"conditions": conditions, "weight": boost.take("weight"), "depth": boost.take("depth")}
+    return {"conditions": conditions, "weight": boost.take("weight"), "depth": boost.take_count("depth")}
 
 
 def _condition(condition: Content) -> messages.BoostCondition:
@@ -207,4 +213,4 @@ def _property_value(function: Content) -> messages.BoostPropertyValueFunction:
 
 def mmr_message(mmr: Content) -> messages.Selection:
     """Return the `selection` of a vector search for `mmr`."""
-    return {"mmr": {"limit": mmr.take("limit"), "balance": mmr.take("balance")}}
+    return {"mmr": {"limit": mmr.take_count("limit"), "balance": mmr.take("balance")}}

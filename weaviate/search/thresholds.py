@@ -1,33 +1,37 @@
-"""Read all objects within a distance or certainty, which the server searches in steps and may cut off.
+"""Searches with a distance or certainty by GraphQL: all objects within it, and modules for these alone.
 
-The GraphQL API stops after 1,100 objects, and after 100 with some vector indexes. A query with a limit goes on to the
-server's setting QUERY_MAXIMUM_RESULTS.
+Without a limit, the GraphQL API stops after 1,100 objects, and after 100 with some vector indexes. With a limit it goes
+on to the server's setting QUERY_MAXIMUM_RESULTS, but sorts, cuts, groups and runs modules before it applies the
+distance.
 """
 
 from __future__ import annotations
 
-from contextlib import suppress
-from typing import TYPE_CHECKING, Any, cast
+import re
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, TypeAlias
 
-from graphql.language import FieldNode, Visitor, visit
+from graphql import GraphQLError
 
 from weaviate.connect.server_apis import ServerApis
-from weaviate.exceptions import QueryValueError
-from weaviate.gql.document import argument_node, int_node
+from weaviate.exceptions import WeaviateQueryError
 from weaviate.gql.execute import QueryDocument
-from weaviate.search.fields import selected_fields
+from weaviate.search.argument_types import check_query
+from weaviate.search.fields import Field, Selection, document_of, selected_fields
+from weaviate.search.graphql_modules import UUID, LaterModules, paid_fields, runs_for_candidates, selecting
 from weaviate.search.replies import inner
 from weaviate.types import is_object
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Mapping
-
-    from graphql.language import DocumentNode
+    from collections.abc import Callable, Mapping
 
     from weaviate.connect.flow import Flow
     from weaviate.gql.execute import QueryLike
     from weaviate.types import JsonObject
+
+Send: TypeAlias = "Callable[[QueryLike, str | None], Flow[JsonObject]]"
+_Rows: TypeAlias = "list[JsonObject] | None"
 
 MOST_RESULTS = 10_000
 """The default of QUERY_MAXIMUM_RESULTS."""
@@ -35,105 +39,152 @@ MOST_RESULTS = 10_000
 FIRST_STEP = 100
 """Servers search this many objects first. Fewer results are complete."""
 
-_PARTS = frozenset({"autocut", "groupBy"})
-"""Arguments that return a part of the objects found. They need the number of objects within the distance as limit."""
+FIRST_STEP_WITH_EMBEDDING = 1200
+"""Each step embeds the search text again, so the first covers all that GraphQL returns without a limit."""
+
+_ON_ALL = frozenset({"autocut", "group", "groupBy"})
+"""Arguments that work on all objects found. They need the number of objects within the distance as limit."""
+
+_ONLY_UUIDS = Selection((Field("_additional", "_additional", {}, Selection((UUID,))),))
 
 
-def read_whole(
-    query: QueryLike, operation_name: str | None, answer: JsonObject, send: Callable[[QueryLike], Flow[JsonObject]]
-) -> Flow[JsonObject]:
-    """Return the answer of the GraphQL API to a query, or ask again with a limit if it may be cut off."""
-    data = inner(answer.get("data"), "Get")
-    if not any(data.values()):
-        return answer
-    document = query.ast()
-    found = {
-        key: arguments
-        for key, arguments in _open_queries(document, operation_name)
-        if _may_be_cut_off(arguments, data.get(key))
-    }
-    if not found:
-        return answer
-    offsets = {key: arguments.get("offset") or 0 for key, arguments in found.items()}
-    rows = yield from _read_limited(document, offsets, send, max(len(data.get(key) or ()) for key in found))
-    if rows is None:
-        return answer
-    if all(_PARTS.isdisjoint(arguments) for arguments in found.values()):
-        return {**answer, "data": {**answer["data"], "Get": data | rows}}
-    if any(offsets.values()) or max(map(len, rows.values())) < FIRST_STEP:
-        return answer  # with a limit, servers apply the offset before autocut
-    return (yield from send(_limited(document, {key: len(rows[key]) for key in found}, without=frozenset())))
-
-
-def _read_limited(
-    document: DocumentNode, offsets: Mapping[str, int], send: Callable[[QueryLike], Flow[JsonObject]], known: int
-) -> Flow[JsonObject | None]:
-    """Return the rows up to the highest limit that the server accepts, None if that is not more than `known`."""
-    rows: JsonObject | None = None
-    maximum, was_refused = MOST_RESULTS, False
-    known += max(offsets.values())
-    while maximum > known:
-        answer = yield from send(_limited(document, {key: maximum - offset for key, offset in offsets.items()}))
-        if reason := str(answer.get("errors") or ""):
-            if (lower := ServerApis.lower_limit(maximum, reason)) is None:
-                return rows
-            was_refused = True
-            maximum = lower
-            continue
-        rows = cast("JsonObject", answer["data"]["Get"])
-        if all(len(rows[key]) + offset < maximum for key, offset in offsets.items()):
-            return rows
-        known = maximum
-        if not was_refused:
-            maximum *= 10
-    Warnings.results_cut_off(known)
-    return rows
+def has_threshold(arguments: Mapping[str, Any]) -> bool:
+    """Return True if arguments have a search with a distance or certainty. 0 is no certainty, as servers see it."""
+    searches = (near for name, near in arguments.items() if name.startswith("near") and is_object(near))
+    return any(near.get("distance") is not None or near.get("certainty") for near in searches)
 
 
 def asks_for_all(arguments: Mapping[str, Any]) -> bool:
     """Return True if arguments have a search with a distance or certainty, and no limit."""
     limit = arguments.get("limit")
-    has_threshold = any(_has_threshold(content) for name, content in arguments.items() if name.startswith("near"))
-    return has_threshold and (limit is None or limit < 0)
+    return (limit is None or limit < 0) and has_threshold(arguments)
 
 
-def _has_threshold(content: Any) -> bool:
-    near = content if is_object(content) else {}
-    return near.get("distance") is not None or bool(near.get("certainty"))  # 0 is no certainty, as servers see it
+def needs_embedding(arguments: Mapping[str, Any]) -> bool:
+    """Return True if arguments have a search by a text or by media."""
+    return any(name.startswith("near") and name not in {"nearObject", "nearVector"} for name in arguments)
 
 
-def _open_queries(document: DocumentNode, operation_name: str | None) -> Iterator[tuple[str, JsonObject]]:
-    """Return the arguments of the queries for all objects within a distance, by their keys."""
-    with suppress(QueryValueError):  # a document that the server answers and that can't be read here
-        for root in selected_fields(document, {}, operation_name).of_any().fields:
-            queries = root.fields if root.name == "Get" else ()
-            yield from ((query.key, {**query.arguments}) for query in queries if asks_for_all(query.arguments))
-
-
-def _may_be_cut_off(arguments: JsonObject, rows: list[JsonObject] | None) -> bool:
-    return not _PARTS.isdisjoint(arguments) or len(rows or ()) + (arguments.get("offset") or 0) >= FIRST_STEP
-
-
-def _limited(document: DocumentNode, limits: Mapping[str, int], without: frozenset[str] = _PARTS) -> QueryDocument:
-    """Return a query with limits for the classes with these keys, which returns all objects up to them."""
-    return QueryDocument(cast("DocumentNode", visit(document, _Limiter(limits, without))))
-
-
-class _Limiter(Visitor):
-    def __init__(self, limits: Mapping[str, int], without: frozenset[str]) -> None:
+class _FailedRequestError(Exception):
+    def __init__(self, answer: JsonObject) -> None:
         super().__init__()
-        self._limits = limits
-        self._removed = without | {"limit"}
+        self.answer = answer
 
-    def enter_field(self, node: FieldNode, *_: Any) -> FieldNode | None:
-        key = (node.alias or node.name).value
-        if key not in self._limits or not node.arguments:
-            return None
-        others = [item for item in node.arguments if item.name.value not in self._removed]
-        return FieldNode(
-            alias=node.alias,
-            name=node.name,
-            arguments=(*others, argument_node("limit", int_node(self._limits[key]))),
-            directives=node.directives,
-            selection_set=node.selection_set,
-        )
+
+def may_take_several_requests(text: str) -> bool:
+    """Return False if the text of a query shows that `answer_whole` would send it as it is. That saves reading it."""
+    if "hybrid" in text and ("generate" in text or "rerank" in text):
+        return True
+    return any(word in text and re.search(rf"{word}[\s,]*:", text) for word in ("certainty", "distance"))
+
+
+def answer_whole(
+    query: QueryLike, operation_name: str | None, send: Send, release: tuple[int, ...]
+) -> Flow[JsonObject]:
+    """Answer a document by GraphQL. Each further request is for one class, so that no other module runs again."""
+    try:
+        roots = selected_fields(query.ast(), {}, operation_name).of_any().fields
+        gets = [(root, field) for root in roots if root.name == "Get" for field in root.fields]
+        searches = [
+            _Search(root, field, send, release)
+            for root, field in gets
+            if has_threshold(field.arguments) or runs_for_candidates(field, release)
+        ]
+    except (GraphQLError, RecursionError, WeaviateQueryError):
+        return (yield from send(query, operation_name))  # the server has the error
+    answer: JsonObject = {"data": {}}
+    apart = {(search.root.key, search.field.key) for search in searches if search.is_apart}
+    if not apart:
+        answer = yield from send(query, operation_name)
+    elif rest := _without(roots, apart):
+        answer = yield from send(QueryDocument(document_of(rest)), None)
+    # All searches come before their modules, because an unknown name in one of them discards the whole answer.
+    for step in (_Search.find, _Search.run_modules):
+        for search in searches:
+            if is_object(answer.get("data")):
+                answer = yield from search.update(answer, step)
+    return answer
+
+
+def _without(roots: tuple[Field, ...], keys: set[tuple[str, str]]) -> list[Field]:
+    kept = [(root, [field for field in root.fields if (root.key, field.key) not in keys]) for root in roots]
+    return [selecting(root, fields) if fields else root for root, fields in kept if fields or root.selection is None]
+
+
+class _Search:
+    """The query for one class. `is_apart` is True if sending it as it is would run a module in vain."""
+
+    def __init__(self, root: Field, field: Field, send: Send, release: tuple[int, ...]) -> None:
+        check_query(root.name, field)
+        self.root, self.field, self._send = root, field, send
+        self._offset: int = field.arguments.get("offset") or 0
+        self._is_open = asks_for_all(field.arguments)
+        # The filter ContainsAny came with 1.21.
+        self._later = LaterModules(field) if release >= (1, 21) and LaterModules.fits(field) else None
+        self._search = field if self._later is None else self._later.search
+        is_paid = bool(paid_fields(self._search))
+        on_all = not _ON_ALL.isdisjoint(field.arguments) or bool(self._offset and "sort" in field.arguments)
+        self._needs_count = self._is_open and (is_paid or on_all)
+        is_counted_first = self._needs_count and (is_paid or needs_embedding(field.arguments))
+        self.is_apart = self._later is not None or is_counted_first
+
+    def update(self, answer: JsonObject, step: Callable[[_Search, _Rows], Flow[_Rows]]) -> Flow[JsonObject]:
+        """Return an answer with the rows of this query after a step, or with the errors of a request that failed."""
+        data = inner(answer["data"], self.root.key)
+        rows = data.get(self.field.key)
+        if not self.is_apart and (rows is None or not self._is_open):
+            return answer
+        try:
+            rows = yield from step(self, rows)
+        except _FailedRequestError as failed:
+            if not failed.answer.get("data"):
+                return failed.answer
+            rows, answer = None, {**answer, "errors": [*(answer.get("errors") or ()), *failed.answer["errors"]]}
+        root = dict(sorted({**data, self.field.key: rows}.items()))
+        return {**answer, "data": dict(sorted({**answer["data"], self.root.key: root}.items()))}
+
+    def run_modules(self, rows: _Rows) -> Flow[_Rows]:
+        """Return the rows with the results of the modules that the search left out."""
+        if not rows or self._later is None or not self._later.has_uuids(rows):
+            return rows
+        return self._later.joined(rows, (yield from self._rows(self._later.query_for(rows))))
+
+    def find(self, first: _Rows) -> Flow[list[JsonObject]]:
+        """Return the rows of the search. `first` are those of the query as it was written, if it was sent."""
+        search = self._search
+        if self._needs_count and (first != [] or self._offset):
+            kept = {key: value for key, value in search.arguments.items() if key not in _ON_ALL | {"offset", "sort"}}
+            count = len((yield from self._all(replace(search, arguments=kept, selection=_ONLY_UUIDS), None)))
+            if count >= FIRST_STEP and count > self._offset:
+                return (yield from self._rows(search, limit=count - self._offset))
+        elif self._is_open and (first is None or len(first) + self._offset >= FIRST_STEP):
+            return (yield from self._all(search, first))
+        return (yield from self._rows(search)) if first is None else first
+
+    def _all(self, field: Field, first: _Rows) -> Flow[list[JsonObject]]:
+        """Return the rows up to the highest limit that the server accepts."""
+        offset: int = field.arguments.get("offset") or 0
+        rows, was_refused = first or [], False
+        total = FIRST_STEP_WITH_EMBEDDING + offset if first is None else max(MOST_RESULTS, len(rows) + offset + 1)
+        while total > len(rows) + offset:
+            try:
+                rows = yield from self._rows(field, limit=total - offset)
+            except _FailedRequestError as failed:
+                lower = ServerApis.lower_limit(total, failed.answer["errors"])
+                if lower is None or (lower <= offset and first is None):
+                    raise
+                total, was_refused = lower, True
+                continue
+            if len(rows) + offset < total:
+                return rows
+            if not was_refused:
+                total = MOST_RESULTS if total < MOST_RESULTS else total * 10
+        Warnings.results_cut_off(len(rows) + offset)
+        return rows
+
+    def _rows(self, field: Field, **changes: int) -> Flow[list[JsonObject]]:
+        root = selecting(self.root, [replace(field, arguments={**field.arguments, **changes})])
+        answer = yield from self._send(QueryDocument(document_of([root])), None)
+        if answer.get("errors"):
+            raise _FailedRequestError(answer)
+        return list(inner(answer.get("data"), root.key).get(field.key) or ())

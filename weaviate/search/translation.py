@@ -9,11 +9,16 @@ from weaviate.exceptions import (
     GraphQLRequiredError,
     QueryTypeError,
     QueryValueError,
+    UnauthorizedException,
     UnexpectedStatusCodeException,
+    WeaviateBaseError,
 )
+from weaviate.gql.ranking import MESSAGE_ARGUMENTS
 from weaviate.search.aggregate_queries import AggregateTranslation
+from weaviate.search.argument_types import check_query
+from weaviate.search.beacons import by_vector_of, foreign_object
 from weaviate.search.fields import selected_fields
-from weaviate.search.graphql_errors import all_name_errors, error_of, has_all_values
+from weaviate.search.graphql_errors import error_of, fields_without_values
 from weaviate.search.object_queries import GetTranslation
 
 if TYPE_CHECKING:
@@ -22,8 +27,8 @@ if TYPE_CHECKING:
     from graphql.language import DocumentNode
 
     from weaviate.connect.flow import Flow
-    from weaviate.gql.validation import SchemaCheck
     from weaviate.search.fields import Field
+    from weaviate.search.known_names import KnownNames
     from weaviate.types import JsonObject
 
 _Query: TypeAlias = AggregateTranslation | GetTranslation | QueryValueError
@@ -33,14 +38,17 @@ _ROOTS: dict[str, type[AggregateTranslation | GetTranslation]] = {
 }
 
 FIRST_CHOICE = {
-    "all objects within a distance": "messages",  # GraphQL cuts them off
     "boost or mmr": "messages",  # GraphQL has neither
     "hybrid search by a multi-vector": "messages",  # nor this
+    "all objects within a distance": "messages",  # GraphQL cuts them off
     "several or invalid queries": "graphql",  # one request, and the server's own errors
     "several messages": "graphql",  # one request
-    "generated texts": "graphql",  # it keeps the texts of other objects if one fails
+    "modules after the search": "graphql",  # fewer requests
+    "an object of another class": "graphql",  # one request
 }
 """The API for a query with `query_api="auto"`. The first row that applies decides. Without one, messages answer."""
+
+_ONLY_MESSAGES = frozenset({"boost or mmr", "hybrid search by a multi-vector"})
 
 
 def answer_document(
@@ -48,7 +56,7 @@ def answer_document(
     variables: Mapping[str, Any] | None = None,
     operation_name: str | None = None,
     *,
-    names: SchemaCheck[JsonObject] | None = None,
+    names: KnownNames | None = None,
 ) -> Flow[JsonObject]:
     """Translate a document, send its messages, and return `{"data": ..., "errors": [...]}` as GraphQL has it.
 
@@ -57,19 +65,29 @@ def answer_document(
     try:
         translation = Translation(document, variables, operation_name)
     except (QueryTypeError, QueryValueError) as error:
-        unknown = [] if names is None else (yield from _unknown_names(document, names, is_refused=True))
+        unknown = yield from _unknown_names(document, names, is_refused=True)
         return {"errors": unknown or [{"locations": [], "message": str(error), "path": None}]}
     return (yield from translation.answer(names))
 
 
 def _unknown_names(
-    document: DocumentNode, names: SchemaCheck[JsonObject], *, is_refused: bool
+    document: DocumentNode, names: KnownNames | None, *, is_refused: bool = False, is_needed: bool = False
 ) -> Flow[list[JsonObject]]:
+    """Return the errors for unknown names.
+
+    If the look-up fails, a refusal keeps the server's reason, and names that the server has checked itself are right.
+    For others, which `is_needed` stands for, its error is raised, unless the user may not read the classes.
+    """
     try:
-        errors = yield from names.errors(document)
-        return errors or (all_name_errors(document, names.schema) if is_refused else [])
-    except (UnexpectedStatusCodeException, ValueError):
-        return []  # the user may not read the classes, or they have no GraphQL schema
+        return [] if names is None else (yield from names.errors(document, fresh=is_refused or is_needed))
+    except UnauthorizedException:
+        raise
+    except WeaviateBaseError as error:
+        if is_needed and not (isinstance(error, UnexpectedStatusCodeException) and error.status_code == 403):
+            raise
+    except ValueError:
+        pass  # the classes have no GraphQL schema
+    return []
 
 
 class Translation:
@@ -85,38 +103,68 @@ class Translation:
         self._document = document
         self._roots = selected_fields(document, variables or {}, operation_name).of_any().fields
         self._queries = {root.key: _translate(root) for root in self._roots}
+        self._traits = self._find_traits()
+        self.is_paid = any(
+            isinstance(query, GetTranslation) and query.is_paid
+            for root in self._queries.values()
+            for query in root.values()
+        )
 
-    @property
-    def is_best_by_messages(self) -> bool:
-        """True if messages are the first choice on a server that has both APIs."""
+    def _find_traits(self) -> set[str]:
         queries = [query for root in self._queries.values() for query in root.values()]
         gets = [query.traits() for query in queries if isinstance(query, GetTranslation)]
         traits = {trait for each in gets for trait, applies in each.items() if applies}
         if len(queries) != 1 or isinstance(queries[0], QueryValueError):
             traits.add("several or invalid queries")
-        return not traits or next(api for trait, api in FIRST_CHOICE.items() if trait in traits) == "messages"
+        elif any(foreign_object(field) for root in self._roots for field in root.fields):
+            traits.add("an object of another class")
+        if any(not MESSAGE_ARGUMENTS.isdisjoint(field.arguments) for root in self._roots for field in root.fields):
+            traits.add("boost or mmr")
+        return traits
 
-    def answer(self, names: SchemaCheck[JsonObject] | None = None) -> Flow[JsonObject]:
+    @property
+    def needs_messages(self) -> bool:
+        """True if GraphQL does not have a clause of the document."""
+        return not _ONLY_MESSAGES.isdisjoint(self._traits)
+
+    @property
+    def is_best_by_messages(self) -> bool:
+        """True if messages are the first choice on a server that has both APIs."""
+        return next((api for trait, api in FIRST_CHOICE.items() if trait in self._traits), "messages") == "messages"
+
+    def probe(self) -> JsonObject:
+        """Return a search message that costs nothing, and needs no other permission than the queries."""
+        field = next(field for root in self._roots for field in root.fields if field.selection is not None)
+        return {"collection": field.name, "tenant": field.arguments.get("tenant"), "limit": 1, "properties": {}}
+
+    def answer(self, names: KnownNames | None = None) -> Flow[JsonObject]:
         """Send the messages, and return `{"data": ..., "errors": [...]}` as GraphQL has it.
 
-        If a query fails, or a selected field has no value, `names` finds out whether it exists.
+        If a query fails, or a selected field has no value, `names` finds out whether it exists. For a paid query it
+        does so first, because an error would discard the results.
         """
         data: JsonObject = {}
         errors: list[JsonObject] = []
+        if self.is_paid and (unknown := (yield from self._check_names(names, data))):
+            return {"errors": unknown}
         for root in self._roots:
             data[root.key] = yield from self._answer(root, errors)
-        if names is not None and (errors or not self._has_all_values(data)):
-            unknown = yield from _unknown_names(self._document, names, is_refused=bool(errors))
-            if unknown:
-                return {"errors": unknown}
-        return {"data": data, "errors": errors} if errors else {"data": data}
+        if errors:
+            unknown = yield from _unknown_names(self._document, names, is_refused=True)
+            return {"errors": unknown} if unknown else {"data": data, "errors": errors}
+        unknown = [] if self.is_paid else (yield from self._check_names(names, data))
+        return {"errors": unknown} if unknown else {"data": data}
 
-    def _has_all_values(self, data: JsonObject) -> bool:
-        queries = [(field, data[root.key][field.key]) for root in self._roots for field in root.fields]
-        return all(
-            field.selection is None or (field.name[0].isupper() and has_all_values(field.selection, found))
-            for field, found in queries
-        )
+    def _check_names(self, names: KnownNames | None, data: JsonObject) -> Flow[list[JsonObject]]:
+        """Return the errors for unknown names, unless the values in `data` show that all exist."""
+        doubts: set[bool] = set()
+        for root in self._roots:
+            for field in root.fields:
+                if field.selection is not None:
+                    found = fields_without_values(field.selection, data[root.key][field.key] if data else [])
+                    doubts.update(is_nested and root.name == "Get" for is_nested in found)
+                    doubts.update(() if field.name[0].isupper() else (True,))
+        return (yield from _unknown_names(self._document, names, is_needed=True in doubts)) if doubts else []
 
     def _answer(self, root: Field, errors: list[JsonObject]) -> Flow[Any]:
         """Return the answers of the queries below a root field. A rejected query is null and adds an error."""
@@ -131,6 +179,8 @@ class Translation:
                 query = self._queries[root.key][field.key]
                 if isinstance(query, QueryValueError):
                     raise query
+                if target := foreign_object(field):
+                    query = _ROOTS[root.name]((yield from by_vector_of(field, *target)))
                 answers[field.key] = yield from query.answer()
             except (QueryValueError, RefusedCall) as refused:
                 answers[field.key] = None
@@ -146,10 +196,14 @@ def _translate(root: Field) -> dict[str, _Query]:
         raise GraphQLRequiredError(root.name)
     if root.selection is None:
         raise QueryTypeError(f"{root.name} needs the classes to ask for")
+    if root.arguments:
+        raise QueryTypeError(f"{root.name} has no argument {min(root.arguments)!r}: give it to a class")
     queries: dict[str, _Query] = {}
     for field in root.fields:
         if field.name != "__typename":
+            check_query(root.name, field)
             try:
+                foreign_object(field)
                 queries[field.key] = _ROOTS[root.name](field)
             except QueryValueError as error:
                 queries[field.key] = error

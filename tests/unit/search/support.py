@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from graphql import parse
 
+from weaviate.connect.flow import Concurrent
 from weaviate.connect.protobuf import decode, encode
 from weaviate.connect.transport import Response
 from weaviate.search.translation import answer_document
@@ -20,20 +21,25 @@ def translate(text: str, *replies: JsonObject | Exception, **variables: Any) -> 
     """The answer to a query, and the messages that were sent. After `replies`, nothing is found."""
     messages: list[JsonObject] = []
     rest = list(replies)
-    flow = answer_document(parse(text), variables)
+
+    def reply_to(call: Any) -> Response | Exception:
+        name = call.operation_id
+        messages.append(given(decode(f"{name}Request", encode(f"{name}Request", call.body))))
+        reply = rest.pop(0) if rest else {}
+        return reply if isinstance(reply, Exception) else reply_with(f"{name}Reply", reply)
+
+    return run(answer_document(parse(text), variables), reply_to), messages
+
+
+def run(flow: Any, reply_to: Any) -> Any:
+    """The result of a flow. Concurrent flows run one after another."""
     try:
         call = next(flow)
         while True:
-            messages.append(
-                given(decode(f"{call.operation_id}Request", encode(f"{call.operation_id}Request", call.body)))
-            )
-            reply = rest.pop(0) if rest else {}
-            if isinstance(reply, Exception):
-                call = flow.throw(reply)
-            else:
-                call = flow.send(reply_with(f"{call.operation_id}Reply", reply))
+            reply = [run(each, reply_to) for each in call.flows] if isinstance(call, Concurrent) else reply_to(call)
+            call = flow.throw(reply) if isinstance(reply, Exception) else flow.send(reply)
     except StopIteration as stop:
-        return stop.value, messages
+        return stop.value
 
 
 def reply_with(name: str, reply: JsonObject) -> Response:

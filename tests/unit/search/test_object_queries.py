@@ -111,23 +111,24 @@ def test_a_reranker_has_the_last_word_on_the_order_of_a_page():
     order = found(*(row({"n": {"intValue": int(text)}}, id=text) for text in "123"))
     rerank = '_additional { rerank(property: "n", query: "x") { score } }'
 
-    answer, _ = translate(
-        f'{{ Get {{ Article({NEAR}}}, limit: 2, offset: 1, sort: {{path: "n"}}) {{ n {rerank} }} }} }}', hits, order
+    answer, messages = translate(
+        f'{{ Get {{ Article({NEAR}}}, limit: 2, offset: 1, sort: {{path: "n"}}) {{ n {rerank} }} }} }}',
+        hits,
+        order,
+        hits,
     )
 
+    assert [item["filters"]["valueTextArray"]["values"] for item in messages if "rerank" in item] == [["2", "3"]]
     assert [item["n"] for item in answer["data"]["Get"]["Article"]] == [3, 2]
 
 
 def test_a_reranker_has_the_last_word_on_sorted_objects_with_generated_texts():
-    sorted_hits, reranked = (
-        found(*(row({"n": {"intValue": int(text)}}, id=text) for text in order)) for order in ("12", "21")
-    )
+    reranked = found(*(row({"n": {"intValue": int(text)}}, id=text) for text in "21"))
     fields = 'generate(singleResult: {prompt: "{n}"}) { singleResult } rerank(property: "n", query: "x") { score }'
 
-    answer, _ = translate(
-        f'{{ Get {{ A(sort: {{path: "n"}}) {{ n _additional {{ {fields} }} }} }} }}', sorted_hits, reranked
-    )
+    answer, messages = translate(f'{{ Get {{ A(sort: {{path: "n"}}) {{ n _additional {{ {fields} }} }} }} }}', reranked)
 
+    assert [("rerank" in item, "generative" in item) for item in messages] == [(True, False), *[(False, True)] * 2]
     assert [item["n"] for item in answer["data"]["Get"]["A"]] == [2, 1]
 
 
@@ -190,10 +191,10 @@ def test_an_object_that_is_gone_before_the_second_message_keeps_its_values():
 def test_a_failed_generation_gives_the_objects_and_the_error():
     text = '{ Get { Article { title _additional { generate(singleResult: {prompt: "x"}) { singleResult error } } } } }'
 
-    answer, messages = translate(text, RefusedCall("no more words"), found({"title": {"textValue": "Dune"}}))
+    answer, messages = translate(text, found({"title": {"textValue": "Dune"}}), RefusedCall("no more words"))
 
-    assert "generative" in messages[0]
-    assert "generative" not in messages[1]
+    assert "generative" not in messages[0]
+    assert "generative" in messages[1]
     (article,) = answer["data"]["Get"]["Article"]
     assert article == {"_additional": {"generate": {"error": "no more words", "singleResult": None}}, "title": "Dune"}
 

@@ -1,0 +1,282 @@
+"""Searches with a vectorizer, a reranker and a language model: the answers of v3, and what providers charge for them.
+
+v3 posts the text of a query to `/v1/graphql`, so that is the reference.
+"""
+
+from collections import Counter
+from dataclasses import dataclass
+from uuid import UUID
+
+import httpx
+import pytest
+
+import weaviate
+from tests.search import modules
+from tests.search.comparison import difference
+from weaviate.connect.encoding import ServerUrl
+from weaviate.connect.http import HttpTransport
+from weaviate.gateway import Gateway
+
+OBJECTS = 260
+RERANK = 'rerank(property: "title", query: "tides") { score }'
+WAYS = ["1.30", "1.39", "1.39 by GraphQL", "1.39 without GraphQL", "1.39 without GraphQL by the gateway"]
+
+
+def uuid(number):
+    return str(UUID(int=number * 7919 % 1009 + 1))  # in another order than that of the import
+
+
+def report(number):
+    values = {
+        "title": f"Report {number}",
+        "number": number * 37 % OBJECTS,
+        "shelf": f"shelf{number % 7}",
+        "meta": {"source": f"atlas <{number}>"},
+        "tags": ["sea", str(number)],
+        "by": [{"beacon": f"weaviate://localhost/Writer/{uuid(0)}"}],
+    }
+    return values | ({"body": f"Body {number}"} if number % 4 else {})
+
+
+def fill(url, providers):
+    kinds = {"title": "text", "body": "text", "shelf": "text", "number": "int", "tags": "text[]", "by": "Writer"}
+    properties = [{"name": name, "dataType": [kind]} for name, kind in kinds.items()]
+    nested = {"name": "meta", "dataType": ["object"], "nestedProperties": [{"name": "source", "dataType": ["text"]}]}
+    settings = {
+        "multi2vec-bind": {"textFields": ["title"]},
+        "generative-mistral": {"baseURL": providers},
+        "reranker-transformers": {},
+    }
+    definition = {"vectorizer": "multi2vec-bind", "moduleConfig": settings, "properties": [*properties, nested]}
+    with weaviate.Client(url) as client:
+        if client.schema.exists("Report"):
+            return url
+        client.data_object.create({"name": "Ann"}, "Writer", uuid(0), vector=[1, 0.5, 0, 0])
+        client.schema.create_class({"class": "Report", **definition})
+        for number in range(OBJECTS):
+            values = report(number)
+            client.data_object.create(values, "Report", uuid(number), vector=modules.embedding(values["title"]))
+        for name, more in [
+            ("Flat", {"vectorIndexType": "flat"}),
+            ("Private", {"multiTenancyConfig": {"enabled": True}}),
+        ]:
+            client.schema.create_class({"class": name, **definition, **more})
+        client.schema.add_class_tenants("Private", [weaviate.Tenant("ann")])
+        with client.batch(raise_on_error=True) as batch:
+            for number in range(120):
+                values, vector = (
+                    {"title": "fail" if number == 3 else f"T{number}", "number": number},
+                    [50, number, 0, 0],
+                )
+                batch.add_data_object(values, "Flat", uuid(number), vector)
+                batch.add_data_object(values, "Private", uuid(number), vector, "ann")
+    return url
+
+
+class ThroughGateway:
+    def __init__(self, url):
+        transport = HttpTransport(ServerUrl.parse(url))
+        self.gateway, self.close = Gateway(url, transport), transport.close
+
+    def send(self, request, _deadline):
+        return self.gateway.respond(request)
+
+
+@dataclass
+class World:
+    client: weaviate.Client
+    reference: httpx.Client
+    calls: list[str]
+    gateway: bool
+
+    def reports(self):
+        return self.client.query.get("Report", ["title"])
+
+    def near(self, **threshold):
+        return self.reports().with_near_text({"concepts": ["sea"], **threshold})
+
+    def ours(self, query):
+        self.calls.clear()
+        if self.gateway:
+            return self.client._connection.post("/graphql", {"query": query.build()}).json(), Counter(self.calls)
+        return query.do(), Counter(self.calls)
+
+    def v3(self, query):
+        self.calls.clear()
+        return self.reference.post("/v1/graphql", json={"query": query.build()}).json(), Counter(self.calls)
+
+    def same_as_v3(self, query):
+        (answer, calls), (expected, calls_of_v3) = self.ours(query), self.v3(query)
+        assert "errors" not in expected
+        assert difference(expected, answer) is None
+        assert calls["generate"] <= calls_of_v3["generate"]
+        assert calls["rerank"] <= calls_of_v3["rerank"]
+        return rows_of(answer), calls
+
+
+def rows_of(answer):
+    return [row for rows in answer["data"]["Get"].values() for row in rows]
+
+
+def texts(rows):
+    return [row["_additional"]["generate"]["singleResult"] for row in rows]
+
+
+@pytest.fixture(scope="module")
+def providers():
+    calls = []
+    with modules.serving(calls) as url:
+        yield url, calls
+
+
+@pytest.fixture(scope="module", params=WAYS)
+def world(request, server, providers):
+    way, (address, calls) = request.param, providers
+    settings = modules.environment(address)
+    url = reference = fill(server(way[:4], settings).url, address)
+    if "without" in way:
+        url = fill(server("1.39", settings | {"DISABLE_GRAPHQL": "true"}).url, address)
+    config = weaviate.Config(query_api="graphql" if "by GraphQL" in way else "auto")
+    transport = ThroughGateway(url) if "gateway" in way else None
+    with (
+        weaviate.Client(url, additional_config=config, transport=transport) as client,
+        httpx.Client(base_url=reference, trust_env=False, timeout=60) as plain,
+    ):
+        yield World(client, plain, calls, transport is not None)
+
+
+DOWN = {"path": ["number"], "order": "desc"}
+GROUPS = "group { count hits { title } }"
+SEARCHES = {
+    "limit": lambda world: world.near().with_limit(4).with_offset(2),
+    "few within a distance": lambda world: world.near(distance=0.1).with_additional("distance"),
+    "many within a distance": lambda world: world.near(distance=0.95),
+    "certainty and offset": lambda world: world.near(certainty=0.525).with_offset(98),
+    "distance and limit": lambda world: world.near(distance=0.1).with_limit(30),
+    "autocut": lambda world: world.near().with_limit(20).with_autocut(1),
+    "autocut within a distance": lambda world: world.near(distance=0.95).with_autocut(1),
+    "groups": lambda world: world.near().with_group_by(["shelf"], 3, 2).with_additional(GROUPS),
+    "groups within a distance": lambda world: (
+        world.near(distance=0.95).with_group_by(["shelf"], 3, 2).with_additional(GROUPS)
+    ),
+    "sorted": lambda world: world.near().with_sort(DOWN).with_limit(5).with_offset(2),
+    "sorted within a distance": lambda world: world.near(distance=0.95).with_sort(DOWN).with_offset(98),
+    "sorted without a search": lambda world: world.reports().with_sort(DOWN).with_limit(5).with_offset(1),
+    "hybrid": lambda world: world.reports().with_hybrid("waves").with_limit(3),
+}
+COUNTED_FIRST = {"autocut within a distance", "groups within a distance", "sorted within a distance"}
+
+
+@pytest.mark.parametrize("search", SEARCHES)
+@pytest.mark.parametrize("module", ["generate", "rerank"])
+def test_a_module_runs_once_for_each_object_that_is_returned(world, search, module):
+    query = SEARCHES[search](world)
+    query = query.with_generate(single_prompt="Say {title}") if module == "generate" else query.with_additional(RERANK)
+
+    rows, calls = world.same_as_v3(query)
+
+    assert calls[module] == len(rows) > 0
+    assert calls["embed"] <= (2 if search in COUNTED_FIRST else 1)
+
+
+@pytest.mark.parametrize("search", SEARCHES)
+def test_a_grouped_task_reads_the_objects_in_their_order(world, search):
+    query = SEARCHES[search](world).with_generate(grouped_task="Sum up")
+
+    rows, calls = world.same_as_v3(query)
+
+    assert "atlas" in rows[0]["_additional"]["generate"]["groupedResult"]
+    # 1.30 also runs the task for the candidates of a hybrid search, and no other query has their order.
+    assert calls["generate"] == (2 if search == "hybrid" and world.client.get_meta()["version"] < "1.31" else 1)
+    assert calls["embed"] <= (2 if "within" in search or "certainty" in search else 1)
+
+
+@pytest.mark.parametrize("search", ["limit", "distance and limit", "sorted"])
+@pytest.mark.parametrize(
+    "generation",
+    [
+        {"single_prompt": "Say {meta} {tags} {number}"},
+        {"single_prompt": "Say { title }"},
+        {"single_prompt": "Say {body}"},
+        {"single_prompt": "Be silent"},
+        {"grouped_task": "Be silent"},
+        {"grouped_task": "Sum up", "grouped_properties": ["meta", "body", "nothing"]},
+        {"grouped_task": "Sum up", "single_prompt": "Say {title}"},
+        {"grouped_task": "fail", "single_prompt": "Say {title}"},
+    ],
+    ids=str,
+)
+def test_prompts(world, search, generation):
+    rows, _ = world.same_as_v3(SEARCHES[search](world).with_generate(**generation))
+
+    assert rows
+
+
+@pytest.mark.parametrize(
+    "generation",
+    [{"single_prompt": "{by}"}, {"grouped_task": "Who?", "grouped_properties": ["by"]}, {"grouped_task": "Who?"}],
+    ids=str,
+)
+@pytest.mark.parametrize("selected", ["title", "by { ... on Writer { name } }"])
+def test_references_do_not_disturb_a_generation(world, generation, selected):
+    query = world.client.query.get("Report", [selected]).with_near_text({"concepts": ["sea"]}).with_limit(1)
+
+    _, calls = world.same_as_v3(query.with_generate(**generation))
+
+    assert calls["generate"] == ("grouped_task" in generation)  # to a single prompt, a reference has no value
+
+
+def test_a_text_that_the_provider_refuses_leaves_the_others(world):
+    query = world.client.query.get("Private", ["number"]).with_tenant("ann").with_near_vector({"vector": [1, 0, 0, 0]})
+
+    rows, calls = world.same_as_v3(query.with_limit(5).with_sort(DOWN).with_generate(single_prompt="{title}"))
+
+    assert [text and text[:2] for text in texts(rows)] == ["T4", None, "T2", "T1", "T0"]
+    assert calls == {"generate": 5}
+
+
+def test_objects_beyond_the_first_hundred_of_a_flat_index_are_reranked_once(world):
+    query = world.client.query.get("Flat", ["number"]).with_near_vector({"vector": [1, 0, 0, 0], "distance": 0.585})
+
+    answer, calls = world.ours(query.with_additional(RERANK))
+
+    assert sorted(row["number"] for row in rows_of(answer)) == list(range(110))
+    assert calls == {"rerank": 110}
+
+
+def test_reranked_objects_get_their_texts(world):
+    query = world.near(distance=0.1).with_additional(RERANK).with_generate(single_prompt="{title}")
+
+    rows, calls = world.same_as_v3(query)
+
+    assert calls == {"embed": 1, "generate": len(rows), "rerank": len(rows)}
+
+
+def test_reading_all_objects_of_one_query_does_not_repeat_the_others(world):
+    paid = world.near().with_limit(2).with_generate(single_prompt="{title}").with_alias("paid")
+    reranked = world.near(distance=0.1).with_additional(RERANK).with_alias("reranked")
+
+    _, calls = world.same_as_v3(world.client.query.multi_get([paid, reranked, world.near(distance=0.95)]))
+
+    assert calls["generate"] == 2
+
+
+@pytest.mark.parametrize("threshold", [{}, {"distance": 0.1}])
+def test_a_document_with_a_misspelled_name_costs_no_generation(world, threshold):
+    paid = world.near(**threshold).with_limit(2).with_generate(single_prompt="{title}").with_alias("a")
+    wrong = world.client.query.get("Report", ["meta { sorce }"]).with_near_text({"concepts": ["sea"], **threshold})
+
+    answer, calls = world.ours(world.client.query.multi_get([paid, wrong.with_additional(RERANK).with_alias("b")]))
+
+    assert "sorce" in answer["errors"][0]["message"]
+    assert calls["generate"] == calls["rerank"] == 0
+
+
+def test_the_class_of_a_beacon_counts(world):
+    near = {"beacon": f"weaviate://localhost/Writer/{uuid(0)}", "distance": 0.1}
+    count = world.client.query.aggregate("Report").with_meta_count().with_near_object(near)
+
+    rows, _ = world.same_as_v3(world.reports().with_near_object(near))
+
+    assert rows[0] != {"title": "Report 0"}
+    assert world.ours(count)[0]["data"]["Aggregate"]["Report"] == [{"meta": {"count": len(rows)}}]

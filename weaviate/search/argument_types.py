@@ -1,0 +1,89 @@
+"""Check the values of arguments by the generated tables, as the GraphQL API does before it answers.
+
+Messages would cut a number to size, or take one type for another. Unknown keys and enum values are left to `Content`.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate.exceptions import QueryTypeError
+from weaviate.gql.argument_checker import default_checker
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from weaviate.search.fields import Field
+
+_LARGEST_FLOAT = 1.7976931348623157e308
+_SCALARS: dict[str, tuple[str, Callable[[Any], bool]]] = {
+    "Boolean": ("true or false", lambda value: type(value) is bool),
+    "Float": ("a finite number", lambda value: type(value) in {int, float} and abs(value) <= _LARGEST_FLOAT),
+    "Int": ("a whole number of 32 bits", lambda value: type(value) is int and -(2**31) <= value < 2**31),
+    "String": ("a string", lambda value: isinstance(value, str)),
+    "[Float]": ("a list of numbers", is_list),  # packing a vector checks its numbers
+}
+_CHECKED_BY_FILTERS = frozenset({"IntOrList", "TextOrList", "DateOrList"})
+"""Filters take 64 bits, and convert between numbers and strings where nothing is lost."""
+
+
+def check_query(root: str, query: Field) -> None:
+    """Raise `QueryTypeError` for wrong arguments of a class below `Get` or `Aggregate`, or of its fields."""
+    tables = default_checker().tables
+    _check_keys(query.arguments, tables.GET_ARGUMENTS if root == "Get" else tables.AGGREGATE_ARGUMENTS, "")
+    _check_fields(query)
+
+
+def _check_fields(parent: Field) -> None:
+    additional = default_checker().tables.ADDITIONAL if parent.name == "_additional" else {}
+    selection = parent.selection
+    for field in () if selection is None else selection.every_field():
+        known = additional.get(field.name)
+        if known is not None and (known.selection is None) != (field.selection is None):
+            rule = "has no subfields" if known.selection is None else "needs a selection of subfields"
+            raise QueryTypeError(f"_additional.{field.name} {rule}")
+        if field.arguments:
+            types = known.arguments if known else {"limit": "Int"} if field.name == "topOccurrences" else {}
+            if unknown := field.arguments.keys() - types.keys():
+                raise QueryTypeError(f"{field.name} has no argument {min(unknown)!r}")
+            _check_keys(field.arguments, types, f"{field.name}.")
+        if field.selection is not None:
+            _check_fields(field)
+
+
+def _check_keys(given: Mapping[str, Any], types: Mapping[str, str], prefix: str) -> None:
+    for key, value in given.items():
+        if value is not None and key in types:
+            _check(value, types[key].removesuffix("!"), prefix + key)
+
+
+def _check(value: Any, type_: str, path: str) -> None:
+    tables = default_checker().tables
+    if type_ in _SCALARS:
+        expected, fits = _SCALARS[type_]
+        if not fits(value):
+            raise _wrong(path, expected, value)
+    elif type_ in tables.INPUTS or type_[0] == "{":
+        _check_object(value, type_, path)
+    elif type_ in tables.SCALARS and type_ not in _CHECKED_BY_FILTERS:
+        _check(value, tables.SCALARS[type_], path)
+    elif type_.startswith("[Float]|"):
+        _check(value, "[Float]", path)
+    elif "[" in type_:  # "[String]" or "Float|[Float]": GraphQL takes one value for a list
+        for item in value if is_list(value) else [value]:
+            _check(item, type_.partition("|")[0].strip("[!]"), path)
+
+
+def _check_object(value: Any, type_: str, path: str) -> None:
+    if not is_object(value):
+        raise _wrong(path, "an object", value)
+    types = dict.fromkeys(value, type_[1:-1]) if type_[0] == "{" else default_checker().tables.INPUTS[type_]
+    _check_keys(value, types, f"{path}.")
+    for key, inner in types.items():
+        if inner[-1] == "!" and value.get(key) is None:
+            raise QueryTypeError(f"{path} needs the key {key!r}")
+
+
+def _wrong(path: str, expected: str, value: Any) -> QueryTypeError:
+    return QueryTypeError(f"{path} must be {expected}, {value!r:.80} was given")

@@ -1,0 +1,146 @@
+"""Find unknown classes and properties in a query, which messages refuse in other words or leave without a value."""
+
+from __future__ import annotations
+
+import difflib
+from dataclasses import dataclass
+from functools import cached_property
+from typing import TYPE_CHECKING, Any
+
+from graphql.language import FieldNode, NamedTypeNode, Visitor, visit
+
+from weaviate.class_parts import reference_targets
+from weaviate.connect import operations
+from weaviate.connect.operations import decode_object
+from weaviate.connect.startup import META
+from weaviate.gql.validation import document_shape
+from weaviate.search.graphql_errors import is_unknown_class, name_errors
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from graphql import GraphQLSchema
+    from graphql.language import DocumentNode
+
+    from weaviate.connect.flow import Flow
+    from weaviate.connect.server_apis import ServerApis
+    from weaviate.types import JsonObject
+
+_CACHE_SIZE = 256
+
+
+@dataclass(frozen=True)
+class _Classes:
+    """The classes of a query by the names that it has for them, which may be aliases, and the server's modules."""
+
+    definitions: dict[str, JsonObject]
+    meta: JsonObject
+
+    @property
+    def targets(self) -> list[str]:
+        """The other classes that references lead to."""
+        lists = [names for item in self.definitions.values() for names in reference_targets(item).values()]
+        return sorted({name for names in lists for name in names} - self.definitions.keys())
+
+    @cached_property
+    def schema(self) -> GraphQLSchema | None:
+        from weaviate.gql.server_schema import ServerFeatures, build_server_schema
+
+        if not self.definitions:
+            return None
+        found = {item["class"]: item for item in self.definitions.values()}
+        classes = {name: {"class": name} for name in self.targets} | found
+        aliases = {name: item["class"] for name, item in self.definitions.items() if name != item["class"]}
+        features = ServerFeatures.from_meta(self.meta)
+        return build_server_schema({"classes": list(classes.values())}, features, aliases=aliases)
+
+
+class KnownNames:
+    """Checks the names in the queries of one credential, by the definitions of the classes that each query names.
+
+    Every error comes from definitions that were just fetched. Only that a query had no error is remembered, until that
+    expires or the client changes the schema. Safe for use by several threads.
+    """
+
+    def __init__(self, apis: ServerApis) -> None:
+        self._apis = apis
+        self._valid: dict[tuple[Any, ...], tuple[tuple[int, float], _Classes]] = {}
+
+    def errors(self, document: DocumentNode, *, fresh: bool = False) -> Flow[list[JsonObject]]:
+        """Return the errors that GraphQL has for unknown names. Raises the error of a look-up that fails.
+
+        `fresh` fetches the definitions even if the query was valid a moment ago.
+        """
+        shape, stamp = document_shape(document), self._apis.stamp()
+        since, before = self._valid.get(shape, (stamp, None))
+        if before is not None and not fresh and self._apis.is_current(since):
+            return []
+        names = _ClassNames.of(document)
+        definitions = yield from _fetch(names)
+        if before is None or before.definitions != definitions or not self._apis.is_current(since):
+            self._valid.pop(shape, None)
+            classes = _Classes(definitions, decode_object((yield META), "Get meta"))
+            if classes != before and (errors := (yield from _explained_errors(document, classes, names))):
+                return errors
+            if len(self._valid) >= _CACHE_SIZE:
+                self._valid.clear()
+            self._valid[shape] = stamp, _Classes(definitions, classes.meta)  # without the schema, which is large
+        return []
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self._apis,)
+
+
+def _fetch(names: Iterable[str]) -> Flow[dict[str, JsonObject]]:
+    found: dict[str, JsonObject] = {}
+    for name in names:
+        response = yield operations.schema_objects_get.build(name)
+        if response.status_code != 404 and "class" in (definition := decode_object(response, f"Get class {name}")):
+            found[name] = definition
+    return found
+
+
+def _explained_errors(document: DocumentNode, classes: _Classes, names: list[str]) -> Flow[list[JsonObject]]:
+    """Return the errors of a document. Only for an unknown class, the list of all confirms it and has similar names."""
+    errors = name_errors(document, classes.schema)
+    if any("reference" in error["message"] or "Obj'" in error["message"] for error in errors):
+        # The advice for a reference names properties of its classes.
+        classes = _Classes((yield from _fetch(classes.targets)) | classes.definitions, classes.meta)
+        errors = name_errors(document, classes.schema)
+    if classes.definitions and not any(map(is_unknown_class, errors)):
+        return errors
+    listed: list[JsonObject] = decode_object((yield operations.schema_dump.build()), "Get schema").get("classes") or []
+    by_name = {item["class"]: item for item in listed}
+    similar = [match for name in names or [""] for match in difflib.get_close_matches(name, by_name, cutoff=0)]
+    definitions = {name: by_name[name] for name in similar} | classes.definitions
+    return name_errors(document, _Classes(definitions, classes.meta).schema)
+
+
+class _ClassNames(Visitor):
+    """Collects the fields below `Get` and `Aggregate`, and the types of fragments."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._names: dict[str, None] = {}
+
+    @classmethod
+    def of(cls, document: DocumentNode) -> list[str]:
+        visit(document, visitor := cls())
+        return [name for name in visitor._names if name]
+
+    def enter_field(self, node: FieldNode, *context: Any) -> None:
+        name = node.name.value
+        parents = [item.name.value for item in context[-1] if isinstance(item, FieldNode)]
+        # A field without a parent is a root field, or stands in a fragment.
+        if parents in (["Get"], ["Aggregate"]) or not (parents or name in _ROOTS or name[0].islower()):
+            self._names["" if name[0] == "_" else name[0].upper() + name[1:]] = None
+
+    def enter_named_type(self, node: NamedTypeNode, key: str, *_: Any) -> None:
+        if key == "type_condition":
+            self._names[node.name.value.lstrip("_")] = None
+
+    def enter_argument(self, *_: Any) -> Any:
+        return self.SKIP
+
+
+_ROOTS = frozenset({"Aggregate", "Explore", "Get"})
