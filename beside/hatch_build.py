@@ -93,7 +93,7 @@ class RenamedFiles(BuildHookInterface):
             source, name = Path(file.path), Path(file.distribution_path).as_posix()
             if name == LEFT_OUT:
                 continue
-            if name.startswith(RENAMED_FOLDERS) and name.endswith(".py"):
+            if name.startswith(RENAMED_FOLDERS) and name.endswith((".py", ".pyi")):
                 copy = self._folder / name
                 copy.parent.mkdir(parents=True, exist_ok=True)
                 copy.write_bytes(rename(source.read_text("utf-8")).encode())

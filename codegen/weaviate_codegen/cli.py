@@ -173,6 +173,9 @@ def _add_classes(parser: argparse.ArgumentParser) -> None:
         help="the result of an introspection query: refuse classes that GraphQL does not have",
     )
     parser.add_argument("--out", metavar="FILE.py", type=Path, help="the module to write")
+    parser.add_argument(
+        "--client", action="store_true", help="also write FILE.pyi with TypedClient, which checks v3's names and dicts"
+    )
     parser.add_argument("--diagram", metavar="FILE", type=Path, help="the Mermaid diagram of the schema to write")
     parser.add_argument(
         "--name",
@@ -186,9 +189,8 @@ def _add_classes(parser: argparse.ArgumentParser) -> None:
 
 def _classes(args: Namespace) -> int:
     from weaviate_codegen.classes.diagram import diagram
-    from weaviate_codegen.classes.module import module, read_module
-    from weaviate_codegen.classes.module_check import differences
     from weaviate_codegen.classes.schema import check_introspection, chosen_names, read_schema
+    from weaviate_codegen.classes.stub import check_module, write_module
 
     out: Path | None = args.out
     picture: Path | None = args.diagram
@@ -203,11 +205,10 @@ def _classes(args: Namespace) -> int:
         check_introspection(read_json(args.introspection), classes, args.introspection)
     lines: list[str] = []
     if out is not None:
-        text, old = module(classes), read_module(out)
         if args.check:
-            lines += [f"missing  {out}"] if old is None else differences(old, text)
+            lines += check_module(out, classes, with_client=args.client)
         else:
-            replace_file(out, text.encode())
+            write_module(out, classes, with_client=args.client)
             sys.stderr.write(f"{out}: {len(classes)} {'class' if len(classes) == 1 else 'classes'}\n")
     if picture is not None:
         lines += _write_document(picture, diagram(classes).encode(), check=args.check)

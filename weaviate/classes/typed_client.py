@@ -31,6 +31,8 @@ def client_name(module: Mapping[str, Any], name: str) -> Any:
     """Return the value of a name that only the stub of a generated module has. `module` are its globals."""
     if match := re.fullmatch(r"(Async)?(Typed|Tenant)Client", name):
         return getattr(import_module("...", __name__), "AsyncClient" if match[1] else "Client")
+    if re.fullmatch(r"(Class|Property|Schema)Definition", name):
+        return dict[str, Any]
     match = re.fullmatch(r"(\w+?)(Data|NearObject|NearText|NearVector|Property|Row|Sort|Where)_*", name)
     if match and match[1] in module["__all__"]:
         return str if match[2] == "Property" else dict[str, Any]

@@ -27,7 +27,7 @@ import typing
 
 from weaviate import classes as wv
 '''
-CLIENT_NAMES = '''\
+_CLIENT_NAMES = '''\
 def __getattr__(name: str) -> typing.Any:
     """Return `TypedClient` and the other names that the stub file beside this module declares."""
     return wv.client_name(globals(), name)
@@ -41,7 +41,7 @@ def module(classes: Sequence[Class], *, with_client: bool = False) -> str:
         parts += class_sources(item)
     models = "".join(f"    {item.identifier},\n" for item in classes)
     parts.append(f"verify = wv.Verifier(\n{models})\n")
-    return "\n\n".join([*parts, *([CLIENT_NAMES] if with_client else [])])
+    return "\n\n".join([*parts, *([_CLIENT_NAMES] if with_client else [])])
 
 
 def class_sources(item: Class, *, is_stub: bool = False) -> list[str]:

@@ -76,6 +76,11 @@ class Class:
     settings: Mapping[str, Any]
 
     @property
+    def parts(self) -> list[Class | Nested]:
+        """The class and its nested objects."""
+        return [self, *self.nested]
+
+    @property
     def multi_vectors(self) -> list[str]:
         """The named vectors that are lists of vectors."""
         path = ("vectorIndexConfig", "multivector", "enabled")

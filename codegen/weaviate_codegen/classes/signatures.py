@@ -1,0 +1,143 @@
+"""Reads the signatures of the client from its source code, so that a stub can repeat them with other types."""
+
+from __future__ import annotations
+
+import ast
+import builtins
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import weaviate.version
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+_PACKAGE = weaviate.version.__name__.partition(".")[0]
+
+
+@dataclass(frozen=True, slots=True)
+class Parameter:
+    """A parameter. The name of one that collects keywords starts with its stars."""
+
+    name: str
+    type: str
+    default: str | None
+    is_keyword: bool
+
+    def __str__(self) -> str:
+        return f"{self.name}: {self.type}" + ("" if self.default is None else f" = {self.default}")
+
+
+@dataclass(frozen=True, slots=True)
+class Signature:
+    """A method. Its own methods return changed copies."""
+
+    name: str
+    parameters: tuple[Parameter, ...]
+    returns: str
+    is_async: bool
+    self_type: str = ""
+
+    def type_of(self, name: str) -> str:
+        """Return the type of a parameter, or ""."""
+        return next((item.type for item in self.parameters if item.name == name), "")
+
+    def typed(self, returns: str | None = None, /, **types: str) -> Signature:
+        """Change the types of the result and of parameters."""
+        parameters = (replace(item, type=types[item.name]) if item.name in types else item for item in self.parameters)
+        return replace(self, parameters=tuple(parameters), returns=returns or self.returns)
+
+    def required_up_to(self, name: str) -> Signature:
+        """Remove the defaults of a parameter and of those before it."""
+        end = self._index(name) + 1
+        required = (replace(item, default=None) for item in self.parameters[:end])
+        return replace(self, parameters=(*required, *self.parameters[end:]))
+
+    def required_keyword(self, name: str, type_: str) -> Signature:
+        """Make a parameter a required keyword."""
+        others = self.without(name).parameters
+        start = self._index(name)
+        return replace(
+            self, parameters=(*others[:start], Parameter(name, type_, None, is_keyword=True), *others[start:])
+        )
+
+    def without(self, name: str) -> Signature:
+        """Remove a parameter. Those after it become keywords."""
+        start = self._index(name)
+        keywords = (replace(item, is_keyword=True) for item in self.parameters[start + 1 :])
+        return replace(self, parameters=(*self.parameters[:start], *keywords))
+
+    def _index(self, name: str) -> int:
+        return [item.name for item in self.parameters].index(name)
+
+    def __str__(self) -> str:
+        parts = [f"self: {self.self_type}" if self.self_type else "self"]
+        for item in self.parameters:
+            if item.is_keyword and "*" not in parts and not item.name.startswith("*"):
+                parts.append("*")
+            parts.append(str(item))
+        return f"{'async ' * self.is_async}def {self.name}({', '.join(parts)}) -> {self.returns}: ..."
+
+
+class Sources:
+    """The modules of the client. In the stub, their names are in underscores, as no class of a schema is."""
+
+    def __init__(self) -> None:
+        self.imports: dict[str, str] = {}
+        """The statement that imports each name."""
+
+    def methods(self, module: str, class_name: str) -> dict[str, list[Signature]]:
+        """Return the public methods of a class: the overloads of each, then its implementation."""
+        path = Path(weaviate.version.__file__).parent.joinpath(*module.split(".")).with_suffix(".py")
+        tree = ast.parse(path.read_bytes())
+        homes = {
+            alias.name: str(node.module)
+            for node in ast.walk(tree)
+            if isinstance(node, ast.ImportFrom)
+            for alias in node.names
+        }
+        self.imported(f"{_PACKAGE}.{module}", class_name)
+        methods: dict[str, list[Signature]] = {}
+        for node in _public_methods(tree, class_name):
+            for name in (item for part in (node.args, node.returns) if part for item in ast.walk(part)):
+                if isinstance(name, ast.Name) and not hasattr(builtins, name.id):
+                    name.id = self.imported(homes.get(name.id, f"{_PACKAGE}.{module}"), name.id)
+            methods.setdefault(node.name, []).append(_signature(node))
+        return methods
+
+    def imported(self, module: str, name: str) -> str:
+        """Return what a name of a module is called in the stub."""
+        if module == "typing":
+            return f"typing.{name}"
+        self.imports.setdefault(f"_{name}_", f"from {module} import {name} as _{name}_")
+        return f"_{name}_"
+
+
+def _public_methods(tree: ast.Module, class_name: str) -> Iterator[ast.FunctionDef | ast.AsyncFunctionDef]:
+    owner = next(node for node in tree.body if isinstance(node, ast.ClassDef) and node.name == class_name)
+    for node in owner.body:
+        if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
+            is_property = any(ast.unparse(decorator) != "overload" for decorator in node.decorator_list)
+            if not is_property and not node.name.startswith("_"):
+                yield node
+
+
+def _signature(node: ast.FunctionDef | ast.AsyncFunctionDef) -> Signature:
+    given = node.args
+    defaults = [*[None] * (len(given.args) - len(given.defaults)), *given.defaults, *given.kw_defaults]
+    parameters = [
+        Parameter(item.arg, _text(item.annotation), _default(default), item in given.kwonlyargs)
+        for item, default in zip([*given.args, *given.kwonlyargs], defaults, strict=True)
+    ]
+    if given.kwarg:
+        parameters.append(Parameter(f"**{given.kwarg.arg}", _text(given.kwarg.annotation), None, is_keyword=True))
+    return Signature(node.name, tuple(parameters[1:]), _text(node.returns), isinstance(node, ast.AsyncFunctionDef))
+
+
+def _text(annotation: ast.expr | None) -> str:
+    return "typing.Any" if annotation is None else ast.unparse(annotation)
+
+
+def _default(value: ast.expr | None) -> str | None:
+    return None if value is None else "..."

@@ -1,0 +1,177 @@
+"""`--client`: the stub file that type checkers read in place of the module. It also declares `TypedClient`."""
+
+from __future__ import annotations
+
+import hashlib
+import re
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from weaviate_codegen.classes.class_settings import stored_name
+from weaviate_codegen.classes.module import class_sources, literal, module, read_module
+from weaviate_codegen.classes.module_check import differences
+from weaviate_codegen.classes.signatures import Sources
+from weaviate_codegen.classes.stub_dicts import Dicts, kind_of
+from weaviate_codegen.classes.stub_methods import Group, Methods
+from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.output import header, replace_file
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+    from pathlib import Path
+
+    from weaviate_codegen.classes.schema import Class
+    from weaviate_codegen.classes.signatures import Signature
+
+_TOP = '''\
+"""Typed classes and `TypedClient`. Type checkers and editors read this file, Python reads the module beside it."""
+
+# The methods take less than those that they override, and comparing each pair of overloads would take minutes.
+# mypy: ignore-errors
+# pyright: basic, reportIncompatibleMethodOverride=false, reportIncompatibleVariableOverride=false
+# pyright: reportOverlappingOverload=false, reportInvalidTypeVarUse=false, reportPrivateImportUsage=false
+# ruff: noqa
+# fmt: off
+
+import datetime
+import typing
+
+import weaviate
+from weaviate import classes as wv
+from weaviate.classes import checked_dicts as dicts
+from weaviate.classes import checked_queries as queries
+'''
+_IMPORTS = {
+    "collections.abc": ("Sequence",),
+    "os": ("PathLike",),
+    "weaviate.async_client": ("AsyncRestT_co",),
+    "weaviate.client": ("RestT_co",),
+    "weaviate.gql.get": ("LinkTo",),
+    "weaviate.types": ("UUID", "PydanticModel", "SequenceNotStr"),
+}
+_RESOURCES = {
+    "Backup": ("backup.backup", "aio.backup", "Client.backup"),
+    "Batch": ("batch.crud_batch", "aio.batch", "Client.batch"),
+    "Cluster": ("cluster.cluster", "aio.cluster", "Client.cluster"),
+    "Reference": ("data.references.crud_references", "aio.data", "DataObject.reference"),
+    "DataObject": ("data.crud_data", "aio.data", "Client.data_object"),
+    "Query": ("gql.query", "aio.query", "Client.query"),
+    "Property": ("schema.properties.crud_properties", "aio.schema", "Schema.property"),
+    "Schema": ("schema.crud_schema", "aio.schema", "Client.schema"),
+}
+"""The modules of each resource, blocking and for asyncio, and the attribute that holds it."""
+
+_DEFINITIONS = ("ClassDefinition", "PropertyDefinition", "SchemaDefinition")
+_CLIENTS = ("AsyncTenantClient", "AsyncTypedClient", "TenantClient", "TypedClient")
+
+
+def write_module(out: Path, classes: Sequence[Class], *, with_client: bool) -> None:
+    """Write the module, and its stub. A module that has a stub keeps it, because an outdated one would hide it."""
+    read_module(out)  # refuses a file that was not generated
+    beside = out.with_suffix(".pyi")
+    if with_client := with_client or _is_generated(beside):
+        read_module(beside)
+        replace_file(beside, stub(classes).encode())
+    replace_file(out, module(classes, with_client=with_client).encode())
+
+
+def check_module(out: Path, classes: Sequence[Class], *, with_client: bool) -> list[str]:
+    """Return a line for each difference between the schema and the module, or its stub."""
+    old, beside = read_module(out), out.with_suffix(".pyi")
+    lines = [f"missing  {out}"] if old is None else differences(old, module(classes))
+    if lines or not (with_client or _is_generated(beside)):
+        return lines
+    text = read_module(beside)
+    return [f"missing  {beside}"] if text is None else [] if _digest(classes) in text else [f"differs  {beside}"]
+
+
+def _is_generated(path: Path) -> bool:
+    return path.is_file() and path.read_bytes().startswith(header("classes").rstrip().encode())
+
+
+def _digest(classes: Sequence[Class]) -> str:
+    """Return a line that changes with what a stub says about the schema, and not with the generator's version."""
+    facts = [
+        (item.name, item.vectors, item.multi_tenant, [(each.name, each.type) for each in part.properties])
+        for item in classes
+        for part in item.parts
+    ]
+    return f"# Schema: {hashlib.sha256(repr(facts).encode()).hexdigest()[:16]}\n"
+
+
+def stub(classes: Sequence[Class]) -> str:
+    """Return the source code of the stub."""
+    if taken := sorted({each.identifier for item in classes for each in item.parts} & set(_CLIENTS)):
+        raise CodegenError(f"--client needs the name {taken[0]}, which a class has: leave it out of the schema's file")
+    sources, dicts, groups = Sources(), Dicts(classes), _groups(classes)
+    for home, names in _IMPORTS.items():
+        for name in names:
+            sources.imported(home, name)
+    parts = [part for item in classes for part in class_sources(item, is_stub=True)]
+    parts += ["\n".join(dicts.lines(item)) + "\n" for item in classes]
+    parts.append("\n".join(_schema_names(classes, groups)) + "\n")
+    for prefix in "", "Async":
+        parts += ["\n".join(_resource(name, prefix, sources, groups, dicts)) + "\n" for name in _RESOURCES]
+        parts.append("\n".join(_clients(prefix, sources)) + "\n")
+    body = "\n".join(parts)
+    used = set(re.findall(r"\b_\w+_\b", body))
+    imports = "".join(sorted(f"{line}\n" for name, line in sources.imports.items() if name in used))
+    return f"{header('classes')}{_digest(classes)}{_TOP}{imports}\n{body}"
+
+
+def _groups(classes: Sequence[Class]) -> list[Group]:
+    alike: dict[object, list[Class]] = {}
+    for item in classes:
+        alike.setdefault((item.multi_tenant, item.vectors), []).append(item)
+    return [Group(f"_Like{members[0].identifier}", members) for members in alike.values()]
+
+
+def _schema_names(classes: Sequence[Class], groups: Sequence[Group]) -> Iterator[str]:
+    references = (
+        stored_name(each.name) for item in classes for each in item.properties if kind_of(each) == "reference"
+    )
+    taken = {each.identifier for item in classes for each in item.parts}
+    yield "verify: wv.Verifier"
+    yield f"_KnownName: typing.TypeAlias = {literal(item.name for item in classes)}"
+    yield "_KnownClass: typing.TypeAlias = _KnownName | type[wv.Model]"
+    yield f"_ReferenceName: typing.TypeAlias = {literal(references)}"
+    yield from (f"{name}: typing.TypeAlias = dicts.{name}[_KnownName]" for name in _DEFINITIONS if name not in taken)
+    yield '_State = typing.TypeVar("_State", bound=queries.TenantMissing, covariant=True)'
+    yield from (f'{group.variable} = typing.TypeVar("{group.variable}", bound={group.objects})' for group in groups)
+
+
+def _resource(name: str, prefix: str, sources: Sources, groups: Sequence[Group], dicts: Dicts) -> Iterator[str]:
+    owner = f"_{prefix}{name}"
+    methods = Methods(name, owner, groups, dicts)
+    yield f"class {owner}({owner}_, typing.Generic[_State]):"
+    yield from _attributes(name, prefix, "_State")
+    for method, definitions in sources.methods(_RESOURCES[name][bool(prefix)], f"{prefix}{name}").items():
+        signatures = methods.overloads(definitions)
+        yield from _method(signatures)
+        if method == "configure":
+            yield from _method([replace(each, name="__call__") for each in signatures])
+
+
+def _attributes(owner: str, prefix: str, state: str) -> Iterator[str]:
+    for name, (_, _, place) in _RESOURCES.items():
+        if place.startswith(f"{owner}."):
+            yield f"    {place.partition('.')[2]}: _{prefix}{name}[{state}]"
+
+
+def _method(signatures: Sequence[Signature]) -> Iterator[str]:
+    for signature in signatures:
+        if len(signatures) > 1:
+            yield "    @typing.overload"
+        yield f"    {signature}"
+
+
+def _clients(prefix: str, sources: Sources) -> Iterator[str]:
+    rest = f"[_{prefix}RestT_co_]"
+    options = sources.methods("client", "BaseClient")["with_options"][-1]
+    yield f"class {prefix}TypedClient(weaviate.{prefix}Client{rest}):"
+    yield f'    """`weaviate.{prefix}Client`, whose calls are checked against the schema."""'
+    yield from _attributes("Client", prefix, "queries.TenantMissing")
+    yield from _method([options.required_keyword("tenant", "str").typed(f"{prefix}TenantClient{rest}"), options])
+    yield f"\nclass {prefix}TenantClient({prefix}TypedClient{rest}):"
+    yield '    """The result of `client.with_options(tenant=...)`, for annotations."""'
+    yield from _attributes("Client", prefix, "queries.Ready")

@@ -1,0 +1,170 @@
+"""The part of the stub that describes the dicts of each class: filters, rows and the data of writes."""
+
+from __future__ import annotations
+
+import json
+from typing import TYPE_CHECKING, NamedTuple
+
+from weaviate_codegen.classes.class_settings import stored_name
+from weaviate_codegen.classes.module import literal
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping, Sequence
+
+    from weaviate_codegen.classes.schema import Class, Property
+
+
+class _DataType(NamedTuple):
+    read: str
+    written: str
+    filter: str = ""
+    metrics: str = "Metrics"
+
+
+_DATA_TYPES = {
+    "blob": _DataType("str", "str"),
+    "blobHash": _DataType("str", "str"),
+    "boolean": _DataType("bool", "bool", "Boolean", "BooleanMetrics"),
+    "date": _DataType("str", "str | datetime.date", "Date", "RangeMetrics[str]"),
+    "geoCoordinates": _DataType("dicts.GeoCoordinates", "dicts.GeoCoordinates | wv.GeoCoordinates", "Geo"),
+    "int": _DataType("int", "int", "Int", "NumberMetrics"),
+    "number": _DataType("float", "float", "Number", "NumberMetrics"),
+    "phoneNumber": _DataType("dicts.PhoneNumber", "dicts.PhoneInput | dicts.PhoneNumber | wv.PhoneNumber"),
+    "text": _DataType("str", "str", "Text", "TextMetrics"),
+    "uuid": _DataType("str", "_UUID_", "Text"),
+    "object": _DataType("", ""),
+    "reference": _DataType(
+        "list[dicts.Beacon]", "_Sequence_[dicts.Beacon | dict[str, str]]", "Int", "ReferenceMetrics"
+    ),
+}
+_FILTERS = {
+    "Text": ("TextFilter", "StringFilter", "TextListFilter"),
+    "Int": ("IntFilter", "IntListFilter"),
+    "Number": ("NumberFilter", "NumberListFilter"),
+    "Date": ("DateFilter", "DateListFilter"),
+    "Boolean": ("BooleanFilter", "BooleanListFilter"),
+    "Geo": ("GeoFilter",),
+    "Null": ("NullFilter",),
+}
+_TIMES = ("_creationTimeUnix", "_lastUpdateTimeUnix")
+_BOOSTS = (2, 3, 4, 5, 10)
+_REFERENCE_DEPTH = 2
+_PUBLIC = frozenset({"Data", "NearObject", "NearText", "NearVector", "Property", "Row", "Sort", "Where"})
+"""The types that programs import. `weaviate.classes.client_name` knows them too."""
+
+
+def kind_of(item: Property) -> str:
+    """Return the data type without brackets, or "reference"."""
+    name = item.data_types[0].removesuffix("[]")
+    return "text" if name == "string" else name if name in _DATA_TYPES else "reference"
+
+
+class Dicts:
+    """Writes the types of dicts for the classes of a schema."""
+
+    def __init__(self, classes: Sequence[Class]) -> None:
+        self._classes = {item.name: item for item in classes}
+        self._taken = {each.identifier for item in classes for each in item.parts}
+        self._paths = {item.name: _paths(item) for item in classes}
+
+    def name(self, item: Class, what: str) -> str:
+        """Return the name of a type, such as "ArticleRow". It gets underscores until no class has it."""
+        name = f"{item.identifier}{what}" if what in _PUBLIC else f"_{item.identifier}_{what}"
+        while name in self._taken:
+            name += "_"
+        return name
+
+    def lines(self, item: Class) -> Iterator[str]:
+        """Yield the definitions for a class."""
+        kinds = {stored_name(each.name): kind_of(each) for each in item.properties}
+        texts = [name for name, kind in kinds.items() if kind == "text"]
+        with_fields = {"geoCoordinates", "object", "phoneNumber", "reference"}
+        aliases = {
+            "Property": literal(name for name, kind in kinds.items() if kind not in with_fields),
+            "Names": literal(kinds),
+            "Texts": literal(texts),
+            "Keywords": literal([*texts, *(f"{name}^{factor}" for name in texts for factor in _BOOSTS)]),
+            "Sort": f"dicts.Sort[{self.name(item, 'Names')}]",
+            **{
+                search: f"dicts.{search}[{literal(item.vectors)}]"
+                for search in ("NearObject", "NearText", "NearVector")
+            },
+            **self._filters(item),
+        }
+        yield f"class {self.name(item, 'Operands')}(dicts.Operands):"
+        yield f"    operands: _Sequence_[{self.name(item, 'Where')}]"
+        yield from (f"{self.name(item, what)}: typing.TypeAlias = {type_}" for what, type_ in aliases.items())
+        yield from self._objects(item)
+
+    def _filters(self, item: Class) -> dict[str, str]:
+        """A list has one type for all its items, so the steps of a path through references are valid in any order."""
+        steps, reached = self._reachable(item)
+        aliases: dict[str, str] = {}
+        filters: list[str] = []
+        for kind, names in _FILTERS.items():
+            if paths := [path for each in reached for path in self._paths[each].get(kind, ())]:
+                aliases[f"{kind}Paths"] = literal([*paths, *steps])
+                filters += [f"dicts.{name}[{self.name(item, f'{kind}Paths')}]" for name in names]
+        return aliases | {"Where": " | ".join([*filters, self.name(item, "Operands")])}
+
+    def _reachable(self, item: Class) -> tuple[list[str], list[str]]:
+        """Return the references and classes that paths of filters go through, and the classes that they end in."""
+        steps: list[str] = []
+        reached = [item.name]
+        for _ in range(_REFERENCE_DEPTH):
+            links = [
+                each for name in reached for each in self._classes[name].properties if kind_of(each) == "reference"
+            ]
+            steps = [step for link in links for step in (stored_name(link.name), *link.data_types)]
+            reached = list(dict.fromkeys([item.name, *(step for step in steps if step in self._classes)]))
+        return steps, reached
+
+    def _objects(self, item: Class) -> Iterator[str]:
+        vectors = {name: "list[list[float]]" if name in item.multi_vectors else "list[float]" for name in item.vectors}
+        yield _typed_dict(self.name(item, "Vectors"), vectors)
+        added = {"_additional": f"dicts.Additional[{self.name(item, 'Vectors')}]", "__typename": "str"}
+        for form in "Data", "Row", "Stored":
+            for nested in item.nested:
+                inner = {each.name: self._value(each, form) for each in nested.properties}
+                yield _typed_dict(f"_{nested.identifier}_{form}", inner, total=form != "Data")
+            keys = {stored_name(each.name): self._value(each, form) for each in item.properties}
+            if form == "Data":  # the server takes both spellings
+                keys |= {each.name: keys[stored_name(each.name)] for each in item.properties}
+            yield _typed_dict(self.name(item, form), keys | added if form == "Row" else keys, total=form != "Data")
+        metrics = {stored_name(each.name): f"dicts.{_DATA_TYPES[kind_of(each)].metrics}" for each in item.properties}
+        yield _typed_dict(self.name(item, "Metrics"), metrics | {"meta": "dicts.Count", "groupedBy": "dicts.GroupedBy"})
+
+    def _value(self, item: Property, form: str) -> str:
+        """Return the type of a value in a write ("Data"), a query ("Row") or a response of the REST API ("Stored")."""
+        kind = kind_of(item)
+        type_ = _DATA_TYPES[kind].written if form == "Data" else _DATA_TYPES[kind].read
+        if kind == "object":
+            type_ = f"_{item.arguments[0]}_{form}"
+        elif kind == "reference" and form == "Row":
+            only = self._classes.get(item.data_types[0]) if len(item.data_types) == 1 else None
+            type_ = f"list[{self.name(only, 'Row') if only else 'dict[str, typing.Any]'}]"
+        if item.data_types[0].endswith("[]"):
+            is_text = type_.startswith(("str", "_UUID_"))
+            type_ = f"{'list' if form != 'Data' else '_SequenceNotStr_' if is_text else '_Sequence_'}[{type_}]"
+        return type_ if form == "Stored" else f"{type_} | None"
+
+
+def _paths(item: Class) -> dict[str, list[str]]:
+    """Return what each kind of filter can compare in a class."""
+    paths: dict[str, list[str]] = {kind: [] for kind in _FILTERS}
+    for each in item.properties:
+        name, kind = stored_name(each.name), kind_of(each)
+        if key := _DATA_TYPES[kind].filter:
+            paths[key].append(name)
+            paths["Null"].append(name)
+            if kind == "text" or each.data_types[0].endswith("[]"):
+                paths["Int"].append(f"len({name})")
+    paths["Text"] += ["id", "_id", *_TIMES]
+    paths["Date"] += _TIMES
+    return paths
+
+
+def _typed_dict(name: str, keys: Mapping[str, str], *, total: bool = True) -> str:
+    """With this syntax, keys may be keywords of Python."""
+    entries = ", ".join(f'{json.dumps(key)}: "{type_}"' for key, type_ in keys.items())
+    return f'{name} = typing.TypedDict("{name}", {{{entries}}}{"" if total else ", total=False"})'

@@ -1,0 +1,176 @@
+"""The methods of `TypedClient`: those of the client, with strict enums, and overloads for the classes of a schema."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import dataclass, replace
+from typing import TYPE_CHECKING
+
+from weaviate_codegen.classes.module import literal
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Sequence
+
+    from weaviate_codegen.classes.schema import Class
+    from weaviate_codegen.classes.signatures import Signature
+    from weaviate_codegen.classes.stub_dicts import Dicts
+
+_FILE = "str | _PathLike_[str]"
+_ENUMS = {
+    "backend": "dicts.Backend",
+    "consistency_level": "dicts.Level",
+    "from_property_name": "_ReferenceName",
+    "output": "dicts.Output",
+    "status": "dicts.ShardStatus",
+}
+"""What takes the place of `str` in the parameters of all methods."""
+
+_DEFINITIONS = {
+    "Schema.create": {"schema": f"dicts.SchemaDefinition[_KnownName] | {_FILE}"},
+    "Schema.create_class": {"schema_class": f"dicts.ClassDefinition[_KnownName] | {_FILE}"},
+    "Schema.update_config": {"config": "dicts.ClassDefinition[_KnownName]"},
+    "Schema.exists": {"class_name": "_ClassName_"},
+    "Property.create": {"schema_property": f"dicts.PropertyDefinition[_KnownName] | {_FILE}"},
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Group:
+    """Classes with the same named vectors and tenancy. They share the overloads that don't depend on properties."""
+
+    variable: str
+    classes: Sequence[Class]
+
+    @property
+    def objects(self) -> str:
+        """The type of their objects."""
+        return " | ".join(item.identifier for item in self.classes)
+
+    @property
+    def names(self) -> str:
+        """The type of their names and typed classes."""
+        return f"{literal(item.name for item in self.classes)} | type[{self.objects}]"
+
+
+class Methods:
+    """Writes the methods of one resource. `owner` is its class in the stub, which is generic in `_State`."""
+
+    def __init__(self, resource: str, owner: str, groups: Sequence[Group], dicts: Dicts) -> None:
+        self._resource, self._owner, self._groups, self._name = resource, owner, groups, dicts.name
+        self._prefix = "Async" if owner.startswith("_Async") else ""
+        self._classes = [item for group in groups for item in group.classes]
+
+    def overloads(self, definitions: Sequence[Signature]) -> list[Signature]:
+        """Return the signatures of a method, or none if it stays as it is."""
+        writers: dict[str, Callable[[Signature], Iterator[Signature]]] = {
+            "Query.get": self._query,
+            "Query.aggregate": self._query,
+            "DataObject.create": self._write,
+            "DataObject.update": self._write,
+            "DataObject.replace": self._write,
+            "DataObject.get": self._get,
+            "DataObject.get_by_id": self._get,
+            "DataObject.iterate": self._many,
+            "DataObject.export": self._many,
+            "DataObject.delete": self._by_uuid,
+            "DataObject.exists": self._by_uuid,
+            "Batch.add_data_object": self._write,
+            "Batch.delete_objects": self._many,
+            "Batch.update_objects": self._many,
+            "Batch.import_objects": self._by_class,
+        }
+        key = f"{self._resource}.{definitions[0].name}"
+        if key in writers:
+            return list(writers[key](_strict(definitions[-1])))
+        declared = list(definitions[:-1] or definitions)
+        changed = [_strict(each).typed(**_DEFINITIONS.get(key, {})) for each in declared]
+        return [] if changed == declared else changed
+
+    def _query(self, method: Signature) -> Iterator[Signature]:
+        is_get = method.name == "get"
+        builder = f"queries.{self._prefix}{method.name.title()}"
+        parts = ("Row", "Where", "Names", "Texts", "Keywords") if is_get else ("Metrics", "Where", "Names", "Keywords")
+        for item in self._classes:
+            name, one = literal([item.name]), f"{self._name(item, 'Property')} | _LinkTo_"
+            types = ", ".join([_state(item), name, *(self._name(item, part) for part in parts), literal(item.vectors)])
+            yield method.typed(f"{builder}[{types}]", class_name=name, properties=f"_Sequence_[{one}] | {one} | None")
+        for group in self._groups:
+            item, model = group.classes[0], group.variable
+            types = ", ".join([_state(item), model, literal(item.vectors), *[model] * is_get])
+            selected = f"_Sequence_[wv.Selectable[{model}]] | wv.Selectable[{model}] | None"
+            yield method.typed(f"{builder}Objects[{types}]", class_name=f"type[{model}]", properties=selected)
+
+    def _write(self, method: Signature) -> Iterator[Signature]:
+        is_change = method.name in {"replace", "update"}
+        by_name = (
+            method.typed(uuid="_UUID_").required_up_to("uuid") if is_change else method.required_up_to("class_name")
+        )
+        others = "_PydanticModel_" + " | str" * (self._resource == "DataObject")
+        for item in self._classes:
+            data = f"{self._name(item, 'Data')} | {self._name(item, 'Stored')} | {others}"
+            name = f"{literal([item.name])} | type[{item.identifier}]"
+            yield from self._with_tenant(by_name.typed(data_object=data, class_name=name, vector=_vectors(item)), item)
+        for group in self._groups:
+            typed = method.without("class_name").typed(data_object=group.objects, vector=_vectors(group.classes[0]))
+            yield from [typed] if is_change else self._with_tenant(typed, group.classes[0])  # it may know its tenant
+
+    def _get(self, method: Signature) -> Iterator[Signature]:
+        yield method.typed("dict[str, typing.Any] | None", class_name="None")
+        one = method.typed(uuid="_UUID_").required_up_to("uuid")
+        for item, name, result, _ in self._readings():
+            yield from self._with_tenant(one.typed(f"{result} | None", class_name=name), item)
+            if method.name == "get":
+                page = f"list[{result}]" if name.startswith("type[") else f"dicts.Page[{result}] | None"
+                yield from self._with_tenant(method.typed(page, uuid="None", class_name=name), item)
+
+    def _many(self, method: Signature) -> Iterator[Signature]:
+        optional = " | None" * method.type_of("where").endswith("None")
+        for item, name, result, where in self._readings():
+            types = {"where": where + optional, "vectors": f"bool | _Sequence_[{literal(item.vectors)}]"}
+            if not name.startswith("type["):
+                types["properties"] = f"_Sequence_[{self._name(item, 'Names')}] | None"
+            returns = method.returns.replace("typing.Any", result)
+            yield from self._with_tenant(method.typed(returns, class_name=name, **types), item)
+
+    def _readings(self) -> Iterator[tuple[Class, str, str, str]]:
+        """Yield the ways to name a class, each with the types of its objects and filters."""
+        for item in self._classes:
+            stored = f"dicts.Stored[{self._name(item, 'Stored')}, {self._name(item, 'Vectors')}]"
+            yield item, literal([item.name]), stored, self._name(item, "Where")
+        for group in self._groups:
+            yield group.classes[0], f"type[{group.variable}]", group.variable, f"wv.Condition[{group.variable}]"
+
+    def _by_uuid(self, method: Signature) -> Iterator[Signature]:
+        yield method.typed(class_name="None")
+        yield from self._by_class(method)
+
+    def _by_class(self, method: Signature) -> Iterator[Signature]:
+        for group in self._groups:
+            typed = method.typed(class_name=group.names).required_up_to("class_name")
+            yield from self._with_tenant(typed, group.classes[0])
+
+    def _with_tenant(self, method: Signature, item: Class) -> Iterator[Signature]:
+        """A multi-tenant class needs a tenant from the call or from the client. Few methods get it by position."""
+        if not item.multi_tenant:
+            yield method
+            return
+        yield method.required_keyword("tenant", "str")
+        yield replace(method, self_type=f"{self._owner}[queries.Ready]")
+        if any(each.name == "tenant" and not each.is_keyword for each in method.parameters[:5]):
+            yield method.typed(tenant="str").required_up_to("tenant")
+
+
+def _strict(method: Signature) -> Signature:
+    types = {item.name: item.type.replace("_ClassName_", "_KnownClass") for item in method.parameters}
+    enums = {name: re.sub(r"\bstr\b", type_, types[name]) for name, type_ in _ENUMS.items() if name in types}
+    return method.typed(**types | enums)
+
+
+def _state(item: Class) -> str:
+    return "_State" if item.multi_tenant else "queries.Ready"
+
+
+def _vectors(item: Class) -> str:
+    """In a class that has both kinds, "" is the vector without a name."""
+    unnamed = [""] if item.settings.get("vectorIndexType") or not item.vectors else []
+    return f"dicts.Vectors[{literal([*item.vectors, *unnamed])}] | None"

@@ -1,0 +1,162 @@
+"""A program for `TypedClient`. Type checkers report the marked lines and no others. `library` and `odd` are generated."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Any, Final, assert_type
+from uuid import UUID
+
+import odd
+from library import (
+    Article,
+    ArticleData,
+    ArticleNearText,
+    ArticleProperty,
+    ArticleRow,
+    ArticleSort,
+    ArticleWhere,
+    AsyncTypedClient,
+    Author,
+    ClassDefinition,
+    Journal,
+    TenantClient,
+    TypedClient,
+    verify,
+)
+from pydantic import BaseModel
+
+import weaviate
+from weaviate.classes import TypedGet, all_of, pick, require, unchecked
+from weaviate.gql.get import AdditionalProperties, GetBuilder, HybridFusion
+
+
+def it_is_a_client(client: TypedClient, other: AsyncTypedClient) -> tuple[weaviate.Client, weaviate.AsyncClient]:
+    with TypedClient(":memory:") as opened:
+        assert_type(opened.with_options(timeout=5), TypedClient)
+        assert_type(opened.with_options(tenant="anna").with_options(timeout=5), TenantClient)
+    builder: GetBuilder = client.query.get("Article", "title")
+    typed: TypedGet[Article] = client.query.get(Article)
+    client.query.multi_get([builder, client.query.get("Author", ["name"]).with_alias("a")])
+    assert_type(typed.do(), list[Article])
+    return client, other
+
+
+def responses_are_typed(client: TypedClient, uuid: str) -> tuple[dict[str, Any], list[dict[str, Any]]]:
+    response = client.query.get("Article", ["title"]).do()
+    rows = response["data"]["Get"]["Article"]
+    for _, row in enumerate(rows):
+        assert_type(row, ArticleRow)
+        assert_type(row["tags"], list[str] | None)
+        assert_type(row["_additional"]["vectors"]["body_vector"], list[float])
+        assert_type([author["name"] for author in row["hasAuthors"] or ()], list[str | None])
+    counted = client.query.aggregate("Author").with_meta_count().do()["data"]["Aggregate"]["Author"][0]
+    assert_type(counted["meta"]["count"], int)
+    assert_type(counted["rating"]["mean"], float)
+    if stored := client.data_object.get_by_id(uuid, class_name="Article"):
+        assert_type(stored["properties"]["wordCount"], int)
+        client.data_object.replace(stored["properties"], "Article", stored["id"])
+    response["data"]["Get"]["Author"]  # mistake
+    return response, rows
+
+
+def old_annotations_fit(client: weaviate.Client, key: str) -> list[list[dict[str, Any]]]:
+    client.get_meta()[key].anything()
+    client.schema.get().get("classes", []).append({})
+    client.schema.get("Article")["vectorIndexConfig"]["ef"] = 5
+    dicts: list[dict[str, Any]] = [client.get_meta(), client.schema.get(), client.backup.create("a", key)]
+    return [dicts, client.cluster.get_nodes_status(), client.schema.get()["classes"], client.batch.create_objects()]
+
+
+def forms_of_v3(client: TypedClient, uuid: UUID, words: list[str]) -> None:
+    query = client.query.get("Article", ("title", "body"))
+    query.with_where({"path": "title", "operator": "Equal", "valueString": "a"})
+    query.with_where({"path": ["id"], "operator": "ContainsAny", "valueText": words})
+    query.with_where({"path": ["title"], "operator": "IsNull", "valueBoolean": True})
+    query.with_where({"path": ["len(tags)"], "operator": "LessThan", "valueInt": 2})
+    query.with_where({"path": ["hasAuthors"], "operator": "Equal", "valueInt": 0})
+    query.with_where({"path": ["_creationTimeUnix"], "operator": "LessThan", "valueDate": "2024-01-01T00:00:00Z"})
+    query.with_bm25("a", ["title^2", "tags"]).with_hybrid("a", 0.5, [1], ["body"], HybridFusion.RANKED)
+    query.with_additional("id").with_additional(AdditionalProperties(uuid=True))
+    query.with_additional(({"tokens": ["word"]}, {"limit": 1})).with_additional({"vectors": ["body_vector"]})
+    query.with_near_object({"id": uuid}).with_near_image({"image": "a.png"}).with_sort([{"path": ["_id"]}])
+    client.query.get("Author").with_near_vector({"vector": [1]}).with_near_text({"concepts": "a"}).do()
+    client.data_object.create({"hasAuthors": [{"beacon": "a"}], "chapters": [{"heading": "a"}]}, "Article", uuid, [1])
+    client.schema.create_class(client.schema.get("Article"))
+    client.schema.create(client.schema.get())
+    client.schema.exists("Unknown")
+    with client.batch(batch_size=5, consistency_level=weaviate.ConsistencyLevel.ALL) as batch:
+        batch.add_data_object({"title": "a"}, "Journal", uuid, None, "anna")
+        batch.add_reference(uuid, "Article", "hasAuthors", uuid, "Author")
+        batch.add_data_object({"titel": "a"}, "Article")  # mistake
+
+
+def variables_and_computed_values(client: TypedClient, name: str, loaded: dict[str, object]) -> None:
+    article: Final = "Article"
+    properties: list[ArticleProperty] = ["title"]
+    where: ArticleWhere = {"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000}
+    near: ArticleNearText = {"concepts": ["sea"], "moveTo": {"concepts": ["moon"], "force": 0.5}}
+    order: ArticleSort = {"path": ["title"]}
+    data: ArticleData = {"title": "Tides"}
+    definition: ClassDefinition = {"class": "Note", "properties": [{"name": "by", "dataType": ["Author"]}]}
+    client.schema.create_class(definition)
+    client.data_object.create(data, article)
+    client.data_object.create(unchecked(loaded), article)
+    query = client.query.get(article, properties).with_near_text(near).with_sort(order)
+    query.with_where({"operator": "Or", "operands": [where, {"operator": "Not", "operands": [unchecked(loaded)]}]})
+    linked = client.query.get("Article", ["title", unchecked("hasAuthors { ... on Author { name } }")])
+    assert_type(linked.do()["data"]["Get"]["Article"][0], ArticleRow)
+    assert_type(unchecked(client).query.get(name, [name]), GetBuilder)
+    client.query.get(name)  # mistake
+
+
+async def tenants(client: AsyncTypedClient, journal: Journal) -> None:
+    query = client.query.get("Journal", ["title"])
+    query = query.with_tenant("anna")
+    await query.with_limit(1).do()
+    await client.data_object.update(journal)
+    await client.data_object.delete(journal)
+    async with client.with_options(tenant="anna").batch as batch:
+        await batch.add_data_object({"title": "a"}, "Journal")
+    assert_type(await verify(client), list[str])
+    await client.query.aggregate(Journal).with_meta_count().do()  # mistake
+    await client.batch.import_objects([journal], Journal)  # mistake
+
+
+@dataclass
+class Writer:
+    name: str
+
+
+class Hit(BaseModel):
+    key: UUID = require(Article.additional.id)
+    at: datetime | None = pick(Article.published_at)
+    related: list[UUID] = require(Article.related_ids)
+    summary: str = require(Article.additional.generate.single)
+    writers: list[Writer] = require(Article.has_authors)
+    writer: str = require(Article.has_authors.on(Author).name)
+    wrong: str = require(Article.word_count)  # mistake
+    careless: float = pick(Article.additional.score)  # mistake
+
+
+def typed_classes_on_a_plain_client(client: weaviate.Client, hit: Hit, words: int | None) -> None:
+    query = client.query.get(Article).with_where(
+        all_of([Article.title == "a", Article.word_count > words if words else None])
+    )
+    assert_type(query.into(Hit).with_near_text("a", target="body_vector").do(), list[Hit])
+    assert_type(client.query.get(Author).with_near_vector([1]).do(), list[Author])
+    (row,) = client.query.aggregate(Article).do()
+    assert_type(row[Article.pages.agg.maximum], int | None)
+    assert_type(row[Article.published], bool)
+    client.data_object.create(hit, Article)
+    query.with_hybrid("a", target="body")  # mistake
+    client.query.get(Author).with_near_vector([1], target="body_vector")  # mistake
+
+
+def odd_names(client: odd.TypedClient) -> None:
+    error = odd.Exception(self="a", url="b", u_rl="b")
+    assert_type(error.cause, list[odd.Exception] | None)
+    assert_type(error.additional.vectors["tokens"], Sequence[Sequence[float]])
+    assert_type(error.additional.vectors["whole"], Sequence[float])
+    row = client.query.get("Exception", ["from", "uRL"]).do()["data"]["Get"]["Exception"][0]
+    assert_type(row, odd.ExceptionRow_)
+    assert_type(row["from"], str | None)

@@ -1,0 +1,77 @@
+"""What mypy and basedpyright find in everyday programs. Each runs once; `pytest -s` prints the figures."""
+
+from __future__ import annotations
+
+import re
+import shutil
+import tomllib
+from pathlib import Path
+
+import pytest
+from weaviate_codegen.cli import main as codegen
+
+from tests.typing import checkers
+
+HERE = Path(__file__).parent
+DATA = HERE.parent / "data"
+MISTAKES: dict[str, list[str]] = tomllib.loads(HERE.joinpath("mistakes.toml").read_text())
+RESULTS: list[str] = tomllib.loads(HERE.joinpath("results.toml").read_text())["results"]
+
+START = """\
+from datetime import datetime
+from typing import reveal_type
+from pydantic import BaseModel
+from weaviate.gql.get import LinkTo
+from library import Article, ArticleDetails, AsyncTypedClient, Author, Journal, TypedClient
+class Hit(BaseModel):
+    title: str
+client, aclient, article, uuid, now = TypedClient(), AsyncTypedClient(), Article(), "", datetime.now()
+metrics = client.query.aggregate(Article).do()[0]
+query = client.query.get({})
+"""
+FIRST_LINE = START.count("\n") + 1
+STYLES = {"classes": (0, "Article, [Article.title]"), "dicts": (-1, '"Article", ["title"]')}
+
+NEVER_FOUND = {"alpha in percent", "distance and certainty", "key of the server's meta", "property in a prompt"}
+NOT_FOUND = {
+    "classes": NEVER_FOUND,
+    "dicts": NEVER_FOUND | {"mean of a text", "property behind a reference", "property that was not selected"},
+}
+
+
+def write_programs(folder: Path) -> list[str]:
+    for name, schema in ("library", "introspection/library"), ("odd", "typing/odd"):
+        codegen(["classes", "--client", f"--schema={DATA / schema}.schema.json", f"--out={folder / name}.py"])
+    shutil.copy(DATA / "typing" / "typed_client.py", folder)
+    programs = {"results": ("classes", [f"reveal_type({result})" for result in RESULTS])}
+    for style, (index, _) in STYLES.items():
+        for form, part in ("wrong", r"\1"), ("right", r"\2"):
+            lines = [re.sub("<<(.*?)~(.*?)>>", part, case[index]) for case in MISTAKES.values()]
+            programs[f"{form}_{style}"] = style, lines
+    for name, (style, lines) in programs.items():
+        cases = "".join(f"async def case_{number}() -> None: {line}\n" for number, line in enumerate(lines))
+        folder.joinpath(f"{name}.py").write_text(START.format(STYLES[style][1]) + cases)
+    return [*(f"{name}.py" for name in programs), "typed_client.py", "library.pyi", "odd.pyi"]
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize("checker", ["mypy", "basedpyright"])
+def test_mistakes_are_found_right_forms_pass_and_results_are_typed(checker: str, tmp_path: Path) -> None:
+    pytest.importorskip(checker)
+
+    messages: list[checkers.Message] = getattr(checkers, checker)(tmp_path, *write_programs(tmp_path))
+
+    errors = {(item.file, item.line): item.text for item in messages if item.is_error}
+    program = tmp_path.joinpath("typed_client.py").read_text().splitlines()
+    marked = {("typed_client.py", number) for number, line in enumerate(program, 1) if "# mistake" in line}
+    assert {at: text for at, text in errors.items() if at not in marked and not at[0].startswith("wrong")} == {}
+    assert marked <= errors.keys()
+    for style, expected in NOT_FOUND.items():
+        missed = {name for line, name in enumerate(MISTAKES, FIRST_LINE) if (f"wrong_{style}.py", line) not in errors}
+        print(f"{checker} finds {len(MISTAKES) - len(missed)} of {len(MISTAKES)} mistakes with {style}")
+        assert missed == expected
+    types = {RESULTS[item.line - FIRST_LINE]: item.text for item in messages if item.file == "results.py"}
+    untyped = [result for result, text in types.items() if re.search(r"\b(Any|Unknown)\b", text)]
+    print(f"{checker} has Any in {len(untyped)} of {len(types)} results: {untyped}")
+    assert len(types) == len(RESULTS)
+    assert len(untyped) <= 3
