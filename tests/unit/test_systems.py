@@ -21,6 +21,7 @@ for module, names in {
     for name in names.split():
         vars(module).pop(name, None)
 sys.modules |= dict.fromkeys(["fcntl", "grp", "pty", "pwd", "resource", "termios", "tty"])
+sys.modules["trio"] = None  # optional for httpcore2, and goes by the name of the system
 
 for package in map(importlib.import_module, ["weaviate", "weaviate_codegen"]):
     for module in pkgutil.walk_packages(package.__path__, f"{package.__name__}."):
