@@ -5,7 +5,7 @@
 VERSION is that of a real server, or "local". `weaviate schema apply` runs in its own process, once for each of the
 changes. Takes some minutes for each.
 
-Servers acknowledge the delete of a missing object, so a plan asks to pause deletes while objects are missing. The writer
+Servers acknowledge the delete of a missing object, so a refill under writers needs --accept writers. The writer
 deletes only objects that are back. With --blind-deletes it deletes any, and those that come back are counted.
 """
 
@@ -189,6 +189,7 @@ def migrate(client, load, done, folder):
     is_combined = options.together and name == "vectorizer" and "properties" in done
     file.write_text(json.dumps({"class": "Article", "properties": PROPERTIES if is_combined else [], **CHANGES[name]}))
     command = [sys.executable, "-m", "weaviate", "schema", "apply", str(file), "--url", load.url, "--yes"]
+    command += ["--accept", "writers"]
     arguments = {}
     if name == "properties" or is_combined:
         command += ["--rename", "Article.title=headline", "--drop", "Article.subtitle"]

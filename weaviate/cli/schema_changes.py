@@ -2,24 +2,30 @@
 
 from __future__ import annotations
 
+import logging
 import sys
+from contextlib import contextmanager
 from functools import partial
-from itertools import count
 from pathlib import Path
-from typing import IO, TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any
 
-from weaviate.class_parts import has_tenants
 from weaviate.cli.connection_options import UsageError, connect
-from weaviate.cli.run_report import json_line, printable
+from weaviate.cli.run_report import printable
 from weaviate.exceptions import MigrationError
+from weaviate.migration.migration_plan import HARMS, LOG, PLAN_LOG, backup_path
 
 if TYPE_CHECKING:
     from argparse import ArgumentParser, Namespace
+    from collections.abc import Generator
     from types import ModuleType
 
-    from weaviate.client import Client
     from weaviate.migration import MigrationPlan
-    from weaviate.types import JsonObject
+
+_BACKUP = "backup.jsonl"
+
+
+class _BackupChosenError(Exception):
+    """The user has confirmed a plan, and wants a backup first."""
 
 
 def add_diff_options(parser: ArgumentParser) -> None:
@@ -42,14 +48,25 @@ def add_diff_options(parser: ArgumentParser) -> None:
         help="remove a property or vector with its values; can be repeated",
     )
     parser.add_argument(
-        "--no-alias", action="store_true", help="create a copied class again under its own name, which takes longer"
+        "--no-alias",
+        action="store_true",
+        help="keep the name for a class, which takes longer; turns an alias back into one",
     )
+    parser.add_argument(
+        "--accept",
+        choices=HARMS,
+        action="append",
+        default=[],
+        help="go on although replicas differ, a time to live starts again, or writes can be lost; can be repeated",
+    )
+    parser.add_argument("--keep-old", action="store_true", help="keep the old class where an alias only moves")
 
 
 def add_apply_options(parser: ArgumentParser) -> None:
     """Add the arguments of `apply`."""
     add_diff_options(parser)
-    parser.add_argument("--yes", action="store_true", help="don't ask")
+    parser.add_argument("--yes", action="store_true", help="don't ask; accepts no harm")
+    parser.add_argument("--no-switch", action="store_true", help="copy and check; the same command without it finishes")
     parser.add_argument("--backup", metavar="FILE", help="first save the classes that are copied to this .jsonl file")
 
 
@@ -64,19 +81,27 @@ def run_diff(args: Namespace) -> int:
 
 def run_apply(args: Namespace) -> int:
     """Print the plan, ask, and carry it out."""
-    if args.backup and not args.backup.endswith(".jsonl"):
-        raise UsageError(f"--backup writes JSON lines, so its file must end in .jsonl; {args.backup} was given")
+    try:
+        backup_path(args.backup)
+    except ValueError as error:
+        raise UsageError(f"--backup: {error}") from None
     arguments = _arguments(args)
-    with connect(args.url, args) as client:
+    with connect(args.url, args) as client, _printing_log():
+        confirm = partial(_confirm, args, [])
+        apply = partial(client.schema.apply, **arguments, switch=not args.no_switch, confirm=confirm)
         try:
-            plan = client.schema.apply(**arguments, confirm=partial(_confirm, args, client))
+            try:
+                plan = apply(backup=args.backup)
+            except _BackupChosenError:
+                plan = apply(backup=args.backup)
         except BaseException as error:
             lines = error.failed_lines() if isinstance(error, MigrationError) else []
             sys.stderr.writelines(f"{printable(line)}\n" for line in [*lines, *getattr(error, "__notes__", ())])
             if lines:
                 raise MigrationError(error.args[0]) from None
             raise
-    _say("Done." if plan else str(plan))
+    done = "Nothing is switched yet: run the command without --no-switch to finish." if args.no_switch else "Done."
+    _say(done if plan else str(plan))
     return 0
 
 
@@ -89,7 +114,14 @@ def _arguments(args: Namespace) -> dict[str, Any]:
     if "://" not in args.file and not Path(args.file).exists():
         raise UsageError(f"{args.file} does not exist: `weaviate schema show --json` prints a schema to start from")
     wanted = _load_module(args.file) if args.file.endswith(".py") else args.file
-    return {"wanted": wanted, "rename": rename, "drop": args.drop, "alias": not args.no_alias}
+    return {
+        "wanted": wanted,
+        "rename": rename,
+        "drop": args.drop,
+        "alias": not args.no_alias,
+        "accept": args.accept,
+        "keep_old": args.keep_old,
+    }
 
 
 def _load_module(path: str) -> ModuleType:
@@ -106,71 +138,44 @@ def _load_module(path: str) -> ModuleType:
     return module
 
 
-def _confirm(args: Namespace, client: Client, plan: MigrationPlan) -> bool:
+def _confirm(args: Namespace, confirmed: list[object], plan: MigrationPlan) -> bool:
+    """Show a plan and ask. `confirmed` has the plans that the user has agreed to, without their counts."""
+    content = [(each.changes, each.order) for each in plan.classes]
+    if content in confirmed:
+        return True
     _say(str(plan))
+    if args.yes:
+        return True
+    deletes = any(each.order and not each.is_switched for each in plan.classes) and not (
+        args.no_switch or args.keep_old
+    )
+    offers_backup = deletes and not args.backup
+    choices = f"[y/N, or b to write a backup to {_BACKUP} first]" if offers_backup else "[y/N]"
     try:
-        if not args.yes and input("Apply this plan? [y/N] ").strip().lower() not in {"y", "yes"}:
-            return False
+        answer = input(f"Apply this plan? {choices} ").strip().lower()
     except EOFError:
         raise UsageError("there is no input to confirm the plan: add --yes") from None
-    if args.backup:
-        _back_up(client, plan, Path(args.backup))
-    return True
+    if offers_backup and answer in {"b", "backup"}:
+        confirmed.append(content)
+        args.backup = _BACKUP
+        raise _BackupChosenError
+    return answer in {"y", "yes"}
 
 
-def _back_up(client: Client, plan: MigrationPlan, path: Path) -> None:
-    """Save objects for `weaviate import`, and their classes beside them. An existing backup is never replaced."""
-    copied = [each for each in plan.classes if each.order is not None]
-    # During the switch, the old class may be gone.
-    names = [each.stored_as for each in copied if each.interrupted is None or each.interrupted.phase == "copy"]
-    if path.exists() and any(each.interrupted and each.interrupted.order == each.order for each in copied):
-        _say(f"{path} exists, and stays the backup of the run that is continued.")
-        return
-    if not names:
-        _say("No backup is written: no copy of a class begins.")
-        return
-    numbered = (path.with_suffix(f".{number}.jsonl") for number in count(2))
-    target = next(each for each in numbered if not each.exists()) if path.exists() else path
-    definitions = [client.schema.get(name) for name in names]
-    part, schema = Path(f"{target}.part"), target.with_suffix(".schema.json")
+@contextmanager
+def _printing_log() -> Generator[None]:
+    """Print what a migration logs, without the cautions that the printed plan has."""
+    handler, level, propagates = logging.StreamHandler(sys.stdout), LOG.level, LOG.propagate
+    handler.addFilter(lambda record: record.name != PLAN_LOG.name)
+    LOG.addHandler(handler)
+    LOG.setLevel(logging.INFO)
+    LOG.propagate = False
     try:
-        with part.open("wb") as file:
-            for definition in definitions:
-                _write_class(client, definition, file)
-        schema.write_bytes(json_line({"classes": definitions}))
-        part.replace(target)
+        yield
     finally:
-        part.unlink(missing_ok=True)
-    _say(f"Saved {', '.join(names)} in {target} and {schema}.")
-
-
-def _write_class(client: Client, definition: JsonObject, file: IO[bytes]) -> None:
-    from weaviate.schema.crud_schema import Tenant, TenantActivityStatus
-
-    name = definition["class"]
-    if not has_tenants(definition):
-        _write_objects(client, name, None, file)
-        return
-    for tenant in client.schema.get_class_tenants(name):
-        is_inactive = tenant.activity_status == TenantActivityStatus.COLD
-        try:
-            if is_inactive:
-                client.schema.update_class_tenants(name, [Tenant(tenant.name)])
-            _write_objects(client, name, tenant.name, file)
-        finally:
-            if is_inactive:
-                client.schema.update_class_tenants(name, [tenant])
-
-
-def _write_objects(client: Client, name: str, tenant: str | None, file: IO[bytes]) -> None:
-    from weaviate.cli.object_rows import new_object, row_of
-    from weaviate.files.file_survey import ABOUT
-
-    about = {ABOUT: {"class": name, "tenant": tenant}}
-    for item in client.data_object.iterate(name, tenant=tenant, include=["vector"]):
-        if item.get("vector") and "vector" in (item.get("properties") or ()):
-            raise UsageError(f"--backup can't save {name}, which has a property called vector: use `weaviate copy`")
-        file.write(json_line(row_of(new_object(item, tenant)) | about))
+        LOG.removeHandler(handler)
+        LOG.setLevel(level)
+        LOG.propagate = propagates
 
 
 def _say(text: str) -> None:

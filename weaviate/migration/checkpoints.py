@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Literal
 from uuid import uuid4
 
@@ -11,11 +11,12 @@ import orjson
 from weaviate.class_parts import has_tenants
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect_success
-from weaviate.exceptions import MigrationError
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import schema_calls
+from weaviate.migration.object_access import ObjectAccess
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Collection, Sequence
 
     from weaviate.connect.flow import Flow
     from weaviate.migration.schema_calls import Catalog
@@ -24,6 +25,9 @@ if TYPE_CHECKING:
 # Later versions recognize interrupted runs by these texts, and by the fields of the classes below.
 CHECKPOINT_MARK = "The state of an unfinished `weaviate schema apply`. Run it again to finish."
 REFILL_MARK = "Incomplete: `weaviate schema apply` is filling this class from its copy."
+
+FORMAT = 2
+"""Format 1, of version 0.3.0, has no number. Its copy has no mark, and its order lacks the source's definition."""
 
 _UUID = "00000000-0000-4000-8000-000000000001"
 
@@ -49,6 +53,27 @@ class CopyOrder:
     kept_vectors: dict[str, str]
     renames: dict[str, str]
     drops: list[str]
+    source_definition: JsonObject = field(default_factory=dict[str, Any])
+    """The source as the plan saw it."""
+
+    @property
+    def successor(self) -> str:
+        """The class that has the objects in the end."""
+        return self.name if self.refills else self.copy
+
+    @property
+    def spare_alias(self) -> str:
+        """The name of an alias that exists only for a moment."""
+        return f"{self.copy}_migration_alias"
+
+    @property
+    def mark(self) -> str:
+        """The description of the copy until the end."""
+        return f"The copy of {self.source} for an unfinished `weaviate schema apply` ({self.request[:12]})."
+
+    def is_copy(self, definition: JsonObject | None) -> bool:
+        """Return True if a class has the mark of this order."""
+        return definition is not None and definition.get("description") == self.mark
 
 
 @dataclass(frozen=True)
@@ -66,6 +91,18 @@ class Checkpoint:
     """True if another program was seen to replace objects."""
     refilled_to: Sequence[str] = ("", "")
     """The tenant and the uuid of the last object that is back."""
+    refilled_shards: Sequence[str] | None = None
+    """The shards of the refilled class, once it was compared with the copy."""
+    read_only_shards: Sequence[str] = ()
+    """The shards or tenants of the source that were read-only before the migration."""
+    compressed: Sequence[str] = ()
+    """The tenants with a trained compression, or "" for the whole class."""
+    has_deletes: bool = False
+    """True if another program was seen to delete objects."""
+    doubt: str = ""
+    """What other programs did while the class was missing or incomplete."""
+    keeps_source: bool = False
+    format: int = FORMAT
 
 
 def checkpoint_class(name: str) -> str:
@@ -81,10 +118,7 @@ def has_checkpoint_class(name: str, catalog: Catalog) -> bool:
 def read_checkpoint(name: str, catalog: Catalog) -> Flow[Checkpoint | None]:
     """Return the state of the unfinished migration of a class."""
     stored = (yield from _read(checkpoint_class(name))) if has_checkpoint_class(name, catalog) else None
-    if stored is None:
-        return None
-    fields = orjson.loads(stored["state"])
-    return Checkpoint(CopyOrder(**fields.pop("order")), **fields)
+    return None if stored is None else _decoded(stored["state"])
 
 
 def is_source_in_use(checkpoint: Checkpoint, catalog: Catalog) -> Flow[bool]:
@@ -95,36 +129,65 @@ def is_source_in_use(checkpoint: Checkpoint, catalog: Catalog) -> Flow[bool]:
         return False
     if found.get("description") == REFILL_MARK or has_tenants(found) != has_tenants(order.definition):
         return False
-    return has_tenants(found) or (yield from schema_calls.read_shards(order.source)).keys() == checkpoint.shards.keys()
+    if has_tenants(found) and checkpoint.phase == "switch" and order.copy in catalog.classes:
+        return (yield from _is_older_than_copy(found, catalog.classes[order.copy]))
+    return (yield from has_shards(found, checkpoint.shards))
+
+
+def has_shards(definition: JsonObject, shards: Collection[str]) -> Flow[bool]:
+    """Return True if a class has these shards, whose names are random. A class with tenants counts as having none."""
+    found = {} if has_tenants(definition) else (yield from schema_calls.read_shards(definition["class"]))
+    return set(found) == set(shards)
+
+
+def _is_older_than_copy(found: JsonObject, copy: JsonObject) -> Flow[bool]:
+    """Tell a source with tenants from a class that a program created in its place: it had a copied object first."""
+    tenants, is_empty = (yield from schema_calls.read_tenants(found)), True
+    for tenant in filter(None, (yield from schema_calls.active_tenants(copy))):
+        if tenants.get(tenant, "HOT") != "HOT":
+            continue
+        copies = yield from ObjectAccess(copy, tenant).page("", vectors=False)
+        originals = (yield from ObjectAccess(found, tenant).page("", vectors=False)) if tenant in tenants else {}
+        shared = originals.keys() & copies.keys()
+        if any(originals[uuid]["creationTimeUnix"] <= copies[uuid]["lastUpdateTimeUnix"] for uuid in shared):
+            return True
+        is_empty = is_empty and not copies
+    return is_empty
 
 
 class CheckpointKeeper:
     """Stores the checkpoints of one run. The run that started last owns the migration, and earlier ones stop."""
 
     def __init__(self, name: str, state: Checkpoint) -> None:
+        self.name = name
         self.state = state
         self._class_name = checkpoint_class(name)
         self._owner = f"run {uuid4().hex}"
 
-    def create(self, catalog: Catalog) -> Flow[None]:
+    def create(self, *, has_class: bool) -> Flow[None]:
         """Store the first checkpoint."""
         name = self._class_name
-        if name not in catalog.classes or (yield from schema_calls.delete_if_half_created(name, catalog)):
-            text = {"dataType": ["text"], "indexFilterable": False, "indexSearchable": False}
-            properties = [{"name": "owner", **text}, {"name": "state", **text}]
-            yield from schema_calls.create_class(
-                {"class": name, "description": CHECKPOINT_MARK, "vectorizer": "none", "properties": properties}
-            )
+        text = {"dataType": ["text"], "indexFilterable": False, "indexSearchable": False}
+        properties = [{"name": "owner", **text}, {"name": "state", **text}]
         body = {"class": name, "id": _UUID, "properties": {"owner": self._owner, "state": _encoded(self.state)}}
-        expect_success((yield operations.objects_create.build(body=body)), f"Write the state to {name}")
+        try:
+            if not has_class:
+                yield from schema_calls.create_class(
+                    {"class": name, "description": CHECKPOINT_MARK, "vectorizer": "none", "properties": properties}
+                )
+            expect_success((yield operations.objects_create.build(body=body)), f"Write the state to {name}")
+        except UnexpectedStatusCodeException as error:
+            if "already exists" in str(error):
+                raise TakenOverError(f"another run has just begun to change {self.name}: let it finish") from error
+            raise
 
     def take_over(self) -> Flow[None]:
         """Become the owner. The state is read again, because the other run may have been alive until now."""
         yield from self._write({"owner": self._owner})
-        fields = orjson.loads((yield from self.check())["state"])
-        if CopyOrder(**fields.pop("order")) != self.state.order:
+        state = _decoded((yield from self.check())["state"])
+        if state.order != self.state.order:
             raise TakenOverError(f"another run has changed the plan for {self.state.order.name}: start again")
-        self.state = Checkpoint(self.state.order, **fields)
+        self.state = state
 
     def check(self) -> Flow[JsonObject]:
         """Raise `TakenOverError` unless this run is the owner."""
@@ -139,20 +202,25 @@ class CheckpointKeeper:
         self.state = replace(self.state, **changes)
         yield from self._write({"state": _encoded(self.state)})
 
-    def delete(self) -> Flow[None]:
-        """End the migration."""
-        yield from schema_calls.delete_class(self._class_name)
-
     def _write(self, properties: JsonObject) -> Flow[None]:
         name = self._class_name
         response = yield operations.objects_class_patch.build(
             name, _UUID, body={"class": name, "properties": properties}
         )
+        if response.status_code == 404:
+            raise TakenOverError(f"another run has finished the migration of {self.name}: apply the schema again")
         expect_success(response, f"Write the state to {name}")
 
 
 def _encoded(state: Checkpoint) -> str:
     return orjson.dumps(asdict(state)).decode()
+
+
+def _decoded(text: str) -> Checkpoint:
+    fields: JsonObject = {"format": 1} | orjson.loads(text)
+    if fields["format"] > FORMAT:
+        raise MigrationError(f"a newer version of this client began a migration (format {fields['format']}): use that")
+    return Checkpoint(CopyOrder(**fields.pop("order")), **fields)
 
 
 def _read(class_name: str) -> Flow[JsonObject | None]:

@@ -5,10 +5,11 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Any, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, cast
 
 import orjson
 
+from weaviate.alias_mark import with_mark
 from weaviate.class_parts import (
     COMPUTED_SETTINGS,
     STOPWORDS,
@@ -24,14 +25,13 @@ from weaviate.class_parts import (
     with_vectors,
 )
 from weaviate.migration.migration_plan import SchemaChange
-from weaviate.migration.wanted_schema import fitted_to_type, has_path
+from weaviate.migration.wanted_schema import WantedClass, fitted_to_type, has_path
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Mapping
 
     from weaviate.migration.migration_plan import Cost
-    from weaviate.migration.wanted_schema import WantedClass
     from weaviate.types import JsonObject
 
 _Path: TypeAlias = tuple[str, ...]
@@ -52,6 +52,23 @@ _FIXED_IN_INDEX = frozenset(
     | {"skipDefaultQuantization"}
 )
 _COMPRESSIONS = frozenset({"bq", "pq", "rq", "sq"})
+_PROPERTY_INDEXES = frozenset({"indexFilterable", "indexRangeFilters", "indexSearchable", "tokenization"})
+
+
+class Mismatch(NamedTuple):
+    """A place at which a stored class is not as expected."""
+
+    kind: Literal["value", "type", "unset", "missing property", "missing vector", "new property", "new vector"]
+    place: str
+    stored: Any = None
+    expected: Any = None
+
+    @property
+    def text(self) -> str:
+        """The difference in words, such as "title.tokenization is 'field', not 'word'"."""
+        if self.expected is None:
+            return f"{self.place} is {self.kind.split()[0]}"
+        return f"{self.place} is {self.stored!r}, not {self.expected!r}"
 
 
 @dataclass(frozen=True)
@@ -62,21 +79,34 @@ class ClassDifference:
     obstacles: tuple[str, ...]
     definition: JsonObject
     kept_vectors: dict[str, str]
+    mismatches: tuple[Mismatch, ...]
 
     def taking(self, *costs: Cost) -> list[str]:
         """Return the texts of the changes that take one of these."""
         return [change.text for change in self.changes if change.takes in costs]
 
 
-def compare_class(wanted: WantedClass, stored: JsonObject, version: tuple[int, ...]) -> ClassDifference:
-    """Compare the settings that `wanted` gives with those of a class on a server of this version."""
-    return _ClassComparer(wanted, stored, version).compare()
+def compare_class(
+    wanted: WantedClass, stored: JsonObject, version: tuple[int, ...], *, in_place: bool = False
+) -> ClassDifference:
+    """Compare the settings that `wanted` gives with those of a class on a server of this version.
+
+    `in_place` is True if the server can rebuild the indexes of properties.
+    """
+    return _ClassComparer(wanted, with_mark(stored, None), version, in_place=in_place).compare()
+
+
+def mismatches(expected: JsonObject, stored: JsonObject) -> tuple[Mismatch, ...]:
+    """Return where a class differs from a definition that it should have."""
+    return compare_class(WantedClass(expected, {}), stored, ()).mismatches
 
 
 class _ClassComparer:
     """Builds the new definition, and notes each change on the way."""
 
-    def __init__(self, wanted: WantedClass, stored: JsonObject, version: tuple[int, ...]) -> None:
+    def __init__(self, wanted: WantedClass, stored: JsonObject, version: tuple[int, ...], *, in_place: bool) -> None:
+        self._in_place = in_place
+        self._mismatches: list[Mismatch] = []
         self._wanted = wanted
         self._stored = stored
         self._version = version
@@ -86,7 +116,7 @@ class _ClassComparer:
         self._modules_with_new_input: set[str] = set()
 
     def compare(self) -> ClassDifference:
-        stored, wanted = self._stored, self._wanted.definition
+        stored, wanted = self._stored, with_mark(self._wanted.definition, None)
         if stored.get("vectorizer") in section(wanted, "moduleConfig") and not wanted.get("vectorConfig"):
             wanted = {"vectorizer": stored["vectorizer"], **wanted}
         self._obstacles += self._wrong_renames()
@@ -95,16 +125,27 @@ class _ClassComparer:
         vectors = self._vectors(before, vectors_by_name(wanted))
         old_modules, new_modules = ({*map(module_of, each.values())} for each in (before, vectors))
         old, new = (_class_settings(each, old_modules | new_modules) for each in (stored, wanted))
+        old, new = self._with_renamed_expiry(old), self._with_renamed_expiry(new)
         new = _without_preset_stopwords(old, new)
         settings = self._settings("", _without_replaced_modules(old, new), new, self._class_cost)
         if has_tenants(settings) != has_tenants(stored):
             self._obstacles.append("multi-tenancy can't be turned on or off: import the objects into another class")
         properties = [_without_modules(item, old_modules - new_modules) for item in properties]
         definition = with_vectors({**settings, "class": stored["class"], "properties": properties}, vectors)
-        return ClassDifference(tuple(self._changes), tuple(self._obstacles), definition, self._kept_vectors)
+        return ClassDifference(
+            tuple(self._changes), tuple(self._obstacles), definition, self._kept_vectors, tuple(self._mismatches)
+        )
 
-    def _note(self, text: str, takes: Cost) -> None:
+    def _note(self, text: str, takes: Cost, mismatch: Mismatch | None = None) -> None:
         self._changes.append(SchemaChange(text, takes))
+        if mismatch is not None:
+            self._mismatches.append(mismatch)
+
+    def _with_renamed_expiry(self, settings: JsonObject) -> JsonObject:
+        """Return the settings of a class with a time to live that follows the rename of its property."""
+        ttl = section(settings, "objectTtlConfig")
+        name = self._wanted.renames.get(ttl.get("deleteOn", ""))
+        return settings if name is None else settings | {"objectTtlConfig": ttl | {"deleteOn": name}}
 
     def _since(self, *version: int) -> Cost:
         return "call" if self._version >= version else "copy"
@@ -125,6 +166,8 @@ class _ClassComparer:
             path, before = (*parents, key), old.get(key)
             if value is None or key in COMPUTED_SETTINGS or _is_same(before, value):
                 continue
+            if key == "skipDefaultQuantization" and before:  # it only matters when a class is created
+                continue
             name = ".".join(path) + (f" of {owner}" if owner else "")
             if key not in old and _OPTIONAL.isdisjoint(path):
                 self._note(f"ignore {name}, which the server does not have", "nothing")
@@ -132,7 +175,11 @@ class _ClassComparer:
                 result[key] = self._settings(owner, section(old, key), value, cost, path)
             else:
                 result[key] = value
-                self._note(f"change {name} from {_shown(before)} to {_shown(value)}", cost(path, before, value))
+                place = ".".join(filter(None, (owner.removeprefix("the "), *path)))
+                mismatch = Mismatch("value" if key in old else "unset", place, before, value)
+                self._note(
+                    f"change {name} from {_shown(before)} to {_shown(value)}", cost(path, before, value), mismatch
+                )
         return result
 
     def _class_cost(self, path: _Path, old: Any, new: Any) -> Cost:
@@ -157,7 +204,11 @@ class _ClassComparer:
             elif self._keeps(path, path):
                 result[name] = self._property(path, item, item)
         for name, item in omit(new, *result).items():
-            self._note(f"add {prefix}{name} ({_type_text(item)})", "copy" if prefix else "call")
+            self._note(
+                f"add {prefix}{name} ({_type_text(item)})",
+                "copy" if prefix else "call",
+                Mismatch("missing property", prefix + name),
+            )
             result[name] = item
         return list(result.values())
 
@@ -166,15 +217,19 @@ class _ClassComparer:
         if path in self._wanted.drops:
             self._note(f"drop {title} with its values", "copy")
             return False
-        self._note(f"keep {title}, which only the server has (--drop {self._wanted.name}.{path} removes it)", "nothing")
+        text = f"keep {title}, which only the server has (--drop {self._wanted.name}.{path} removes it)"
+        self._note(text, "nothing", Mismatch("new property" if path == title else "new vector", title))
         return True
 
     def _property(self, path: str, old: JsonObject, new: JsonObject) -> JsonObject:
         given = omit(new, "dataType", "nestedProperties")
         if sorted(old["dataType"]) == sorted(new["dataType"]):
-            result = self._settings(path, old, given, self._property_cost)
+            has_index = any(each.get(flag) for each in (old, new) for flag in _PROPERTY_INDEXES - {"tokenization"})
+            in_place = self._in_place and has_index and "." not in path
+            result = self._settings(path, old, given, partial(self._property_cost, in_place=in_place))
         else:
-            self._note(f"convert {path} from {_type_text(old)} to {_type_text(new)}", "copy")
+            before, after = _type_text(old), _type_text(new)
+            self._note(f"convert {path} from {before} to {after}", "copy", Mismatch("type", path, before, after))
             inherited = old if old["dataType"][0].startswith("text") else omit(old, "indexSearchable")
             result = fitted_to_type(inherited | given | {"dataType": new["dataType"]})
         if new["dataType"][0].startswith("object"):
@@ -183,7 +238,9 @@ class _ClassComparer:
             result["nestedProperties"] = self._properties(old, nested, f"{path}.")
         return result
 
-    def _property_cost(self, path: _Path, _old: Any, _new: Any) -> Cost:
+    def _property_cost(self, path: _Path, _old: Any, _new: Any, *, in_place: bool) -> Cost:
+        if in_place and path[0] in _PROPERTY_INDEXES:
+            return "call"
         if path[0] == "moduleConfig":
             self._modules_with_new_input.update(path[1:2])
         return self._since(1, 30, 23) if path == ("description",) else "copy"
@@ -193,7 +250,11 @@ class _ClassComparer:
         for name, vector in old.items():
             new_name = self._new_vector_name(name, old, new)
             if new_name != name:
-                self._note(f"turn {vector_title(name)} into {vector_title(new_name)}", "copy")
+                self._note(
+                    f"turn {vector_title(name)} into {vector_title(new_name)}",
+                    "copy",
+                    Mismatch("missing vector", vector_title(new_name)),
+                )
                 if new_name in old or new_name in result:
                     self._obstacles.append(f"{vector_title(new_name)} exists already: choose another name")
             is_dropped = (name or "vector") in self._wanted.drops
@@ -202,7 +263,11 @@ class _ClassComparer:
         for name, vector in omit(dict(new), *result).items():
             result[name] = NEW_VECTOR | vector
             is_empty = name != UNNAMED and module_of(vector) == "none"
-            self._note(f"add {vector_title(name)}", self._since(1, 31) if is_empty else "copy")
+            self._note(
+                f"add {vector_title(name)}",
+                self._since(1, 31) if is_empty else "copy",
+                Mismatch("missing vector", vector_title(name)),
+            )
         if UNNAMED in result and len(result) > 1 and self._version < (1, 31):
             self._obstacles.append(
                 "before Weaviate 1.31, a class with named vectors can't have vectorizer, vectorIndexType or "
@@ -231,7 +296,11 @@ class _ClassComparer:
         if module_of(after) == module:
             after = self._settings(title, before, after, lambda _path, _old, _new: "copy")
         else:
-            self._note(f"change the vectorizer of {title} from {module} to {module_of(after)}", "copy")
+            self._note(
+                f"change the vectorizer of {title} from {module} to {module_of(after)}",
+                "copy",
+                Mismatch("value", f"the vectorizer of {title}", module, module_of(after)),
+            )
         if module_of(after) == "none" or (after == before and module not in self._modules_with_new_input):
             self._kept_vectors[new_name] = name
         return self._index(title, old, new) | after
@@ -251,7 +320,11 @@ class _ClassComparer:
         if new_kind == kind:
             settings = self._settings(title, before, given, partial(_index_cost, kind))
         else:
-            self._note(f"change the index of {title} from {kind} to {new_kind}", "copy")
+            self._note(
+                f"change the index of {title} from {kind} to {new_kind}",
+                "copy",
+                Mismatch("value", f"the index of {title}", kind, new_kind),
+            )
             settings = {key: value for key, value in before.items() if key == "distance"} | given
         return {"vectorIndexType": new_kind, "vectorIndexConfig": settings}
 

@@ -4,23 +4,26 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-import orjson
-
 from weaviate.arguments import count_text
 from weaviate.class_parts import has_tenants, properties_by_name, section
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import schema_calls
-from weaviate.migration.checkpoints import is_source_in_use
-from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.value_conversion import LossyValueError, ObjectConverter
+from weaviate.migration import schema_calls, shard_states
+from weaviate.migration.evidence import Writes
+from weaviate.migration.object_access import ObjectAccess, fingerprint, read_pairs
+from weaviate.migration.value_conversion import ObjectConverter, convert_all
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
+    from contextlib import AbstractContextManager
+    from typing import TypeAlias
 
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper, CopyOrder
-    from weaviate.migration.value_conversion import ObjectContent
+    from weaviate.migration.gate import Gate
+    from weaviate.migration.object_access import Pairs
     from weaviate.types import JsonObject
+
+    ProgressBar: TypeAlias = Callable[[str], AbstractContextManager[Callable[[int], None]]]
 
 _MOST_FAILURES = 10_000
 
@@ -29,129 +32,141 @@ _MOST_REFUSALS = 100
 
 
 class ClassMirror:
-    """Copies what is new or changed, and deletes what is gone.
+    """Copies what is new or changed, and deletes what is gone. `writes` counts what changed after the first round.
 
     Times can't tell what is copied: an object may change between the read and the write of its copy. So the first round
-    of a run compares contents, and remembers a fingerprint of each verified object. Later rounds read only the source,
-    and without vectors.
+    of a run compares contents, and remembers the fingerprints of each object and of its verified copy. Later rounds
+    read both classes without vectors.
     """
 
-    def __init__(self, keeper: CheckpointKeeper, version: tuple[int, ...]) -> None:
+    def __init__(self, keeper: CheckpointKeeper, gate: Gate, bar: ProgressBar) -> None:
+        self.writes = Writes()
         self._keeper = keeper
-        self._version = version
+        self._gate = gate
+        self._bar = bar
         self._order = keeper.state.order
         self._converter = ObjectConverter({}, {}, {}, {})
-        self._fingerprints: dict[str | None, dict[str, int | None]] = {}
-        """For the objects of the copy, by tenant and uuid. None if it is not verified."""
+        self._verified: dict[str | None, dict[str, tuple[int | None, int | None]]] = {}
         self._failed: dict[tuple[str | None, str], str] = {}
 
-    def catch_up(self, advance: Callable[[int], None]) -> Flow[int]:
+    def catch_up(self, title: str) -> Flow[int]:
         """Run a round, and return the number of changes. Raises `MigrationError` for objects that can't be copied."""
-        yield from self._follow_properties()
         changes = 0
-        for tenant in (yield from self._follow_tenants()):
-            try:
-                changes += yield from self._follow_objects(tenant, advance)
-            except UnexpectedStatusCodeException:
-                if tenant is None or (yield from schema_calls.read_tenants(self._converter.old)).get(tenant) == "HOT":
-                    raise
-                changes += 1  # it was removed or deactivated just now, which the next round sees
-        self._raise_failures()
+        with self._bar(f"{self._order.name}: {title}") as advance:
+            for tenant in (yield from self.follow_schema()):
+                try:
+                    changes += yield from self._follow_objects(tenant, advance)
+                except UnexpectedStatusCodeException:
+                    if tenant in (yield from schema_calls.active_tenants(self._converter.old)):
+                        raise
+                    changes += 1  # it was removed or deactivated just now, which the next round sees
+        _raise_failures(self._order, self._failed)
         return changes
 
-    def has_all_tenants(self) -> Flow[bool]:
-        """Return True if the source has the tenants of the last round, and all are active."""
-        tenants = yield from schema_calls.read_tenants(self._converter.old)
-        return tenants == {tenant: "HOT" for tenant in self._fingerprints if tenant}
+    def is_source_read_only(self) -> Flow[bool]:
+        """Return True if the source has the tenants of the last round, and takes no writes."""
+        tenants = yield from schema_calls.active_tenants(self._converter.old)
+        return set(tenants) == self._verified.keys() and (yield from shard_states.is_read_only(self._converter.old))
 
-    def shards(self) -> Flow[list[str]]:
-        """Return the shards of the source that can take writes."""
-        tenants = yield from schema_calls.read_tenants(self._order.definition | {"class": self._order.source})
-        shards = self._keeper.state.shards | tenants
-        return [name for name, status in shards.items() if (status == "HOT" if tenants else status != "READONLY")]
+    def follow_schema(self) -> Flow[list[str | None]]:
+        """Give the copy the properties and tenants of the source. All stay active: only so they can be read-only."""
+        yield from self._follow_properties()
+        source, copy = self._converter.old, self._converter.new
+        if not has_tenants(source):
+            return [None]
+        tenants = yield from activate_tenants(source, self._keeper)
+        yield from schema_calls.set_tenants(copy, tenants, "HOT")
+        if removed := (yield from schema_calls.read_tenants(copy)).keys() - tenants:
+            yield from self._gate.delete_tenants(sorted(removed))
+            self._verified = {name: known for name, known in self._verified.items() if name not in removed}
+        return [*tenants]
 
     def _follow_properties(self) -> Flow[None]:
         order = self._order
+        yield from self._gate.check_classes()
         source = yield from schema_calls.read_class(order.source)
         copy = yield from adopt_properties(source, order)
         self._converter = ObjectConverter(source, copy, order.kept_vectors, order.renames, order.drops)
 
-    def _follow_tenants(self) -> Flow[list[str | None]]:
-        """Give the copy the tenants of the source. All stay active, because only then they can be read-only."""
-        source, copy = self._converter.old, self._converter.new
-        if not has_tenants(source):
-            return [None]
-        tenants = yield from schema_calls.read_tenants(source)
-        if inactive := {name for name, status in tenants.items() if status != "HOT"}:
-            yield from self._keeper.save(inactive_tenants=sorted({*inactive, *self._keeper.state.inactive_tenants}))
-            yield from schema_calls.set_tenants(source, inactive, "HOT")
-        yield from schema_calls.set_tenants(copy, tenants, "HOT")
-        if removed := (yield from schema_calls.read_tenants(copy)).keys() - tenants.keys():
-            yield from self._check_source()
-            yield from schema_calls.delete_tenants(self._order.copy, sorted(removed))
-            self._fingerprints = {name: known for name, known in self._fingerprints.items() if name not in removed}
-        return [*sorted(tenants)]
-
     def _follow_objects(self, tenant: str | None, advance: Callable[[int], None]) -> Flow[int]:
         source, copy = ObjectAccess(self._converter.old, tenant), ObjectAccess(self._converter.new, tenant)
-        is_first = tenant not in self._fingerprints
-        if is_first:
-            self._fingerprints[tenant] = dict.fromkeys((yield from copy.uuids()))
-        known = self._fingerprints[tenant]
-        deleted, after, changes = set(known), "", 0
-        while page := (yield from source.page(after, vectors=is_first)):
-            deleted.difference_update(page)
-            if changed := [uuid for uuid, item in page.items() if known.get(uuid) != _fingerprint(item)]:
-                objects = page if is_first else (yield from source.read(changed))
-                yield from self._copy(objects, tenant)
-                changes += len(changed)
-            after = max(page)
-            advance(len(page))
-            if len(page) < source.limit and not self._keeper.state.is_read_only:
-                deleted = {uuid for uuid in deleted if uuid < after}
+        is_first = tenant not in self._verified
+        known, after, changes = self._verified.setdefault(tenant, {}), "", 0
+        while pairs := (yield from read_pairs(source, copy, after, vectors=is_first)):
+            originals, copies = pairs.originals, pairs.copies
+            changed = [
+                uuid
+                for uuid, item in originals.items()
+                if known.get(uuid) != (fingerprint(item), fingerprint(copies.get(uuid)))
+            ]
+            if not is_first:
+                yield from self._count_writes(pairs, changed, tenant)
+                originals = yield from source.read(changed)
+                copies = yield from copy.read(copies.keys() & changed)
+            if originals:
+                yield from self._copy(originals, copies, tenant)
+            if pairs.surplus:
+                yield from self._gate.delete_objects(copy, pairs.surplus)
+            changes, after = changes + len(changed) + len(pairs.surplus), pairs.last
+            advance(len(pairs.originals))
+            if pairs.is_end and not self._keeper.state.is_read_only:
                 break  # while a program adds ascending uuids, no page is empty
-        if deleted:
-            yield from self._check_source()
-            yield from copy.delete(deleted)
-            for uuid in deleted:
-                del known[uuid]
-        return changes + len(deleted)
+        return changes
 
-    def _copy(self, objects: Mapping[str, JsonObject], tenant: str | None) -> Flow[None]:
+    def _count_writes(self, pairs: Pairs, changed: list[str], tenant: str | None) -> Flow[None]:
+        known = self._verified[tenant]
+        self.writes.added += sum(uuid not in known for uuid in changed)
+        self.writes.changed += sum(
+            known[uuid][0] != fingerprint(pairs.originals[uuid]) for uuid in changed if uuid in known
+        )
+        self.writes.deleted += sum(known.pop(uuid, None) is not None for uuid in pairs.surplus)
+        if self.writes.deleted and not self._keeper.state.has_deletes:
+            yield from self._keeper.save(has_deletes=True)
+
+    def _copy(
+        self, originals: Mapping[str, JsonObject], copies: dict[str, JsonObject], tenant: str | None
+    ) -> Flow[None]:
         names = properties_by_name(self._converter.old).keys()
-        if any(section(item, "properties").keys() - names for item in objects.values()):
+        if any(section(item, "properties").keys() - names for item in originals.values()):
             yield from self._follow_properties()
-        copy, known = ObjectAccess(self._converter.new, tenant), self._fingerprints[tenant]
-        contents, failed = convert_all(self._converter, objects)
-        unverified = yield from copy.read([uuid for uuid in contents if known.get(uuid, 0) is None])
-        for uuid, item in unverified.items():
-            if not copy.differences(item, contents[uuid]):
-                del contents[uuid]
-        if not self._keeper.state.is_contended and any(uuid in known for uuid in contents):
+        copy = ObjectAccess(self._converter.new, tenant)
+        contents, failed = convert_all(self._converter, originals)
+        unequal = yield from copy.unequal(contents, copies)
+        if not self._keeper.state.is_contended and unequal.keys() & copies.keys():
             yield from self._keeper.save(is_contended=True)
         yield from self._keeper.check()
-        refused = yield from copy.write_verified(contents)
-        failed |= refused
-        known.update({uuid: None if uuid in failed else _fingerprint(item) for uuid, item in objects.items()})
+        written, refused = yield from copy.write_verified(unequal)
+        failed, copies = failed | refused, copies | written
+        for uuid in originals.keys() - failed.keys():
+            self._verified[tenant][uuid] = fingerprint(originals[uuid]), fingerprint(copies[uuid])
         self._failed |= {(tenant, uuid): reason for uuid, reason in failed.items()}
         if len(self._failed) >= _MOST_FAILURES or len(refused) >= _MOST_REFUSALS:
-            self._raise_failures("at least ")
+            _raise_failures(self._order, self._failed, "at least ")
 
-    def _check_source(self) -> Flow[None]:
-        """Make sure that what is missing was deleted from the source, and is not missing from a class in its place."""
-        yield from self._keeper.check()
-        catalog = yield from schema_calls.read_catalog(self._version)
-        if not (yield from is_source_in_use(self._keeper.state, catalog)):
-            raise MigrationError(f"{self._order.source} was replaced while it was copied: apply the schema again")
 
-    def _raise_failures(self, qualifier: str = "") -> None:
-        if self._failed:
-            count = qualifier + count_text(len(self._failed))
-            raise MigrationError(
-                f"{self._order.name} is unchanged, because {count} can't be copied. Remove the cause, "
-                "then apply the schema again",
-                self._failed,
-            )
+def try_conversion(order: CopyOrder) -> Flow[None]:
+    """Raise `MigrationError` for the values of active tenants that don't fit the new class. Writes nothing."""
+    converter = ObjectConverter(order.source_definition, order.definition, {}, order.renames, order.drops)
+    failed: dict[tuple[str | None, str], str] = {}
+    for tenant in (yield from schema_calls.active_tenants(converter.old)):
+        source, after = ObjectAccess(converter.old, tenant), ""
+        while page := (yield from source.page(after, vectors=False)):
+            failed |= {(tenant, uuid): reason for uuid, reason in convert_all(converter, page)[1].items()}
+            if len(failed) >= _MOST_FAILURES:
+                _raise_failures(order, failed, "at least ")
+            if len(page) < source.limit:
+                break
+            after = max(page)
+    _raise_failures(order, failed)
+
+
+def activate_tenants(definition: JsonObject, keeper: CheckpointKeeper) -> Flow[list[str]]:
+    """Make all tenants of a class active until the end of the migration, and return them."""
+    tenants = yield from schema_calls.read_tenants(definition)
+    if inactive := {name for name, status in tenants.items() if status != "HOT"}:
+        yield from keeper.save(inactive_tenants=sorted({*inactive, *keeper.state.inactive_tenants}))
+        yield from schema_calls.set_tenants(definition, inactive, "HOT")
+    return sorted(tenants)
 
 
 def adopt_properties(source: JsonObject, order: CopyOrder) -> Flow[JsonObject]:
@@ -164,21 +179,10 @@ def adopt_properties(source: JsonObject, order: CopyOrder) -> Flow[JsonObject]:
     return copy
 
 
-def convert_all(
-    converter: ObjectConverter, objects: Mapping[str, JsonObject]
-) -> tuple[dict[str, ObjectContent], dict[str, str]]:
-    """Return the converted objects, and the reasons for the others."""
-    contents: dict[str, ObjectContent] = {}
-    failed: dict[str, str] = {}
-    for uuid, item in objects.items():
-        try:
-            contents[uuid] = converter.convert(item)
-        except LossyValueError as error:
-            failed[uuid] = str(error)
-    return contents, failed
-
-
-def _fingerprint(item: JsonObject) -> int:
-    """The time shows new vectors. The properties show changed references, for which some servers keep the time."""
-    properties = orjson.dumps(section(item, "properties"), None, orjson.OPT_SORT_KEYS)
-    return hash((item.get("lastUpdateTimeUnix"), properties))
+def _raise_failures(order: CopyOrder, failed: Mapping[tuple[str | None, str], str], qualifier: str = "") -> None:
+    if failed:
+        raise MigrationError(
+            f"{order.name} is unchanged, because {qualifier}{count_text(len(failed))} can't be copied. Remove the "
+            "cause, then apply the schema again",
+            failed,
+        )

@@ -1,18 +1,23 @@
 """Fill a class that was created again from its copy, while other programs write to it.
 
 What these write is newer than the copy, so only missing objects are written. The position is saved after each page, so
-that a later run does not bring back what was deleted behind it.
+that a later run does not bring back what was deleted behind it. At the end, both classes are compared.
 """
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from weaviate.class_parts import has_tenants, reference_targets
 from weaviate.connect.flow import Together
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import schema_calls
-from weaviate.migration.object_access import ObjectAccess
+from weaviate.migration import schema_calls, shard_states
+from weaviate.migration.checkpoints import REFILL_MARK
+from weaviate.migration.class_mirror import activate_tenants
+from weaviate.migration.evidence import Writes, unplanned_settings
+from weaviate.migration.object_access import ObjectAccess, fingerprint, read_pairs
+from weaviate.migration.replicas import ReplicaError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -20,6 +25,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
     from weaviate.migration.checkpoints import CheckpointKeeper
+    from weaviate.migration.replicas import Replicas
     from weaviate.migration.value_conversion import ObjectContent
     from weaviate.types import JsonObject
 
@@ -29,26 +35,97 @@ _REQUESTS_AT_ONCE = 4
 class ClassRefill:
     """Brings the objects of the copy, which has this definition, back under the name of the class."""
 
-    def __init__(self, connection: BaseConnection, keeper: CheckpointKeeper, copy: JsonObject) -> None:
+    def __init__(
+        self, connection: BaseConnection, keeper: CheckpointKeeper, copy: JsonObject, replicas: Replicas
+    ) -> None:
         self._steps = connection.steps
         self._keeper = keeper
         self._order = keeper.state.order
         self._copy = copy
         self._target = copy | {"class": self._order.name}
         self._references = reference_targets(copy)
-
-    def prepare(self) -> Flow[None]:
-        """Give the new class its tenants and named vectors."""
-        yield from schema_calls.add_vectors(self._order.name, self._copy)
-        yield from schema_calls.set_tenants(self._target, (yield from schema_calls.read_tenants(self._copy)), "HOT")
+        self._replicas = replicas
+        self._earlier: dict[tuple[str | None, str], int | None] = {}
+        """The fingerprints of the objects that were there before this run, which can't have replaced them."""
 
     def run(self, advance: Callable[[int], None]) -> Steps[None]:
         """Write all objects that are not back yet."""
+        yield from self._steps(self._prepare())
+        if self._keeper.state.phase == "clean up":
+            return
         if not has_tenants(self._copy):
             yield from self._fill(None, advance)
         for tenant in sorted((yield from self._steps(schema_calls.read_tenants(self._copy)))):
             if tenant >= self._keeper.state.refilled_to[0]:
                 yield from self._fill_tenant(tenant, advance)
+
+    def compare(self) -> Flow[None]:
+        """Compare the filled class with the copy on all replicas, and save the result for the gate."""
+        target, writes = (yield from self._read_target()), Writes()
+        if self._keeper.state.phase == "refill" and (unplanned := unplanned_settings(self._order, target)):
+            raise MigrationError(
+                f"{self._order.name} was changed while it was filled ({unplanned}): undo that, then apply "
+                "the schema again"
+            )
+        tenants = {None, *(yield from activate_tenants(target, self._keeper))}
+        yield from self._replicas.repair(target)
+        for tenant in (yield from schema_calls.active_tenants(self._copy)):
+            if tenant in tenants:
+                yield from self._count_writes(ObjectAccess(target, tenant), writes)
+            else:
+                writes.deleted += len((yield from ObjectAccess(self._copy, tenant).page("", vectors=False)))
+        if (yield from writes.can_be_lost()):
+            yield from self._keeper.save(doubt=f"other programs wrote to it while it was filled ({writes})")
+        if self._keeper.state.phase == "refill":
+            yield from shard_states.wait_until_ready(target, self._keeper.state.compressed)
+        shards = {} if has_tenants(target) else (yield from schema_calls.read_shards(self._order.name))
+        yield from self._read_target()
+        if self._keeper.state.refilled_shards is None:
+            yield from self._keeper.save(refilled_shards=sorted(shards))
+
+    def _prepare(self) -> Flow[None]:
+        """Give the new class its tenants and named vectors, and see what it has already."""
+        tenants = yield from activate_tenants(self._copy, self._keeper)
+        if self._keeper.state.phase == "switch":
+            yield from schema_calls.add_vectors(self._order.name, self._copy)
+            yield from schema_calls.set_tenants(self._target, tenants, "HOT")
+            yield from self._keeper.save(phase="refill", is_source_gone=True)
+        target = yield from self._read_target()
+        with suppress(ReplicaError):  # the class is filled in any case, and `compare` reports this
+            yield from self._replicas.repair(target)
+        if (yield from schema_calls.may_have_several_nodes()):
+            return  # there, any earlier write is the sign of others that were lost
+        for tenant in (yield from schema_calls.active_tenants(target)):
+            access, after = ObjectAccess(target, tenant), ""
+            while page := (yield from access.page(after, vectors=False)):
+                self._earlier |= {(tenant, uuid): fingerprint(item) for uuid, item in page.items()}
+                after = max(page)
+
+    def _read_target(self) -> Flow[JsonObject]:
+        """Go back to the switch if someone deleted the half-filled class, as its objects would be missing."""
+        order = self._order
+        found = (yield from schema_calls.read_catalog()).classes.get(order.name)
+        if found is None or (found.get("description") != REFILL_MARK and self._keeper.state.phase != "clean up"):
+            yield from self._keeper.save(phase="switch", refilled_to=("", ""), refilled_shards=None)
+            raise MigrationError(
+                f"{order.name} was deleted or changed while it was filled. Its objects are safe in {order.copy}: "
+                "apply the schema again"
+            )
+        return found
+
+    def _count_writes(self, target: ObjectAccess, writes: Writes) -> Flow[None]:
+        copy, after = ObjectAccess(self._copy, target.tenant), ""
+        while pairs := (yield from read_pairs(copy, target, after, vectors=True)):
+            contents = {uuid: copy.content(item) for uuid, item in pairs.originals.items()}
+            for uuid in (yield from target.unequal(contents, pairs.copies)):
+                if uuid not in pairs.copies:
+                    writes.deleted += 1
+                elif fingerprint(pairs.copies[uuid]) != self._earlier.get((target.tenant, uuid)):
+                    writes.changed += 1
+            writes.added += len(pairs.surplus)
+            if pairs.is_end and not pairs.originals:
+                break  # while a program adds ascending uuids, no page is empty
+            after = pairs.last
 
     def _fill_tenant(self, tenant: str, advance: Callable[[int], None]) -> Steps[None]:
         """Fill a tenant, which other programs may remove or deactivate at any time."""
@@ -61,9 +138,7 @@ class ClassRefill:
                 return
             if status != "COLD":
                 raise
-            inactive = sorted({tenant, *self._keeper.state.inactive_tenants})
-            yield from self._steps(self._keeper.save(inactive_tenants=inactive))
-            yield from self._steps(schema_calls.set_tenants(self._target, [tenant], "HOT"))
+            yield from self._steps(activate_tenants(self._target, self._keeper))
             yield from self._fill_tenant(tenant, advance)
 
     def _fill(self, tenant: str | None, advance: Callable[[int], None]) -> Steps[None]:

@@ -1,39 +1,47 @@
-"""Replace a class by a changed one with the same objects: copy, switch, refill if there is no alias, and clean up.
+"""Replace a class by a changed one with the same objects: `copy`, `freeze`, `switch`, and `clean_up`.
 
 Each step can be repeated, and what it is about to do is in the checkpoint before it does it.
 """
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import reference_targets, without_properties
+from weaviate.alias_mark import marked_alias, with_mark
+from weaviate.class_parts import has_tenants, omit
 from weaviate.connect.flow import Pause
-from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateBaseError
-from weaviate.migration import schema_calls
-from weaviate.migration.checkpoints import REFILL_MARK, TakenOverError, is_source_in_use
-from weaviate.migration.class_comparison import compare_class
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateConnectionError
+from weaviate.migration import schema_calls, shard_states
+from weaviate.migration.checkpoints import FORMAT, REFILL_MARK, TakenOverError, is_source_in_use
 from weaviate.migration.class_mirror import ClassMirror
 from weaviate.migration.class_refill import ClassRefill
+from weaviate.migration.class_settings import change_by_calls, check_settings, without_default_compression
+from weaviate.migration.evidence import is_unmarked_copy
+from weaviate.migration.gate import Gate, delete_if_half_created
+from weaviate.migration.migration_plan import LOG
 from weaviate.migration.name_switch import NameSwitch
-from weaviate.migration.wanted_schema import WantedClass
+from weaviate.migration.replicas import ReplicaError, Replicas
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
-    from contextlib import AbstractContextManager
-
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
     from weaviate.migration.checkpoints import CheckpointKeeper
+    from weaviate.migration.class_mirror import ProgressBar
+    from weaviate.migration.migration_plan import ApplyOptions
     from weaviate.types import JsonObject
 
 _ROUNDS = 10
+_REPAIRS = 2
 
 _FEW_CHANGES = 1_000
 """A round with at most this number of changes is short enough to refuse writes for the next."""
 
 _SETTLE_SECONDS = 0.2
 """The time for writes that the server had begun when a class became read-only."""
+
+_WATCH_SECONDS = 2.0
+"""The time to look for writers before and after a refill, on top of the time that copying takes."""
 
 
 class ClassReplacement:
@@ -44,192 +52,277 @@ class ClassReplacement:
         connection: BaseConnection,
         keeper: CheckpointKeeper,
         version: tuple[int, ...],
-        bar: Callable[[str], AbstractContextManager[Callable[[int], None]]],
+        options: ApplyOptions,
+        bar: ProgressBar,
     ) -> None:
+        self.order = keeper.state.order
         self._connection = connection
         self._steps = connection.steps
         self._keeper = keeper
         self._version = version
+        self._options = options
         self._bar = bar
-        self._order = keeper.state.order
-        self._mirror = ClassMirror(keeper, version)
-        self._switch = NameSwitch(connection, keeper, version)
+        self._gate = Gate(keeper, version, options.accept)
+        self._mirror = ClassMirror(keeper, self._gate, bar)
+        self._replicas = Replicas(connection, is_accepted="replicas" in options.accept)
+        self._switch = NameSwitch(connection, keeper, self._gate, self._replicas, version)
+        self._watches = "writers" not in options.accept and not schema_calls.is_in_process(connection)
+        self._may_be_deleted = False
+        self._is_discarded = False
 
-    def run(self, wanted: WantedClass) -> Steps[None]:
-        """Go on from the checkpoint to the end."""
-        keeper, order = self._keeper, self._order
-        if (yield from self._steps(self._is_source_in_use())):
-            yield from self._steps(self._create_copy(wanted))
-            yield from self._retire_source()
-        if keeper.state.phase == "copy":
-            raise MigrationError(f"{order.source} was replaced while it was copied: apply the schema again")
-        if keeper.state.phase == "switch":
+    def upgrade_checkpoint(self) -> Flow[None]:
+        """Give the copy of a checkpoint in format 1 its mark, if it is that copy."""
+        order, state = self.order, self._keeper.state
+        if state.format == FORMAT:
+            return
+        catalog = yield from schema_calls.read_catalog(self._version)
+        is_switched = not (yield from is_source_in_use(state, catalog))
+        exists = order.copy in catalog.classes and not (yield from delete_if_half_created(order.copy, catalog))
+        if exists and (yield from is_unmarked_copy(order, catalog, is_switched=is_switched)):
+            yield from schema_calls.update_class(catalog.classes[order.copy] | {"description": order.mark})
+        read_only = [name for name, status in state.shards.items() if status == "READONLY"]
+        yield from self._keeper.save(format=FORMAT, read_only_shards=read_only)
+
+    def copy(self, wanted: JsonObject) -> Flow[None]:
+        """Copy while other programs write, until few changes are left or their number stops falling."""
+        order, mirror = self.order, self._mirror
+        yield from self._create_copy(wanted)
+        if self._keeper.state.phase == "switch":  # the run that was interrupted may have sent its delete
+            yield from mirror.catch_up("compare")
+            yield from self._gate.check_classes()
+        yield from self._allow_writes()
+        yield from mirror.follow_schema()
+        yield from self._replicas.repair(order.source_definition)
+        changes = yield from mirror.catch_up("copy")
+        if compressed := (yield from shard_states.read_compressed(order.source_definition, order.definition)):
+            yield from self._keeper.save(compressed=compressed)
+        copy = yield from self._gate.check_classes()
+        yield from self._replicas.repair(copy)
+        if not order.refills:
+            yield from shard_states.wait_until_ready(copy, compressed)
+        while changes > _FEW_CHANGES:
+            before, changes = changes, (yield from mirror.catch_up("catch up"))
+            if changes > before // 2:
+                break
+
+    def look_for_writers(self) -> Flow[None]:
+        """Stop before a refill, while the class still takes writes, if other programs are at work."""
+        if self.order.refills and self._watches:
+            yield Pause(_WATCH_SECONDS)
+            yield from self._mirror.catch_up("look for writers")
+            yield from self._gate.check_writers(self._mirror)
+
+    def freeze(self) -> Flow[None]:
+        """Make the source read-only, and catch up until the gate opens."""
+        repairs = 0
+        for number in range(_ROUNDS):
+            yield from self._refuse_writes()
+            if not schema_calls.is_in_process(self._connection) and (number or self._keeper.state.is_contended):
+                yield Pause(_SETTLE_SECONDS)
+            try:
+                if (yield from self._gate.prove(self._mirror, self._replicas)):
+                    return
+            except ReplicaError:  # the last writes may have missed a replica, which takes no repair while read-only
+                if (repairs := repairs + 1) > _REPAIRS:
+                    raise
+                yield from self._allow_writes()
+                yield from self._replicas.repair(self.order.source_definition)
+        raise self._restless()
+
+    def switch(self) -> Steps[None]:
+        """Take the frozen source out of use, and give its name to the complete successor."""
+        for _ in range(_ROUNDS):
+            copy = yield from self._steps(self._gate.check_classes())
+            yield from self._steps(self._keeper.save(phase="switch", keeps_source=self._options.keep_old))
+            if (yield from self._steps(self._gate.is_still_open(self._mirror))):
+                break
+            yield from self._steps(self._keeper.save(phase="copy"))
+            yield from self._steps(self.freeze())
+        else:
+            raise self._restless()
+        self._may_be_deleted = True
+        try:
+            yield from self._switch.begin(copy)
+        except UnexpectedStatusCodeException as error:
+            # Without a clear refusal, the server may still delete the class, and with it any later write.
+            self._may_be_deleted = error.status_code >= 500
+            raise
+        yield from self.finish_switch()
+
+    def finish_switch(self) -> Steps[None]:
+        """Go on from the moment at which the source went out of use."""
+        self._may_be_deleted = True
+        if self._keeper.state.phase == "switch":
             yield from self._switch.finish()
-        if order.refills and keeper.state.phase != "clean up":
+        if self.order.refills:
             yield from self._refill()
-        yield from self._steps(self._clean_up())
+        yield from self._steps(self._keeper.save(phase="clean up", is_source_gone=True))
+        yield from self._steps(self._describe_successor())
+
+    def clean_up(self) -> Flow[None]:
+        """Delete what is no longer needed, and give the successor the statuses that the source had."""
+        order, catalog = self.order, (yield from schema_calls.read_catalog(self._version))
+        has_old = order.source in catalog.classes and order.source not in {order.name, order.successor}
+        is_wanted = self._keeper.state.keeps_source or self._options.keep_old
+        is_kept = has_old and (is_wanted or not (yield from self._gate.delete_old_class()))
+        if is_kept:
+            yield from self._keep_old_class(catalog.classes[order.source])
+        yield from self._restore_statuses(catalog.classes[order.successor])
+        if order.refills:
+            yield from self._gate.delete_refilled_copy()
+        else:
+            self._gate.check_no_doubt()
+        yield from self._gate.delete_checkpoint()
+        if is_kept and not is_wanted:
+            raise MigrationError(
+                f"{order.name} has the new schema. The old class {order.source} is kept, because it took writes again "
+                "and differs from the new one: delete it if you need none of its objects"
+            )
+        if is_kept:
+            LOG.info("%s is kept. To go back, move the alias %s to it.", order.source, order.name)
+
+    def release(self) -> Flow[None]:
+        """Give the shards and tenants of the source the statuses that they had."""
+        yield from self._allow_writes()
+        if self._keeper.state.inactive_tenants:
+            yield from self._deactivate_tenants(self.order.source)
+            if self.order.is_copy((yield from schema_calls.read_catalog(self._version)).classes.get(self.order.copy)):
+                yield from self._deactivate_tenants(self.order.copy)
+            yield from self._keeper.save(inactive_tenants=())
 
     def discard(self) -> Flow[None]:
-        """Give up before the switch: restore the source, and delete the copy."""
-        if not (yield from self._is_source_in_use()):
-            raise MigrationError(f"another run has switched {self._order.name} meanwhile: apply the schema again")
-        yield from self._release()
-        catalog = yield from schema_calls.read_catalog(self._version)
-        if self._switch.spare_alias in catalog.aliases:
-            yield from schema_calls.delete_alias(self._switch.spare_alias)
-        if self._order.copy in catalog.classes:
-            yield from schema_calls.delete_class(self._order.copy)
-        yield from self._keeper.delete()
+        """Give up before the switch: delete the copy, and restore the source."""
+        yield from self._gate.delete_spare_alias()
+        yield from self._gate.discard_copy()
+        yield from self.release()
+        yield from self._gate.delete_checkpoint()
+        self._is_discarded = True
 
-    def _is_source_in_use(self) -> Flow[bool]:
-        return (yield from is_source_in_use(self._keeper.state, (yield from schema_calls.read_catalog(self._version))))
+    def stop(self) -> Flow[str]:
+        """Let the source take writes again after an error or Ctrl-C. Return what the user has to know."""
+        order, state = self.order, self._keeper.state
+        if self._is_discarded:
+            return ""
+        try:
+            with suppress(UnexpectedStatusCodeException, WeaviateConnectionError):  # its node may be down
+                yield from self._keeper.check()
+            if not self._may_be_deleted:
+                if not (yield from is_source_in_use(state, (yield from schema_calls.read_catalog(self._version)))):
+                    return ""
+                yield from self.release()
+        except TakenOverError:
+            yield from self._gate.delete_late_copy()
+            raise
+        except (UnexpectedStatusCodeException, WeaviateConnectionError):  # the first error says more
+            if state.is_read_only and not self._may_be_deleted:
+                with suppress(UnexpectedStatusCodeException, WeaviateConnectionError):
+                    yield from self._set_shards("READY")
+        if state.phase == "clean up":
+            return f"{order.name} has the new schema: apply it again to clean up."
+        if self._keeper.state.is_read_only:
+            return (
+                f"{order.name} may be read-only, missing or incomplete until the schema is applied again. Don't "
+                f"delete {order.copy}."
+            )
+        return self.waiting_text()
 
-    def _create_copy(self, wanted: WantedClass) -> Flow[None]:
+    def waiting_text(self) -> str:
+        """Describe a migration that rests before its switch."""
+        return (
+            f"{self.order.name} has its old schema and takes writes. The copy {self.order.copy} stays for the next "
+            "run, and calls without a class name can reach it. Applying the old schema deletes it."
+        )
+
+    def _create_copy(self, wanted: JsonObject) -> Flow[None]:
         """Create the copy unless it exists. If the server does not take its definition, nothing is left behind."""
-        order, catalog = self._order, (yield from schema_calls.read_catalog(self._version))
-        is_deleted = yield from schema_calls.delete_if_half_created(order.copy, catalog)
-        is_new = is_deleted or order.copy not in catalog.classes
+        order, catalog = self.order, (yield from schema_calls.read_catalog(self._version))
+        is_new = (yield from delete_if_half_created(order.copy, catalog)) or order.copy not in catalog.classes
+        definition = order.definition | {"description": order.mark}
         try:
             if is_new:
-                yield from schema_calls.create_class(order.definition)
-            yield from schema_calls.add_vectors(order.copy, order.definition)
-            yield from check_settings(wanted, order.copy, self._version)
+                yield from self._keeper.check()
+                yield from schema_calls.create_class(definition)
+            stored = self._gate.own_copy((yield from schema_calls.read_catalog(self._version)))
+            if (uncompressed := without_default_compression(definition, stored)) != definition:
+                yield from self._gate.discard_copy()
+                yield from schema_calls.create_class(uncompressed)
+            yield from schema_calls.add_vectors(order.copy, definition)
+            if not is_new:  # the source may have got other settings since the last run
+                yield from change_by_calls(definition, self._version)
+            yield from check_settings(omit(wanted, "description"), order.copy, self._version)
             yield from self._switch.rehearse()
+            yield from self._gate.check_classes()
         except (UnexpectedStatusCodeException, MigrationError):
             if is_new:
                 yield from self.discard()
             raise
 
-    def _retire_source(self) -> Steps[None]:
-        """Copy the objects and begin the switch. After an error or Ctrl-C, the source takes writes again."""
-        is_switching = False
-        try:
-            yield from self._steps(self._copy())
-            copy = yield from self._steps(self._copy_the_rest())
-            is_switching = True
-            yield from self._switch.begin(copy)
-        except GeneratorExit:
-            raise
-        except BaseException as error:
-            # Without a clear refusal, the server may still delete the class, and with it any later write.
-            is_refused = isinstance(error, UnexpectedStatusCodeException) and error.status_code < 500
-            is_released = False
-            try:
-                yield from self._steps(self._keeper.check())
-                if (is_refused or not is_switching) and (yield from self._steps(self._is_source_in_use())):
-                    yield from self._steps(self._release())
-                    is_released = True
-            except TakenOverError:
-                raise
-            except WeaviateBaseError:
-                pass  # the first error says more
-            if self._keeper.state.is_read_only and not is_released:
-                error.add_note(f"{self._order.name} may be read-only or missing until the schema is applied again.")
-            raise
-
-    def _copy(self) -> Flow[None]:
-        """Copy while other programs write, until few changes are left or their number stops falling."""
-        if self._keeper.state.phase == "copy":
-            yield from self._allow_writes()
-        changes = yield from self._round("copy")
-        while changes > _FEW_CHANGES:
-            before, changes = changes, (yield from self._round("catch up"))
-            if changes > before // 2:
-                break
-
-    def _copy_the_rest(self) -> Flow[JsonObject]:
-        """Make the source read-only, and go on until a whole round finds no change. Return the copy's definition."""
-        order, was_quiet = self._order, False
-        yield from self._keeper.save(is_read_only=True)
-        for _ in range(_ROUNDS):
-            yield from schema_calls.set_shards(order.source, (yield from self._mirror.shards()), "READONLY")
-            if self._keeper.state.is_contended:
-                yield Pause(_SETTLE_SECONDS)
-            is_quiet = not (yield from self._round("compare"))
-            if is_quiet and (yield from self._mirror.has_all_tenants()):
-                # A shard forgets that it is read-only when it is loaded again. Then one quiet round proves too little.
-                statuses = (yield from schema_calls.read_shards(order.source)).values()
-                if was_quiet or set(statuses) <= {"READONLY"}:
-                    copy = yield from self._check_references()
-                    yield from self._keeper.save(phase="switch")
-                    if (yield from self._mirror.has_all_tenants()):
-                        return copy
-            was_quiet = is_quiet
-        raise MigrationError(
-            f"{order.name} keeps changing although it is read-only: pause the programs that add or deactivate "
-            "tenants, then apply the schema again"
-        )
-
-    def _check_references(self) -> Flow[JsonObject]:
-        """Stop if a reference to the class was added since the plan chose an alias. Return the copy's definition."""
-        order, catalog = self._order, (yield from schema_calls.read_catalog(self._version))
-        for name, definition in catalog.classes.items():
-            if not order.refills and any(order.source in each for each in reference_targets(definition).values()):
-                raise MigrationError(f"{name} refers to {order.source} now: apply the schema again for a new plan")
-        return catalog.classes[order.copy]
-
-    def _round(self, title: str) -> Flow[int]:
-        with self._bar(f"{self._order.name}: {title}") as advance:
-            return (yield from self._mirror.catch_up(advance))
+    def _refuse_writes(self) -> Flow[None]:
+        if not self._keeper.state.is_read_only:
+            yield from self._mirror.follow_schema()
+            shards = yield from schema_calls.read_shards(self.order.source)
+            read_only = [name for name, status in shards.items() if status == "READONLY"]
+            yield from self._keeper.save(is_read_only=True, read_only_shards=read_only)
+        yield from self._set_shards("READONLY")
 
     def _allow_writes(self) -> Flow[None]:
         if self._keeper.state.is_read_only:
             yield from self._keeper.save(phase="copy")
-            yield from schema_calls.set_shards(self._order.source, (yield from self._mirror.shards()), "READY")
+            yield from self._set_shards("READY")
             yield from self._keeper.save(is_read_only=False)
 
-    def _release(self) -> Flow[None]:
-        """Give the shards and tenants of the source the statuses that they had."""
-        yield from self._keeper.check()
-        yield from self._allow_writes()
-        if self._keeper.state.inactive_tenants:
-            yield from self._deactivate_tenants(self._order.source)
-            yield from self._deactivate_tenants(self._order.copy)
-            yield from self._keeper.save(inactive_tenants=())
+    def _set_shards(self, status: str) -> Flow[None]:
+        """Set the status of the source's shards. Those that the user made read-only stay so."""
+        state, source = self._keeper.state, self.order.definition | {"class": self.order.source}
+        shards = [*state.shards, *filter(None, (yield from schema_calls.active_tenants(source)))]
+        chosen = [name for name in shards if status == "READONLY" or name not in state.read_only_shards]
+        yield from schema_calls.set_shards(self.order.source, chosen, status)
 
     def _deactivate_tenants(self, name: str) -> Flow[None]:
-        definition = self._order.definition | {"class": name}
+        definition = self.order.definition | {"class": name}
         yield from schema_calls.set_tenants(definition, self._keeper.state.inactive_tenants, "COLD")
 
-    def _refill(self) -> Steps[None]:
-        copy = yield from self._steps(schema_calls.read_class(self._order.copy))
-        refill = ClassRefill(self._connection, self._keeper, copy)
-        if self._keeper.state.phase == "switch":
-            yield from self._steps(refill.prepare())
-            yield from self._steps(self._keeper.save(phase="refill", is_source_gone=True))
-        yield from self._steps(self._check_refilled_class())
-        with self._bar(f"{self._order.name}: refill") as advance:
-            yield from refill.run(advance)
-        yield from self._steps(self._check_refilled_class())
-
-    def _check_refilled_class(self) -> Flow[None]:
-        """Go back to the switch if someone deleted the half-filled class, as its objects would be missing."""
-        order, catalog = self._order, (yield from schema_calls.read_catalog(self._version))
-        if order.name not in catalog.classes or catalog.classes[order.name].get("description") != REFILL_MARK:
-            yield from self._keeper.save(phase="switch", refilled_to=("", ""))
-            raise MigrationError(
-                f"{order.name} was deleted or changed while it was filled. Its objects are safe in {order.copy}: "
-                "apply the schema again"
-            )
-
-    def _clean_up(self) -> Flow[None]:
-        order = self._order
-        yield from self._keeper.save(phase="clean up", is_source_gone=True)
-        catalog = yield from schema_calls.read_catalog(self._version)
-        successor = yield from schema_calls.read_class(order.name if order.refills else order.copy)
-        if successor.get("description") == REFILL_MARK:
-            yield from schema_calls.update_class(successor | {"description": order.definition.get("description", "")})
-        yield from self._deactivate_tenants(successor["class"])
-        for name in (order.source, order.copy):
-            if name in catalog.classes and name not in {order.name, successor["class"]}:
-                yield from schema_calls.delete_class(name)
-        yield from self._keeper.delete()
-
-
-def check_settings(wanted: WantedClass, name: str, version: tuple[int, ...]) -> Flow[None]:
-    """Raise `MigrationError` if the server accepted settings without storing them. Each run would try again."""
-    expected = WantedClass(without_properties(wanted.definition, reference_targets(wanted.definition)), {})
-    if left := compare_class(expected, (yield from schema_calls.read_class(name)), version).taking("call", "copy"):
-        raise MigrationError(
-            f"{wanted.name}: the server does not {'; '.join(left)}. Remove that setting from the wanted schema"
+    def _restless(self) -> MigrationError:
+        return MigrationError(
+            f"{self.order.name} keeps changing or does not stay read-only: check that all nodes are up, pause the "
+            "programs that add or deactivate tenants, then apply the schema again"
         )
+
+    def _refill(self) -> Steps[None]:
+        state, catalog = self._keeper.state, (yield from self._steps(schema_calls.read_catalog(self._version)))
+        if state.phase == "clean up" and (state.doubt or not self.order.is_copy(catalog.classes.get(self.order.copy))):
+            return
+        refill = ClassRefill(self._connection, self._keeper, self._gate.own_copy(catalog), self._replicas)
+        with self._bar(f"{self.order.name}: refill") as advance:
+            yield from refill.run(advance)
+        if self._watches:
+            yield Pause(_WATCH_SECONDS)
+        yield from self._steps(refill.compare())
+
+    def _describe_successor(self) -> Flow[None]:
+        """Replace the mark of an unfinished class by its description, and by the mark of our alias."""
+        order, successor = self.order, (yield from schema_calls.read_class(self.order.successor))
+        if successor.get("description") not in {REFILL_MARK, order.mark}:
+            return
+        alias = marked_alias(order.source_definition) or (order.name if order.name == order.source else None)
+        described = successor | {"description": order.definition.get("description", "")}
+        yield from schema_calls.update_class(with_mark(described, None if alias == order.successor else alias))
+        yield from shard_states.wait_until_ready(successor)  # an update makes shards read-only for a moment
+
+    def _keep_old_class(self, old: JsonObject) -> Flow[None]:
+        yield from self._set_shards("READY")
+        if marked_alias(old) and not self._keeper.state.read_only_shards:
+            yield from schema_calls.update_class(with_mark(old, None))
+        if has_tenants(old):
+            yield from self._deactivate_tenants(old["class"])
+
+    def _restore_statuses(self, successor: JsonObject) -> Flow[None]:
+        name = successor["class"]
+        if read_only := self._keeper.state.read_only_shards:
+            if has_tenants(successor):
+                active = yield from schema_calls.active_tenants(successor)
+                shards = [tenant for tenant in read_only if tenant in active]
+            else:  # the objects of one old shard are spread over all new ones
+                shards = list((yield from schema_calls.read_shards(name)))
+            yield from schema_calls.set_shards(name, shards, "READONLY")
+        yield from self._deactivate_tenants(name)

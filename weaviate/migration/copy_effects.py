@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import math
 from dataclasses import replace
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Literal, TypeAlias
 
 from weaviate.arguments import count_text
 from weaviate.class_parts import (
@@ -14,6 +14,7 @@ from weaviate.class_parts import (
     properties_by_name,
     reference_targets,
     replication_factor,
+    section,
     vectors_by_name,
 )
 from weaviate.migration.class_comparison import vector_title
@@ -22,8 +23,10 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
     from weaviate.migration.checkpoints import CopyOrder
-    from weaviate.migration.migration_plan import ClassPlan
+    from weaviate.migration.migration_plan import ApplyOptions, ClassPlan
     from weaviate.types import JsonObject
+
+Nodes: TypeAlias = Literal["in process", "one", "several"]
 
 # A plan writes nothing, so it can't measure. These rates are meant for a busy server.
 _COMPARED_PER_SECOND = 1_000
@@ -33,9 +36,11 @@ _FIXED_SECONDS = 10
 
 
 def with_effects(
-    plan: ClassPlan, order: CopyOrder, stored: JsonObject, tenants: Mapping[str, str], *, is_cluster: bool
+    plan: ClassPlan, stored: JsonObject, tenants: Mapping[str, str], options: ApplyOptions, *, nodes: Nodes
 ) -> ClassPlan:
     """Return the plan of a copy with its times and effects. `tenants` has the status of each."""
+    order = plan.order
+    assert order is not None
     fixed = _FIXED_SECONDS + len(tenants) // _TENANTS_PER_SECOND
     refill_seconds = fixed + plan.objects // _REFILLED_PER_SECOND
     plan = replace(
@@ -44,33 +49,44 @@ def with_effects(
         unavailable_seconds=refill_seconds if order.refills else int(order.name == order.source),
     )
     effects = [
+        *plan.effects,
         f"The objects are copied to {order.copy}, and get new creation and update times.",
         f"Writes are refused during the last comparison, for up to about {_duration(plan.read_only_seconds)}.",
-        *(_of_refill(order, refill_seconds) if order.refills else _of_alias(order)),
+        *(_of_refill(order, refill_seconds) if order.refills else _of_alias(order, nodes, keep_old=options.keep_old)),
         *_of_properties(order, stored),
-        *_of_vectors(order),
+        *_of_vectors(order, stored),
         *(_of_tenants(order, tenants) if has_tenants(stored) else ()),
     ]
-    if is_cluster and order.name == order.source:
+    if nodes == "several" and order.name == order.source:
         unless = "" if order.refills else ", unless auto-schema is off"
         effects.append(
             f"With several nodes, pause all programs that write to {order.name}{unless}. Nodes retry refused writes "
             "among each other. If a class with this name exists again by then, they are acknowledged and lost."
         )
     if replication_factor(stored) > 1:
-        effects.append("Objects are read from one replica: all nodes must be up and in sync. They are written to all.")
-    offloaded = [
+        effects.append("All nodes must be up. The replicas are compared, and the server repairs those that are behind.")
+    obstacles = [
         f"the tenant {name} is offloaded ({status}): activate it"
         for name, status in tenants.items()
         if status not in {"HOT", "COLD"}
     ]
-    return replace(plan, effects=tuple(effects), obstacles=(*plan.obstacles, *offloaded))
+    ttl = section(order.definition, "objectTtlConfig")
+    if ttl.get("enabled") and ttl.get("deleteOn", "").startswith("_") and (plan.objects or "COLD" in tenants.values()):
+        if "ttl" in options.accept or plan.is_switched:
+            effects.append("The time to live (TTL) of each object starts again.")
+        else:
+            obstacles.append(
+                f"the time to live (TTL) counts from {ttl['deleteOn']}, which a copy sets anew, so objects would "
+                "expire too late: let it count from a date property, or --accept ttl"
+            )
+    return replace(plan, effects=tuple(effects), obstacles=(*plan.obstacles, *obstacles))
 
 
-def _of_alias(order: CopyOrder) -> Iterator[str]:
+def _of_alias(order: CopyOrder, nodes: Nodes, *, keep_old: bool) -> Iterator[str]:
     name, copy = order.name, order.copy
     if name != order.source:
-        yield f"The alias {name} moves to {copy}, and {order.source} is deleted. Queries go on."
+        fate = "kept" if keep_old else "deleted"
+        yield f"The alias {name} moves to {copy}, and {order.source} is {fate}. Queries go on."
         return
     yield (
         f"{name} is deleted and becomes an alias of {copy}. For about a second, queries fail or find nothing. If a "
@@ -82,6 +98,11 @@ def _of_alias(order: CopyOrder) -> Iterator[str]:
         f"{' or add or change tenants' if has_tenants(order.definition) else ''} need that name, and no reference "
         f"can lead to {name}. Check your roles and backups for the name. --no-alias avoids all that."
     )
+    if nodes != "in process":
+        yield (
+            f"This client finds {copy} by itself. With other clients, such as weaviate-client 3 and 4, changes and "
+            f"backups of {name} fail, its delete does nothing, and GraphQL queries that filter by its properties fail."
+        )
 
 
 def _of_refill(order: CopyOrder, seconds: int) -> Iterator[str]:
@@ -90,9 +111,8 @@ def _of_refill(order: CopyOrder, seconds: int) -> Iterator[str]:
         "queries, updates and references miss the objects that are not back yet."
     )
     yield (
-        "Pause programs that delete or overwrite objects for that time. The server acknowledges the delete of an "
-        "object that is not back yet, and it comes back. A write at the instant when its object comes back can be "
-        "lost."
+        "Pause programs that delete or overwrite objects: a refill can undo their work. Without --accept writers, the "
+        "run stops if it sees any. It can't see one that is idle while it looks."
     )
 
 
@@ -106,7 +126,10 @@ def _of_properties(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
         yield f"From the switch on, queries for {', '.join(gone)} fail, and a write lets auto-schema add it again."
 
 
-def _of_vectors(order: CopyOrder) -> Iterator[str]:
+def _of_vectors(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
+    for name, vector in vectors_by_name(stored).items():
+        if module_of(vector) == "none" and name not in order.kept_vectors.values():
+            yield f"The values that you stored in {vector_title(name)} are discarded. Only a backup keeps them."
     for name, vector in vectors_by_name(order.definition).items():
         module, is_kept = module_of(vector), name in order.kept_vectors
         if is_kept and order.kept_vectors[name] != name:

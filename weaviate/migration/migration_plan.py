@@ -2,18 +2,62 @@
 
 from __future__ import annotations
 
+import logging
 import textwrap
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import TYPE_CHECKING, Literal, TypeAlias
 
 from weaviate.arguments import count_text
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+    from os import PathLike
+
     from weaviate.migration.checkpoints import Checkpoint, CopyOrder
 
 Cost: TypeAlias = Literal["nothing", "call", "copy"]
 
+HARMS = ("replicas", "ttl", "writers")
+"""What stops a run unless the user accepts it."""
+
+LOG = logging.getLogger("weaviate.migration")
+PLAN_LOG = LOG.getChild("plan")
+
 _WIDTH = 100
+
+
+@dataclass(frozen=True)
+class ApplyOptions:
+    """The arguments of `schema.apply` that say how a plan is carried out. They may differ between runs."""
+
+    accept: frozenset[str]
+    keep_old: bool
+    switch: bool = True
+    backup: Path | None = None
+    confirm: Callable[[MigrationPlan], bool] | None = None
+    progress: bool | None = None
+
+
+def accepted_harms(accept: Iterable[str]) -> frozenset[str]:
+    """Check the argument `accept`."""
+    names = [accept] if isinstance(accept, str) else list(accept)
+    for name in names:
+        if name not in HARMS:
+            raise ValueError(f"accept takes {', '.join(HARMS)}; {name!r} was given")
+    return frozenset(names)
+
+
+def backup_path(backup: str | PathLike[str] | None) -> Path | None:
+    """Check the argument `backup`."""
+    if backup is None:
+        return None
+    path = Path(backup)
+    if path.suffix != ".jsonl":
+        raise ValueError(f"a backup has JSON lines, so its file must end in .jsonl; {path} was given")
+    if not path.parent.is_dir():
+        raise ValueError(f"the folder of the backup {path} does not exist: create it")
+    return path
 
 
 @dataclass(frozen=True)
@@ -44,6 +88,10 @@ class ClassPlan:
     """An estimate of the time in which queries fail or miss objects."""
     order: CopyOrder | None = field(default=None, repr=False, compare=False)
     interrupted: Checkpoint | None = field(default=None, repr=False, compare=False)
+    is_continued: bool = field(default=False, repr=False, compare=False)
+    """True if the copy of an interrupted run is used."""
+    is_switched: bool = field(default=False, repr=False, compare=False)
+    """True if that run has taken the old class out of use."""
 
     def __bool__(self) -> bool:
         return bool(self.obstacles) or any(change.takes != "nothing" for change in self.changes)

@@ -8,19 +8,23 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import has_tenants, module_of, vectors_by_name
+from weaviate.class_parts import has_tenants, vectors_by_name
 from weaviate.connect.flow import Pause, Together
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import schema_calls
 from weaviate.migration.checkpoints import REFILL_MARK
-from weaviate.migration.class_mirror import adopt_properties, convert_all
+from weaviate.migration.class_mirror import adopt_properties
+from weaviate.migration.evidence import read_all, stray_vectors
+from weaviate.migration.gate import delete_if_half_created
 from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.value_conversion import ObjectConverter
+from weaviate.migration.value_conversion import ObjectConverter, convert_all
 
 if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
     from weaviate.migration.checkpoints import CheckpointKeeper
+    from weaviate.migration.gate import Gate
+    from weaviate.migration.replicas import Replicas
     from weaviate.migration.schema_calls import Catalog
     from weaviate.types import JsonObject
 
@@ -34,28 +38,35 @@ _SETTLE_SECONDS = 0.05
 class NameSwitch:
     """Switches a name from the source to its successor."""
 
-    def __init__(self, connection: BaseConnection, keeper: CheckpointKeeper, version: tuple[int, ...]) -> None:
+    def __init__(
+        self,
+        connection: BaseConnection,
+        keeper: CheckpointKeeper,
+        gate: Gate,
+        replicas: Replicas,
+        version: tuple[int, ...],
+    ) -> None:
         self._steps = connection.steps
         self._keeper = keeper
+        self._gate = gate
+        self._replicas = replicas
         self._version = version
         self._order = keeper.state.order
-        self.spare_alias = f"{self._order.copy}_migration_alias"
         self._is_freeing = False
 
     def rehearse(self) -> Flow[None]:
-        """Create and delete an alias, so that a missing permission shows before the class is deleted."""
+        """Create, move and delete an alias, so that a missing permission shows before the class is deleted."""
         if not self._order.refills:
-            yield from schema_calls.delete_alias(self.spare_alias)
-            yield from schema_calls.create_alias(self.spare_alias, self._order.copy)
-            yield from schema_calls.delete_alias(self.spare_alias)
+            yield from self._gate.delete_spare_alias()
+            yield from schema_calls.create_alias(self._order.spare_alias, self._order.copy)
+            yield from schema_calls.move_alias(self._order.spare_alias, self._order.copy)
+            yield from self._gate.delete_spare_alias()
 
     def begin(self, copy: JsonObject) -> Steps[None]:
         """Take the source out of use. It must be read-only and equal to the copy, which has this definition."""
         order = self._order
-        if order.name == order.source:
-            yield from self._replace(schema_calls.delete_class(order.name), copy)
-        elif order.refills:
-            yield from self._replace(schema_calls.delete_alias(order.name), copy)
+        if order.name == order.source or order.refills:
+            yield from self._replace(self._gate.free_name(), copy)
         else:
             yield from self._steps(schema_calls.move_alias(order.name, order.copy))
 
@@ -64,7 +75,8 @@ class NameSwitch:
         order, refusal = self._order, None
         for _ in range(_ATTEMPTS):
             catalog = yield from self._steps(schema_calls.read_catalog(self._version))
-            if (yield from self._steps(schema_calls.delete_if_half_created(order.name, catalog))):
+            copy = self._gate.own_copy(catalog)
+            if (yield from self._steps(delete_if_half_created(order.name, catalog))):
                 continue
             found = catalog.classes.get(order.name)
             if found is not None and found.get("description") != REFILL_MARK:
@@ -74,7 +86,6 @@ class NameSwitch:
                     yield from self._steps(self._move_aliases(catalog))
                     return
             else:
-                copy = yield from self._steps(schema_calls.read_class(order.copy))
                 refusal = yield from self._steps(self._claim(copy))
         reason = refusal or "other programs create it again and again by writing to it. Pause them"
         raise MigrationError(
@@ -92,7 +103,7 @@ class NameSwitch:
         finally:
             self._is_freeing = False
 
-    def _claim(self, copy: JsonObject) -> Flow[UnexpectedStatusCodeException | None]:
+    def _claim(self, copy: JsonObject) -> Flow[Exception | None]:
         """Try to create the successor until the name has been freed. Return the last refusal."""
         order = self._order
         while True:
@@ -102,7 +113,7 @@ class NameSwitch:
                     yield from schema_calls.create_class(copy | {"class": order.name, "description": REFILL_MARK})
                 else:
                     yield from schema_calls.create_alias(order.name, order.copy)
-            except UnexpectedStatusCodeException as error:
+            except (UnexpectedStatusCodeException, MigrationError) as error:
                 if is_last:
                     return error
                 yield Pause(_RETRY_SECONDS)
@@ -120,32 +131,35 @@ class NameSwitch:
     def _remove_stray(self, stray: JsonObject, *, is_hidden: bool) -> Steps[None]:
         name = self._order.name
         if is_hidden:  # its name leads to the copy, so it is read through another alias
-            yield from self._steps(schema_calls.delete_alias(self.spare_alias))
-            yield from self._steps(schema_calls.create_alias(self.spare_alias, name))
-            yield from self._steps(self._rescue(stray | {"class": self.spare_alias}))
-            yield from self._steps(schema_calls.delete_class(name))
-        else:
-            copy = yield from self._steps(self._rescue(stray))
-            yield from self._replace(schema_calls.delete_class(name), copy)
+            yield from self._steps(self._gate.delete_spare_alias())
+            yield from self._steps(schema_calls.create_alias(self._order.spare_alias, name))
+            stray = stray | {"class": self._order.spare_alias}
+        copy, rescued = yield from self._steps(self._rescue(stray))
+        delete = self._gate.delete_stray(stray, rescued)
+        yield from self._steps(delete) if is_hidden else self._replace(delete, copy)
 
-    def _rescue(self, stray: JsonObject) -> Flow[JsonObject]:
-        """Make a stray class read-only and write its objects to the copy. Return the definition of the copy."""
-        order = self._order
-        if has_tenants(stray):
+    def _rescue(self, stray: JsonObject) -> Flow[tuple[JsonObject, dict[str, JsonObject]]]:
+        """Make a stray class read-only and write its objects to the copy. Return the copy and the objects."""
+        order, vectors = self._order, vectors_by_name(stray).keys()
+        if has_tenants(stray) or (len(vectors) > 1 and vectors - {*order.kept_vectors.values(), *order.drops}):
             raise MigrationError(
                 f"another program has created {order.name} during the switch. The old objects are safe in "
                 f"{order.copy}: export what {order.name} has, delete it, and apply the schema again"
             )
+        if self._keeper.state.has_deletes or (yield from schema_calls.may_have_several_nodes()):
+            yield from self._keeper.save(doubt="another program created an empty class with its name during the switch")
+        if stray["class"] == order.name:
+            yield from self._replicas.repair(stray)
         shards = yield from self._stop_writes(stray)
         rescued: dict[str, JsonObject] = {}
         while True:
             yield from self._keeper.check()
             stray = (yield from schema_calls.read_class(stray["class"])) | {"class": stray["class"]}
             copy = yield from adopt_properties(stray, order)
-            objects = yield from _read_all(stray)
+            objects = yield from read_all(stray)
             changed = {uuid: item for uuid, item in objects.items() if rescued.get(uuid) != item}
             if not changed:
-                return copy
+                return copy, rescued
             if failed := (yield from self._merge(changed, stray, copy)):
                 yield from schema_calls.set_shards(order.name, shards, "READY")
                 raise MigrationError(
@@ -170,36 +184,20 @@ class NameSwitch:
 
     def _merge(self, objects: dict[str, JsonObject], stray: JsonObject, copy: JsonObject) -> Flow[dict[str, str]]:
         order, target = self._order, ObjectAccess(copy, None)
-        converter = ObjectConverter(stray, copy, self._stray_vectors(stray, copy), order.renames, order.drops)
+        converter = ObjectConverter(stray, copy, stray_vectors(order, stray, copy), order.renames, order.drops)
         contents, failed = convert_all(converter, objects)
         for uuid, content in contents.items():
-            if stray["class"] == self.spare_alias:  # programs write to the copy already
+            if stray["class"] == self._order.spare_alias:  # programs write to the copy already
                 stored = yield from target.read([uuid])
                 if stored and stored[uuid]["lastUpdateTimeUnix"] > objects[uuid]["lastUpdateTimeUnix"]:
                     continue
-            failed |= yield from target.write_verified({uuid: content})
+            failed |= (yield from target.write_verified({uuid: content}))[1]
         return failed
 
-    def _stray_vectors(self, stray: JsonObject, copy: JsonObject) -> dict[str, str]:
-        """Return the vectors to keep. Auto-schema gives a class one vector, with the server's name and vectorizer."""
-        kept, found, wanted = self._order.kept_vectors, vectors_by_name(stray), vectors_by_name(copy)
-        if len(kept) != 1 or len(found) != 1:
-            return kept
-        (new,), (old,) = kept, found
-        return {new: old} if "none" in {module_of(found[old]), module_of(wanted[new])} else {}
-
     def _move_aliases(self, catalog: Catalog) -> Flow[None]:
-        order = self._order
-        successor = order.name if order.refills else order.copy
+        order, successor = self._order, self._order.successor
         for alias, target in catalog.aliases.items():
-            if alias == self.spare_alias:
-                yield from schema_calls.delete_alias(alias)
+            if alias == self._order.spare_alias:
+                yield from self._gate.delete_spare_alias()
             elif target == order.source != successor:
                 yield from schema_calls.move_alias(alias, successor)
-
-
-def _read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
-    access, objects = ObjectAccess(definition, None), dict[str, "JsonObject"]()
-    while page := (yield from access.page(next(reversed(objects), ""), vectors=True)):
-        objects |= page
-    return objects

@@ -1,9 +1,9 @@
-"""Read, write and verify the objects of one class or tenant during a migration."""
+"""Read, write and compare the objects of one class or tenant, for migrations and `weaviate copy`."""
 
 from __future__ import annotations
 
 from collections import Counter
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 import orjson
 
@@ -26,7 +26,7 @@ from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.migration.value_conversion import ObjectContent, ObjectConverter
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
+    from collections.abc import Collection, Mapping
 
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
@@ -36,6 +36,30 @@ _BATCH = 100
 
 _FEW = 20
 """Up to this number of objects of a page are read one by one."""
+
+
+class Pairs(NamedTuple):
+    """The objects of two classes in the same range of uuids, up to `last`. `is_end` is True if no more were listed."""
+
+    originals: dict[str, JsonObject]
+    copies: dict[str, JsonObject]
+    last: str
+    is_end: bool
+
+    @classmethod
+    def of(cls, originals: dict[str, JsonObject], copies: dict[str, JsonObject], limit: int) -> Pairs | None:
+        """Cut two pages that follow the same uuid to the range that both cover. Return None if both are empty."""
+        ends = [max(page) for page in (originals, copies) if page]
+        if not ends:
+            return None
+        last = min(ends)
+        first, second = ({uuid: item for uuid, item in page.items() if uuid <= last} for page in (originals, copies))
+        return cls(first, second, last, last == max(ends) and max(len(originals), len(copies)) < limit)
+
+    @property
+    def surplus(self) -> list[str]:
+        """The uuids of the copies without an original."""
+        return sorted(self.copies.keys() - self.originals.keys())
 
 
 class ObjectAccess:
@@ -48,7 +72,7 @@ class ObjectAccess:
         self._converter = ObjectConverter(definition, definition, {name: name for name in vectors}, {})
         self._computed = {name for name, vector in vectors.items() if module_of(vector) != "none"}
         self._references = reference_targets(definition)
-        self._level = "ALL" if replication_factor(definition) > 1 else None
+        self.level = "ALL" if replication_factor(definition) > 1 else None
         self.limit = _PAGE
 
     def page(self, after: str, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
@@ -64,20 +88,14 @@ class ObjectAccess:
             else:
                 return {item["id"]: item for item in items}
 
-    def uuids(self) -> Flow[list[str]]:
-        """Return all uuids."""
-        found: list[str] = []
-        while page := (yield from self.page(found[-1] if found else "", vectors=False)):
-            found += page
-        return found
-
     def read(self, uuids: Collection[str]) -> Flow[dict[str, JsonObject]]:
         """Return those of the objects of one page that exist, with their vectors."""
         found: dict[str, JsonObject] = {}
         if len(uuids) <= _FEW:
+            level = "ONE" if self.level else None  # the replica that lists objects
             for uuid in uuids:
                 response = yield operations.objects_class_get.build(
-                    self.name, uuid, include="vector", tenant=self.tenant
+                    self.name, uuid, include="vector", consistency_level=level, tenant=self.tenant
                 )
                 if response.status_code != 404:
                     found[uuid] = decode_object(response, f"Get object {uuid} of class {self.name}")
@@ -102,6 +120,19 @@ class ObjectAccess:
         pairs = (stored.properties, wanted.properties), (vectors, wanted.vectors)
         return {name or "vector" for old, new in pairs for name in old | new if old.get(name, []) != new.get(name, [])}
 
+    def unequal(
+        self, objects: Mapping[str, ObjectContent], stored: Mapping[str, JsonObject]
+    ) -> Flow[dict[str, ObjectContent]]:
+        """Return the objects that are not stored with all their values and vectors, and their references in order."""
+        found: dict[str, ObjectContent] = {}
+        for uuid, content in objects.items():
+            names = self.differences(stored[uuid], content) if uuid in stored else {"id"}
+            if names and self.tenant is not None and names <= self._references.keys():
+                names = self.differences(stored[uuid], (yield from self._without_dangling(content, stored[uuid])))
+            if names:
+                found[uuid] = content
+        return found
+
     def write(self, objects: Mapping[str, ObjectContent]) -> Flow[dict[str, str]]:
         """Create or replace objects. Those whose references are refused are stored without, for `link` to add."""
         failed = yield from self._write_batches(objects)
@@ -109,21 +140,28 @@ class ObjectAccess:
             failed = yield from self._write_batches({uuid: self._unlinked(objects[uuid]) for uuid in failed})
         return failed
 
-    def write_verified(self, objects: Mapping[str, ObjectContent]) -> Flow[dict[str, str]]:
-        """Create or replace objects with their references, and read them back."""
+    def write_verified(
+        self, objects: Mapping[str, ObjectContent]
+    ) -> Flow[tuple[dict[str, JsonObject], dict[str, str]]]:
+        """Create or replace objects with their references. Return them as they were read back, and the failures."""
         failed = yield from self.write(objects)
-        written = [uuid for uuid in objects if uuid not in failed]
-        stored = yield from self.read(written)
-        failed |= {uuid: "it is missing after it was written" for uuid in written if uuid not in stored}
-        for uuid, item in stored.items():
-            if names := self.differences(item, objects[uuid]) - self._references.keys():
-                failed[uuid] = f"the server stored another value for {', '.join(sorted(names))}"
-        return (yield from self.link(objects, stored)) | failed
+        stored = yield from self.read(objects.keys() - failed.keys())
+        if self._references and (
+            unlinked := {uuid: item for uuid, item in stored.items() if self.differences(item, objects[uuid])}
+        ):
+            failed |= yield from self.link(objects, unlinked)
+            stored |= yield from self.read(unlinked)
+        for uuid, content in (yield from self.unequal(objects, stored)).items():
+            names = ", ".join(sorted(self.differences(stored[uuid], content))) if uuid in stored else ""
+            failed.setdefault(
+                uuid, f"the server stored another value for {names}" if names else "it is missing after it was written"
+            )
+        return stored, failed
 
     def create(self, uuid: str, content: ObjectContent) -> Flow[bool]:
         """Create an object like `write`, unless it exists. Return True if it was created."""
         body = self._body(uuid, content)
-        response = yield operations.objects_create.build(body=body, consistency_level=self._level)
+        response = yield operations.objects_create.build(body=body, consistency_level=self.level)
         if response.status_code == 422 and "already exists" in response.text:
             return response.attempts > 1
         if response.status_code != 200 and self._unlinked(content) != content:
@@ -132,23 +170,36 @@ class ObjectAccess:
         return True
 
     def link(self, objects: Mapping[str, ObjectContent], stored: Mapping[str, JsonObject]) -> Flow[dict[str, str]]:
-        """Add the references that stored objects lack.
-
-        A batch of references may lead to missing objects, except with tenants. There, these are left out.
-        """
+        """Add the references that stored objects lack, and put them in order. Objects with other changes stay."""
+        unlinked = {
+            uuid: self.content(item)
+            for uuid, item in stored.items()
+            if (names := self.differences(item, objects[uuid])) and names <= self._references.keys()
+        }
         missing = [
             (uuid, name, beacon)
             for name in self._references
-            for uuid, item in stored.items()
-            for beacon in (_beacons(objects[uuid], name) - _beacons(self.content(item), name)).elements()
+            for uuid, content in unlinked.items()
+            for beacon in _without(_beacons(objects[uuid], name), _beacons(content, name))
         ]
+        failed = yield from self._add_references(missing)
+        for uuid, item in (yield from self.read(unlinked)).items():
+            for name in self._references:
+                wanted, found = _beacons(objects[uuid], name), _beacons(self.content(item), name)
+                ordered = _without(wanted, _without(wanted, found))
+                if ordered != found and len(ordered) == len(found):
+                    failed |= yield from self._replace_references(uuid, name, ordered)
+        return failed
+
+    def _add_references(self, missing: list[tuple[str, str, str]]) -> Flow[dict[str, str]]:
+        """A batch of references may lead to missing objects, except with tenants. There, these are left out."""
         if not missing:
             return {}
         body = [
             self._with_tenant({"from": reference_source(uuid, self.name, name), "to": beacon})
             for uuid, name, beacon in missing
         ]
-        response = yield operations.batch_references_create.build(body=body, consistency_level=self._level)
+        response = yield operations.batch_references_create.build(body=body, consistency_level=self.level)
         errors = map(_error_of, decode_list(response, f"Add references to class {self.name}"))
         return {
             uuid: f"{name}: {error}"
@@ -156,13 +207,35 @@ class ObjectAccess:
             if error and not _is_missing_target(error, beacon)
         }
 
-    def delete(self, uuids: Iterable[str]) -> Flow[None]:
-        """Delete objects."""
-        for uuid in uuids:
-            response = yield operations.objects_class_delete.build(
-                self.name, uuid, consistency_level=self._level, tenant=self.tenant
-            )
-            expect(response, f"Delete object {uuid} of class {self.name}", 204, 404)
+    def _replace_references(self, uuid: str, name: str, beacons: list[str]) -> Flow[dict[str, str]]:
+        response = yield operations.objects_class_references_put.build(
+            self.name,
+            uuid,
+            name,
+            body=[{"beacon": each} for each in beacons],
+            consistency_level=self.level,
+            tenant=self.tenant,
+        )
+        return {} if response.status_code == 200 else {uuid: f"{name} can't be put in order: {response.text.strip()}"}
+
+    def _without_dangling(self, content: ObjectContent, stored: JsonObject) -> Flow[ObjectContent]:
+        """Leave out the references to deleted objects that a stored object lacks. A tenant can't be given these."""
+        properties = dict(content.properties)
+        for name in self._references:
+            for beacon in set(_beacons(content, name)) - set(_beacons(self.content(stored), name)):
+                if (yield from self._is_deleted(beacon, self._references[name])):
+                    properties[name] = [item for item in properties[name] if item["beacon"] != beacon]
+        return ObjectContent(properties, content.vectors)
+
+    def _is_deleted(self, beacon: str, classes: list[str]) -> Flow[bool]:
+        owner, uuid = target_of(beacon)
+        for name in [owner] if owner else classes:
+            response = yield operations.objects_class_get.build(name, uuid, tenant=self.tenant)
+            if "multi-tenancy disabled" in response.text:
+                response = yield operations.objects_class_get.build(name, uuid)
+            if response.status_code != 404 and "tenant not found" not in response.text:
+                return False
+        return True
 
     def _write_batches(self, objects: Mapping[str, ObjectContent]) -> Flow[dict[str, str]]:
         bodies = [self._body(uuid, content) for uuid, content in objects.items()]
@@ -173,7 +246,7 @@ class ObjectAccess:
 
     def _write_batch(self, bodies: list[JsonObject]) -> Flow[dict[str, str]]:
         body = operations.encoded(orjson.dumps({"objects": bodies}))
-        response = yield operations.batch_objects_create.build(body=body, consistency_level=self._level)
+        response = yield operations.batch_objects_create.build(body=body, consistency_level=self.level)
         if response.status_code == 413 and (half := len(bodies) // 2):
             return (yield from self._write_batch(bodies[:half])) | (yield from self._write_batch(bodies[half:]))
         errors = map(_error_of, decode_list(response, f"Write objects to class {self.name}"))
@@ -194,8 +267,35 @@ class ObjectAccess:
         return ObjectContent(omit(content.properties, *self._references), content.vectors)
 
 
-def _beacons(content: ObjectContent, name: str) -> Counter[str]:
-    return Counter(item["beacon"] for item in content.properties.get(name, ()))
+def read_pairs(source: ObjectAccess, copy: ObjectAccess, after: str, *, vectors: bool) -> Flow[Pairs | None]:
+    """Return the next objects of two classes of one server."""
+    originals = yield from source.page(after, vectors=vectors)
+    return Pairs.of(originals, (yield from copy.page(after, vectors=vectors)), source.limit)
+
+
+def fingerprint(item: JsonObject | None) -> int | None:
+    """Return a number that changes with an object, also if it was read without vectors.
+
+    The time shows new vectors. The properties show changed references, for which some servers keep the time.
+    """
+    if item is None:
+        return None
+    properties = orjson.dumps(section(item, "properties"), None, orjson.OPT_SORT_KEYS)
+    return hash((item.get("lastUpdateTimeUnix"), properties))
+
+
+def _beacons(content: ObjectContent, name: str) -> list[str]:
+    return [item["beacon"] for item in content.properties.get(name, ())]
+
+
+def _without(beacons: list[str], removed: list[str]) -> list[str]:
+    """Return beacons in their order, without the first occurrence of each one in `removed`."""
+    left, rest = Counter(removed), list[str]()
+    for beacon in beacons:
+        left[beacon] -= 1
+        if left[beacon] < 0:
+            rest.append(beacon)
+    return rest
 
 
 def _is_missing_target(error: str, beacon: str) -> bool:

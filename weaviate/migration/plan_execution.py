@@ -1,121 +1,215 @@
-"""Carry out the plan of a migration, class by class."""
+"""Carry out the plan of a migration: change in place what can be, copy all other classes, pass the gate, and switch."""
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import (
-    has_tenants,
-    omit,
-    properties_by_name,
-    reference_targets,
-    section,
-    without_properties,
-)
-from weaviate.exceptions import MigrationError
-from weaviate.migration import schema_calls
-from weaviate.migration.checkpoints import (
-    Checkpoint,
-    CheckpointKeeper,
-    checkpoint_class,
-    has_checkpoint_class,
-    read_checkpoint,
-)
-from weaviate.migration.class_comparison import NEW_VECTOR, compare_class
-from weaviate.migration.class_replacement import ClassReplacement, check_settings
+from weaviate.class_parts import has_tenants, reference_targets
+from weaviate.exceptions import MigrationError, WeaviateBaseError
+from weaviate.migration import gate, schema_calls
+from weaviate.migration.checkpoints import Checkpoint, CheckpointKeeper, TakenOverError, checkpoint_class
+from weaviate.migration.class_backup import write_backup
+from weaviate.migration.class_mirror import try_conversion
+from weaviate.migration.class_replacement import ClassReplacement
+from weaviate.migration.class_settings import change_by_calls, check_settings, create_without_references
+from weaviate.migration.index_changes import change_indexes
+from weaviate.migration.migration_plan import LOG, PLAN_LOG
 from weaviate.migration.planning import read_plan
-from weaviate.migration.wanted_schema import WantedClass
 from weaviate.progress import progress_bar
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Sequence
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
-    from weaviate.migration.migration_plan import ClassPlan, MigrationPlan
+    from weaviate.migration.migration_plan import ApplyOptions, ClassPlan, MigrationPlan
     from weaviate.migration.schema_calls import Catalog
+    from weaviate.migration.wanted_schema import WantedClass
 
 
 def apply_schema(
-    connection: BaseConnection,
-    classes: Sequence[WantedClass],
-    confirm: Callable[[MigrationPlan], bool] | None,
-    *,
-    progress: bool | None,
+    connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions
 ) -> Steps[MigrationPlan]:
     """Make a plan, carry it out if it is confirmed, and return it."""
-    plan = yield from connection.steps(read_plan(connection, classes))
+    plan = yield from connection.steps(read_plan(connection, classes, options))
     if plan.obstacles:
         raise MigrationError(f"nothing was changed. {'. '.join(plan.obstacles)}")
+    if plan and options.confirm is not None and not options.confirm(plan):
+        raise MigrationError("the plan was not confirmed, so it was not applied")
+    for each in plan.classes:
+        for text in each.effects:
+            PLAN_LOG.warning("%s: %s", each.name, text)
     if not plan:
         return plan
-    if confirm is not None and not confirm(plan):
-        raise MigrationError("the plan was not confirmed, so it was not applied")
-    wanted = {each.name: each for each in classes}
-    # An interrupted class may be unavailable, so it is first.
-    changed = sorted(filter(None, plan.classes), key=lambda each: each.interrupted is None)
     catalog = yield from connection.steps(schema_calls.read_catalog())
-    for each in changed:
-        if each.order is None and each.stored_as not in catalog.classes:
-            yield from connection.steps(_create(wanted[each.name]))
-    for each in changed:
-        yield from _replace(connection, each, wanted[each.name], catalog.version, progress=progress)
-        if each.order is not None and each.order.request != wanted[each.name].digest:  # that of an earlier run
-            return (yield from apply_schema(connection, classes, confirm, progress=progress)) or plan
-    catalog = yield from connection.steps(schema_calls.read_catalog(catalog.version))
-    for each in changed:
-        yield from connection.steps(_change_by_calls(wanted[each.name], catalog))
-    return plan
+    again = yield from _Execution(connection, classes, options, catalog).run([each for each in plan.classes if each])
+    return plan if again is None else (yield from apply_schema(connection, again, options)) or plan
 
 
-def _create(wanted: WantedClass) -> Flow[None]:
-    """Create a class without its references, which may lead to classes that come later."""
-    definition = without_properties(omit(wanted.definition, "vectorConfig"), reference_targets(wanted.definition))
-    if vectors := section(wanted.definition, "vectorConfig"):
-        definition["vectorConfig"] = {name: NEW_VECTOR | vector for name, vector in vectors.items()}
-    yield from schema_calls.create_class(definition)
-    yield from schema_calls.add_vectors(wanted.name, definition)
+class _Execution:
+    """One run of a plan."""
 
+    def __init__(
+        self, connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Catalog
+    ) -> None:
+        self._connection = connection
+        self._steps = connection.steps
+        self._wanted = {each.name: each for each in classes}
+        self._options = options
+        self._catalog = catalog
+        self._version = catalog.version
+        self._unfinished: dict[str, ClassReplacement] = {}
 
-def _replace(
-    connection: BaseConnection, plan: ClassPlan, wanted: WantedClass, version: tuple[int, ...], *, progress: bool | None
-) -> Steps[None]:
-    """Continue or discard an interrupted copy, and make the copy that the plan has."""
-    steps, order = connection.steps, plan.order
-    bar = partial(progress_bar, total=plan.objects, wanted=progress)
-    if plan.interrupted is not None:
-        keeper = CheckpointKeeper(plan.name, plan.interrupted)
-        yield from steps(keeper.take_over())
-        replacement = ClassReplacement(connection, keeper, version, bar)
-        if plan.interrupted.order == order:
-            yield from replacement.run(wanted)
+    def run(self, plans: Sequence[ClassPlan]) -> Steps[list[WantedClass] | None]:
+        """Make the changes. Return the wanted classes if they need a new plan."""
+        try:
+            return (yield from self._run(plans))
+        except GeneratorExit:
+            raise
+        except BaseException as error:
+            notes = yield from self._steps(self._stop())
+            if isinstance(error, MigrationError) and notes:
+                raise MigrationError(" ".join([f"{error.args[0].rstrip('.')}.", *notes]), error.failed) from None
+            for note in notes:
+                error.add_note(note)
+            raise
+
+    def _run(self, plans: Sequence[ClassPlan]) -> Steps[list[WantedClass] | None]:
+        steps = self._steps
+        for plan in plans:
+            yield from steps(self._take_over(plan))
+        switched = [plan for plan in plans if plan.is_switched]
+        for plan in switched:  # these are unavailable, so they are first
+            yield from self._unfinished[plan.name].finish_switch()
+        yield from steps(self._clean_up(switched))
+        if any(plan.order and plan.order.request != self._wanted[plan.name].digest for plan in switched):
+            return list(self._wanted.values())
+        copied = [plan for plan in plans if plan.order and not plan.is_switched]
+        for order in filter(None, (plan.order for plan in copied)):
+            yield from steps(try_conversion(order))
+        if self._options.switch and (refused := (yield from steps(self._change_indexes(plans)))):
+            LOG.warning("The server does not change the indexes of %s in place, so it takes a copy.", refused)
+            yield from steps(self._stop())
+            return [
+                replace(each, may_reindex=each.may_reindex and each.name != refused) for each in self._wanted.values()
+            ]
+        yield from steps(self._create_classes(plans))
+        yield from self._replace(copied)
+        if self._options.switch:
+            yield from steps(self._change_by_calls(plans, copied))
+        return None
+
+    def _replace(self, plans: Sequence[ClassPlan]) -> Steps[None]:
+        """Switch no class until all have passed the gate."""
+        steps = self._steps
+        for plan in plans:
+            if plan.name not in self._unfinished:
+                yield from steps(self._begin(plan))
+            yield from steps(self._unfinished[plan.name].copy(self._wanted[plan.name].definition))
+        replacements = list(self._unfinished.values())
+        if self._options.backup is not None and replacements:
+            yield from steps(write_backup(self._options.backup, [each.order for each in replacements]))
+        elif self._options.backup is not None:
+            LOG.info("No backup is written: no class is copied.")
+        if not self._options.switch:
+            for each in replacements:
+                yield from steps(each.release())
+                LOG.info("Copied and checked. %s", each.waiting_text())
             return
-        yield from steps(replacement.discard())
-    catalog = yield from steps(schema_calls.read_catalog(version))
-    if order is None:
-        if has_checkpoint_class(plan.name, catalog) and not (yield from steps(read_checkpoint(plan.name, catalog))):
-            yield from steps(schema_calls.delete_class(checkpoint_class(plan.name)))
-        return
-    if order.copy in catalog.classes or catalog.resolve(order.name) != order.source:
-        raise MigrationError(f"the classes have changed since the plan for {plan.name}: apply the schema again")
-    shards = {} if has_tenants(order.definition) else (yield from steps(schema_calls.read_shards(order.source)))
-    keeper = CheckpointKeeper(plan.name, Checkpoint(order, shards))
-    yield from steps(keeper.create(catalog))
-    yield from ClassReplacement(connection, keeper, version, bar).run(wanted)
+        for each in replacements:
+            yield from steps(each.look_for_writers())
+        for each in replacements:
+            yield from steps(each.freeze())
+        for each in replacements:  # one by one, because references between tenants' objects need their targets
+            yield from each.switch()
 
+    def _take_over(self, plan: ClassPlan) -> Flow[None]:
+        """Continue or discard an interrupted copy."""
+        if plan.interrupted is None:
+            if plan.order is None:
+                yield from gate.delete_empty_checkpoint(plan.name, self._catalog)
+            return
+        keeper = CheckpointKeeper(plan.name, plan.interrupted)
+        yield from keeper.take_over()
+        earlier = self._replacement(plan, keeper)
+        yield from earlier.upgrade_checkpoint()
+        if plan.is_continued:
+            yield from keeper.save(order=plan.order)
+            self._unfinished[plan.name] = self._replacement(plan, keeper)
+        else:
+            yield from earlier.discard()
 
-def _change_by_calls(wanted: WantedClass, catalog: Catalog) -> Flow[None]:
-    """Add the missing properties, and change the settings that the server can change."""
-    name = catalog.resolve(wanted.name)
-    existing = properties_by_name((yield from schema_calls.read_class(name)))
-    yield from schema_calls.add_properties(name, omit(properties_by_name(wanted.definition), *existing).values())
-    stored = yield from schema_calls.read_class(name)
-    difference = compare_class(WantedClass(wanted.definition, {}), stored, catalog.version)
-    if difference.taking("call"):
-        # Old servers compare these two with what they have, where null is not the same as empty.
-        definition = difference.definition | {"properties": difference.definition["properties"] or stored["properties"]}
-        if not section(wanted.definition, "moduleConfig") and "moduleConfig" in stored:
-            definition["moduleConfig"] = stored["moduleConfig"]
-        yield from schema_calls.update_class(definition)
-    yield from check_settings(wanted, name, catalog.version)
+    def _begin(self, plan: ClassPlan) -> Flow[None]:
+        order, catalog = plan.order, (yield from schema_calls.read_catalog(self._version))
+        assert order is not None
+        if order.copy in catalog.classes or catalog.resolve(order.name) != order.source:
+            raise MigrationError(f"the classes have changed since the plan for {plan.name}: apply the schema again")
+        shards = {} if has_tenants(order.definition) else (yield from schema_calls.read_shards(order.source))
+        keeper, name = CheckpointKeeper(plan.name, Checkpoint(order, shards)), checkpoint_class(plan.name)
+        has_class = name in catalog.classes and not (yield from gate.delete_if_half_created(name, catalog))
+        yield from keeper.create(has_class=has_class)
+        self._unfinished[plan.name] = self._replacement(plan, keeper)
+
+    def _replacement(self, plan: ClassPlan, keeper: CheckpointKeeper) -> ClassReplacement:
+        bar = partial(progress_bar, total=plan.objects, wanted=self._options.progress)
+        return ClassReplacement(self._connection, keeper, self._version, self._options, bar)
+
+    def _change_indexes(self, plans: Sequence[ClassPlan]) -> Flow[str | None]:
+        """Change indexes in place. Return the first class for which the server refuses that."""
+        for plan in plans:
+            stored = self._catalog.classes.get(plan.stored_as)
+            if (
+                plan.order is None
+                and stored
+                and not (yield from change_indexes(stored, self._wanted[plan.name].definition))
+            ):
+                return plan.name
+        return None
+
+    def _create_classes(self, plans: Sequence[ClassPlan]) -> Flow[None]:
+        """Create the new classes. A run without a switch needs only those that its copies refer to."""
+        copies = [plan.order.definition for plan in plans if plan.order]
+        needed = {name for copy in copies for names in reference_targets(copy).values() for name in names}
+        for plan in plans:
+            is_new = plan.order is None and plan.stored_as not in self._catalog.classes
+            if is_new and (self._options.switch or plan.name in needed):
+                yield from create_without_references(self._wanted[plan.name].definition)
+
+    def _change_by_calls(self, plans: Sequence[ClassPlan], copied: Sequence[ClassPlan]) -> Flow[None]:
+        """Make the other changes, before the copies get back shards that are read-only."""
+        try:
+            for plan in plans:
+                wanted = self._wanted[plan.name].definition
+                yield from change_by_calls(wanted, self._version)
+                yield from check_settings(wanted, plan.name, self._version)
+        except WeaviateBaseError:
+            yield from self._clean_up(copied)
+            raise
+        yield from self._clean_up(copied)
+
+    def _clean_up(self, plans: Sequence[ClassPlan]) -> Flow[None]:
+        """Clean up after all classes, also if the gate keeps something of one."""
+        kept: list[str] = []
+        for plan in plans:
+            try:
+                yield from self._unfinished[plan.name].clean_up()
+            except MigrationError as error:
+                kept.append(error.args[0].rstrip("."))
+            del self._unfinished[plan.name]
+        if kept:
+            raise MigrationError(". ".join(kept))
+
+    def _stop(self) -> Flow[list[str]]:
+        """Release all classes, and return what the user has to know about them."""
+        notes: list[str] = []
+        takeovers: list[TakenOverError] = []
+        for replacement in self._unfinished.values():
+            try:
+                notes.append((yield from replacement.stop()))
+            except TakenOverError as error:
+                takeovers.append(error)
+        if takeovers:
+            raise takeovers[0]
+        return [note for note in notes if note]

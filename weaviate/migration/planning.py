@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-import re
 from dataclasses import replace
+from difflib import get_close_matches
 from itertools import count
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import has_tenants, properties_by_name, reference_targets, without_properties
+from weaviate.alias_mark import is_later_version, marked_alias, split_version
+from weaviate.class_parts import properties_by_name, reference_targets, section, vectors_by_name, without_properties
+from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, resolve_all
 from weaviate.data.object_reader import ObjectReader
 from weaviate.migration import schema_calls
 from weaviate.migration.checkpoints import (
     CHECKPOINT_MARK,
+    FORMAT,
     CopyOrder,
     checkpoint_class,
     has_checkpoint_class,
@@ -20,65 +23,170 @@ from weaviate.migration.checkpoints import (
 )
 from weaviate.migration.class_comparison import compare_class
 from weaviate.migration.copy_effects import with_effects
+from weaviate.migration.evidence import is_unmarked_copy
+from weaviate.migration.index_changes import can_change_in_place
 from weaviate.migration.migration_plan import ClassPlan, MigrationPlan, SchemaChange
 from weaviate.migration.object_access import ObjectAccess
+from weaviate.migration.permissions import read_permissions
+from weaviate.migration.wanted_schema import WantedClass, has_path
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Sequence
+    from collections.abc import Iterator, Sequence
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import Checkpoint
     from weaviate.migration.class_comparison import ClassDifference
+    from weaviate.migration.copy_effects import Nodes
+    from weaviate.migration.migration_plan import ApplyOptions
     from weaviate.migration.schema_calls import Catalog
-    from weaviate.migration.wanted_schema import WantedClass
     from weaviate.types import JsonObject
 
 
-def read_plan(connection: BaseConnection, classes: Sequence[WantedClass]) -> Flow[MigrationPlan]:
+def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions) -> Flow[MigrationPlan]:
     """Return the plan for these classes. Changes nothing."""
     catalog = yield from schema_calls.read_catalog()
-    plans: list[ClassPlan] = []
+    if catalog.version >= FIRST_WITH_ALIASES:  # a role may hide an alias from the list
+        found = yield from resolve_all({each.name for each in classes} - {*catalog.classes, *catalog.aliases})
+        hidden = {name: stored for name, stored in found.items() if name != stored}
+        catalog = replace(catalog, aliases={**catalog.aliases, **hidden})
+    planner, plans = _Planner(connection, classes, options, catalog), list[ClassPlan]()
     for wanted in classes:
         if wanted.definition.get("description") == CHECKPOINT_MARK:
             raise ValueError(
                 f"{wanted.name} belongs to an unfinished migration: remove it and the copy from the wanted schema"
             )
-        checkpoint = yield from read_checkpoint(wanted.name, catalog)
-        is_switched = checkpoint is not None and not (yield from is_source_in_use(checkpoint, catalog))
-        if checkpoint is not None and is_switched:
-            plan = _plan_the_rest(wanted, checkpoint, catalog)
-        else:
-            plan = _after_interruption(_plan_class(wanted, classes, catalog), checkpoint, catalog)
-        if plan.order and (stored := catalog.classes.get(plan.order.copy if is_switched else plan.order.source)):
-            tenants = yield from schema_calls.read_tenants(stored)
-            active = [name for name, status in tenants.items() if status == "HOT"]
-            objects = yield from _count(connection, stored, active)
-            is_cluster = yield from schema_calls.may_have_several_nodes()
-            plan = with_effects(replace(plan, objects=objects), plan.order, stored, tenants, is_cluster=is_cluster)
+        plan = yield from planner.plan(wanted)
         if plan.changes or plan.obstacles:
             plans.append(plan)
+    if len(copied := [plan for plan in plans if plan.order]) > 1:
+        seconds = sum(plan.read_only_seconds + plan.unavailable_seconds for plan in copied)
+        text = f"All copied classes are read-only together, and are switched in turn: up to about {seconds:,} seconds."
+        plans = [replace(plan, effects=(*plan.effects, text)) if plan.order else plan for plan in plans]
     return MigrationPlan(tuple(plans))
 
 
-def _plan_class(wanted: WantedClass, classes: Sequence[WantedClass], catalog: Catalog) -> ClassPlan:
-    name, source = wanted.name, catalog.resolve(wanted.name)
-    obstacles = tuple(_wrong_names(wanted, classes, catalog))
-    if source not in catalog.classes:
-        return ClassPlan(name, source, (SchemaChange("create the class", "call"),), obstacles=obstacles)
-    difference = compare_class(wanted, catalog.classes[source], catalog.version)
-    definitions = [*catalog.classes.values(), *(each.definition for each in classes)]
-    referenced = {target for item in definitions for targets in reference_targets(item).values() for target in targets}
-    plan = ClassPlan(name, source, difference.changes, obstacles=obstacles + difference.obstacles)
-    if name != source and name in referenced:
-        if source in referenced:
+class _Planner:
+    """Plans the classes of one wanted schema."""
+
+    def __init__(
+        self, connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Catalog
+    ) -> None:
+        self._connection = connection
+        self._classes = classes
+        self._options = options
+        self._catalog = catalog
+        definitions = [*catalog.classes.values(), *(each.definition for each in classes)]
+        self._referenced = {
+            name for item in definitions for names in reference_targets(item).values() for name in names
+        }
+        self._taken = {name.lower() for name in (*catalog.classes, *catalog.aliases, *(each.name for each in classes))}
+
+    def plan(self, wanted: WantedClass) -> Flow[ClassPlan]:
+        catalog = self._catalog
+        checkpoint = yield from read_checkpoint(wanted.name, catalog)
+        if checkpoint is not None and not (yield from is_source_in_use(checkpoint, catalog)):
+            plan = _plan_the_rest(wanted, checkpoint, catalog)
+        else:
+            plan = yield from _after_interruption(
+                (yield from self._plan_class(wanted, checkpoint)), checkpoint, catalog
+            )
+        order = plan.order
+        stored = order and catalog.classes.get(order.copy if plan.is_switched else order.source)
+        if not stored or (checkpoint is not None and checkpoint.phase == "clean up"):
+            return plan
+        tenants = yield from schema_calls.read_tenants(stored)
+        plan = replace(plan, objects=(yield from _count(self._connection, stored)))
+        nodes: Nodes = "in process" if schema_calls.is_in_process(self._connection) else "one"
+        if (yield from schema_calls.may_have_several_nodes()):
+            nodes = "several"
+        return with_effects(plan, stored, tenants, self._options, nodes=nodes)
+
+    def _plan_class(self, wanted: WantedClass, checkpoint: Checkpoint | None) -> Flow[ClassPlan]:
+        catalog = self._catalog
+        name, source = wanted.name, catalog.resolve(wanted.name)
+        obstacles = tuple(_wrong_names(wanted, self._classes, catalog))
+        if source not in catalog.classes:
+            return ClassPlan(name, source, (SchemaChange("create the class", "call"),), obstacles=obstacles)
+        stored = catalog.classes[source]
+        difference = compare_class(wanted, stored, catalog.version)
+        effects = tuple(_unknown_drops(wanted, stored))
+        plan = ClassPlan(name, source, difference.changes, effects=effects, obstacles=obstacles + difference.obstacles)
+        if name != source and {name, source} <= self._referenced:
             return replace(plan, obstacles=(f"references can't lead to the alias {name}: let them lead to {source}",))
-        change = SchemaChange("turn the alias into a class, so that references can lead to it", "copy")
-        plan = replace(plan, changes=(*plan.changes, change))
-    elif not difference.taking("copy"):
-        return plan
-    obstacles = (*plan.obstacles, *_copy_obstacles(wanted, catalog))
-    return replace(plan, order=_copy_order(wanted, difference, catalog, referenced), obstacles=obstacles)
+        if text := self._reason_to_end_alias(wanted, stored):
+            plan = replace(plan, changes=(*plan.changes, SchemaChange(text, "copy")))
+        elif not difference.taking("copy"):
+            return plan
+        elif wanted.may_reindex and (checkpoint is None or checkpoint.order.request != wanted.digest):
+            in_place = compare_class(wanted, stored, catalog.version, in_place=True)
+            if not in_place.taking("copy") and (yield from can_change_in_place(stored, catalog.version)):
+                return replace(plan, changes=in_place.changes)
+        earlier = checkpoint.order.copy if checkpoint and checkpoint.order.request == wanted.digest else None
+        return (yield from self._with_order(plan, wanted, difference, earlier))
+
+    def _reason_to_end_alias(self, wanted: WantedClass, stored: JsonObject) -> str | None:
+        name, source = wanted.name, stored["class"]
+        if name == source or source in self._referenced:
+            return None
+        if name in self._referenced:
+            return "turn the alias into a class, so that references can lead to it"
+        is_ours = marked_alias(stored) == name or is_later_version(source, name)  # version 0.3.0 left no mark
+        return "turn the alias into a class" if is_ours and not wanted.may_be_alias else None
+
+    def _with_order(
+        self, plan: ClassPlan, wanted: WantedClass, difference: ClassDifference, earlier: str | None
+    ) -> Flow[ClassPlan]:
+        """Choose between an alias and a refill. `earlier` is the copy of an interrupted run."""
+        order, permissions = self._order(wanted, difference), (yield from read_permissions(self._catalog.version))
+        effects, obstacles = list(plan.effects), [*plan.obstacles, *_copy_obstacles(wanted, order, self._catalog)]
+        if not order.refills and (reason := permissions.reason_to_keep(order.source, earlier or order.copy)):
+            order = replace(order, name=order.source, refills=True)
+            effects.append(f"The class keeps the name {order.source}, because {reason}.")
+        if order.refills and (role := permissions.locked_out(order.source, order.name)):
+            obstacles.append(f"the role {role} would lose its access: give it its permissions for {order.name} too")
+        if missing := permissions.missing(wanted.name, replace(order, copy=earlier or order.copy)):
+            obstacles.append(f"your roles lack permissions that the switch needs: add {', '.join(missing)}")
+        if self._options.keep_old and order.name == order.source:
+            obstacles.append(f"--keep-old can't keep {order.source}, whose name is needed: use --backup instead")
+        return replace(plan, order=order, effects=tuple(effects), obstacles=tuple(obstacles))
+
+    def _order(self, wanted: WantedClass, difference: ClassDifference) -> CopyOrder:
+        catalog = self._catalog
+        source = catalog.resolve(wanted.name)
+        name, copy = source if source in self._referenced else wanted.name, self._next_name(source)
+        # New references are added at the end, when the classes that they lead to exist.
+        existing = {wanted.renames.get(each, each) for each in properties_by_name(catalog.classes[source])}
+        added = reference_targets(difference.definition).keys() - existing
+        return CopyOrder(
+            request=wanted.digest,
+            name=name,
+            source=source,
+            copy=copy,
+            refills=name in self._referenced or not wanted.may_be_alias or catalog.version < FIRST_WITH_ALIASES,
+            definition=without_properties(difference.definition, added) | {"class": copy},
+            kept_vectors=difference.kept_vectors,
+            renames=dict(wanted.renames),
+            drops=sorted(wanted.drops),
+            source_definition=catalog.classes[source],
+        )
+
+    def _next_name(self, source: str) -> str:
+        """Return "Article_v2" for "Article", and "Article_v3" for that."""
+        stem, number = split_version(source)
+        names = (f"{stem}_v{each}" for each in count(number + 1))
+        name = next(each for each in names if each.lower() not in self._taken)
+        self._taken.add(name.lower())
+        return name
+
+
+def _unknown_drops(wanted: WantedClass, stored: JsonObject) -> Iterator[str]:
+    """Point out drops of what is not there. They are no error, because the same command can be run twice."""
+    names = [*properties_by_name(stored), *(name or "vector" for name in vectors_by_name(stored))]
+    for path in sorted(wanted.drops):
+        if path not in names and not has_path(stored, path):
+            hints = [f" Did you mean {name}?" for name in get_close_matches(path, names, n=1)]
+            yield f"There is no {path} to drop.{''.join(hints)}"
 
 
 def _wrong_names(wanted: WantedClass, classes: Sequence[WantedClass], catalog: Catalog) -> Iterator[str]:
@@ -94,7 +202,13 @@ def _wrong_names(wanted: WantedClass, classes: Sequence[WantedClass], catalog: C
             yield f"{name} has the type {target}, which is no data type or class: correct it, or add that class"
 
 
-def _copy_obstacles(wanted: WantedClass, catalog: Catalog) -> Iterator[str]:
+def _copy_obstacles(wanted: WantedClass, order: CopyOrder, catalog: Catalog) -> Iterator[str]:
+    for name, targets in reference_targets(order.definition).items():
+        if not has_path(wanted.definition, name) and (gone := sorted(set(targets) - catalog.classes.keys())):
+            yield f"{name} refers to {gone[0]}, which was deleted: create that class, or --drop {wanted.name}.{name}"
+    ttl = section(order.definition, "objectTtlConfig")
+    if ttl.get("enabled") and ttl.get("deleteOn") in wanted.drops:
+        yield f"the time to live counts from {ttl['deleteOn']}: keep that property, or change objectTtlConfig"
     for name, item in properties_by_name(catalog.classes[catalog.resolve(wanted.name)]).items():
         if item["dataType"] == ["blobHash"] and name not in wanted.drops:
             yield f"{name} can't be copied, because the server has only the hashes of its blobs: drop it"
@@ -102,53 +216,42 @@ def _copy_obstacles(wanted: WantedClass, catalog: Catalog) -> Iterator[str]:
         yield f"a class has the name {checkpoint_class(wanted.name)}, which the migration needs for its state"
 
 
-def _copy_order(
-    wanted: WantedClass, difference: ClassDifference, catalog: Catalog, referenced: Collection[str]
-) -> CopyOrder:
-    source = catalog.resolve(wanted.name)
-    name = source if source in referenced else wanted.name
-    copy = _next_name(source, catalog)
-    # New references are added at the end, when the classes that they lead to exist.
-    existing = {wanted.renames.get(each, each) for each in properties_by_name(catalog.classes[source])}
-    definition = without_properties(difference.definition, reference_targets(difference.definition).keys() - existing)
-    return CopyOrder(
-        request=wanted.digest,
-        name=name,
-        source=source,
-        copy=copy,
-        refills=name in referenced or not wanted.may_be_alias or catalog.version < schema_calls.FIRST_WITH_ALIASES,
-        definition=definition | {"class": copy},
-        kept_vectors=difference.kept_vectors,
-        renames=dict(wanted.renames),
-        drops=sorted(wanted.drops),
-    )
-
-
-def _next_name(source: str, catalog: Catalog) -> str:
-    """Return "Article_v2" for "Article", and "Article_v3" for that."""
-    match = re.fullmatch(r"(.+)_v(\d+)", source)
-    stem, number = (match[1], int(match[2])) if match else (source, 1)
-    taken = {name.lower() for name in (*catalog.classes, *catalog.aliases)}
-    return next(name for each in count(number + 1) if (name := f"{stem}_v{each}").lower() not in taken)
-
-
-def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, catalog: Catalog) -> ClassPlan:
+def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, catalog: Catalog) -> Flow[ClassPlan]:
     """Add to a plan what becomes of a run that stopped before its switch."""
     if checkpoint is None:
         if plan.order or not has_checkpoint_class(plan.name, catalog):
             return plan
         return replace(plan, changes=(*plan.changes, SchemaChange(f"delete {checkpoint_class(plan.name)}", "call")))
     old, order = checkpoint.order, plan.order
-    if order and (order.request, order.name, order.refills) == (old.request, old.name, old.refills):
-        order, change = old, SchemaChange(f"continue the unfinished copy {old.copy}", "copy")
+    is_ours = old.copy not in catalog.classes or old.is_copy(catalog.classes[old.copy])
+    if not is_ours and checkpoint.format < FORMAT:
+        is_ours = yield from is_unmarked_copy(old, catalog, is_switched=False)
+    if not is_ours:
+        change = SchemaChange(f"end an unfinished run, and leave {old.copy} alone, which is not its copy", "call")
+    elif order and _can_continue(old, order, catalog):
+        order = replace(order, copy=old.copy, definition=order.definition | {"class": old.copy})
+        change = SchemaChange(f"continue the unfinished copy {old.copy}", "copy")
+        plan = replace(plan, order=order, is_continued=True)
     else:
         change = SchemaChange(f"delete {old.copy}, the unfinished copy for another plan", "call")
-    return replace(plan, changes=(*plan.changes, change), order=order, interrupted=checkpoint)
+    return replace(plan, changes=(*plan.changes, change), interrupted=checkpoint)
+
+
+def _can_continue(old: CopyOrder, new: CopyOrder, catalog: Catalog) -> bool:
+    """Return True if the same is asked for, and calls can give the copy what has changed in the source since."""
+    difference = compare_class(WantedClass(new.definition, {}), old.definition, catalog.version)
+    return (old.request, old.source) == (new.request, new.source) and not difference.taking("copy")
 
 
 def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Catalog) -> ClassPlan:
     """Return the plan for a run that stopped when the old class was out of use. It can only be finished."""
     order, name = checkpoint.order, wanted.name
+    if checkpoint.phase == "copy" and catalog.resolve(order.name) == order.copy:
+        text = (
+            f"the alias was moved to {order.copy}, which may lack later changes of {order.source}: move it back, or "
+            f"delete {checkpoint_class(name)} to keep both classes as they are"
+        )
+        return ClassPlan(name, order.copy, (), obstacles=(text,))
     if checkpoint.phase == "copy":
         text = (
             f"{order.source} was deleted or replaced while it was copied. To start anew, delete the classes "
@@ -157,15 +260,20 @@ def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Catalog
         return ClassPlan(name, catalog.resolve(name), (), obstacles=(text,))
     later = "" if order.request == wanted.digest else ", then compare again"
     change = SchemaChange(f"finish the interrupted switch to the objects of {order.copy}{later}", "copy")
-    return ClassPlan(name, catalog.resolve(name), (change,), order=order, interrupted=checkpoint)
+    return ClassPlan(
+        name, catalog.resolve(name), (change,), order=order, interrupted=checkpoint, is_continued=True, is_switched=True
+    )
 
 
-def _count(connection: BaseConnection, definition: JsonObject, tenants: Sequence[str | None]) -> Flow[int]:
+def _count(connection: BaseConnection, definition: JsonObject) -> Flow[int]:
     total = 0
-    for tenant in tenants if has_tenants(definition) else [None]:
+    for tenant in (yield from schema_calls.active_tenants(definition)):
         reader = ObjectReader(
             connection, definition["class"], where=None, properties=None, vectors=False, tenant=tenant, batch_size=1
         )
         number = yield from reader.count()
-        total += len((yield from ObjectAccess(definition, tenant).uuids())) if number is None else number
+        total += number or 0
+        access, after = ObjectAccess(definition, tenant), ""
+        while number is None and (page := (yield from access.page(after, vectors=False))):
+            total, after = total + len(page), max(page)
     return total

@@ -2,26 +2,31 @@
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Literal, TypeAlias
 
 from weaviate.arguments import release_numbers
 from weaviate.class_parts import creatable, has_tenants, section, without_named_vectors
 from weaviate.connect import operations
+from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_list, decode_object, expect, expect_success
 from weaviate.connect.startup import META
+from weaviate.exceptions import MigrationError
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
+    from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
-FIRST_WITH_ALIASES = (1, 32)
+IndexName: TypeAlias = Literal["filterable", "rangeFilters", "searchable"]
 
 _TENANTS_PER_REQUEST = 100
+_TOO_MANY_CLASSES = re.compile("maximum number of collections|USAGE_LIMIT_EXCEEDED")
 _NO_INDEX = "non-existing index"
 _INDEX_PAUSES = (0.02, 0.1, 0.5, 2.0, 5.0)
 
@@ -39,12 +44,17 @@ class Catalog:
         return self.aliases.get(name, name)
 
 
+def is_in_process(connection: BaseConnection) -> bool:
+    """Return True for local mode inside this process, which no other program can reach."""
+    return connection.url == "http://local"
+
+
 def read_catalog(version: tuple[int, ...] = ()) -> Flow[Catalog]:
     """Read the classes and aliases, and the version unless it is given."""
     version = version or release_numbers(decode_object((yield META), "Get meta")["version"])
     aliases: list[JsonObject] = []
-    if version >= FIRST_WITH_ALIASES:
-        aliases = decode_object((yield operations.aliases_get.build()), "Get aliases").get("aliases") or []
+    if version >= FIRST_WITH_ALIASES and (response := (yield operations.aliases_get.build())).status_code != 403:
+        aliases = decode_object(response, "Get aliases").get("aliases") or []
     classes: list[JsonObject] = decode_object((yield operations.schema_dump.build()), "Get schema").get("classes") or []
     return Catalog(
         version, {item["class"]: item for item in classes}, {item["alias"]: item["class"] for item in aliases}
@@ -57,7 +67,15 @@ def read_class(name: str) -> Flow[JsonObject]:
 
 def create_class(definition: JsonObject) -> Flow[None]:
     """Create a class. Named vectors beside one without a name are left to `add_vectors`."""
-    response = yield operations.schema_objects_create.build(body=creatable(without_named_vectors(definition)))
+    body = creatable(without_named_vectors(definition))
+    if section(definition, "invertedIndexConfig").get("usingBlockMaxWAND"):  # 1.30 sets it only if all are left out
+        body["invertedIndexConfig"]["usingBlockMaxWAND"] = True
+    response = yield operations.schema_objects_create.build(body=body)
+    if response.status_code in {422, 429} and _TOO_MANY_CLASSES.search(response.text):
+        raise MigrationError(
+            f"{definition['class']} can't be created, because the server has reached its limit of collections. Each "
+            "copied class needs two more until the end: delete some, change fewer at once, or raise the limit"
+        )
     expect(response, f"Create class {definition['class']}", 200)
 
 
@@ -72,10 +90,6 @@ def add_vectors(name: str, definition: JsonObject) -> Flow[None]:
 def update_class(definition: JsonObject) -> Flow[None]:
     name = definition["class"]
     expect((yield operations.schema_objects_update.build(name, body=definition)), f"Update class {name}", 200)
-
-
-def delete_class(name: str) -> Flow[None]:
-    expect((yield operations.schema_objects_delete.build(name)), f"Delete class {name}", 200)
 
 
 def add_properties(name: str, properties: Iterable[JsonObject]) -> Flow[None]:
@@ -93,27 +107,20 @@ def move_alias(alias: str, name: str) -> Flow[None]:
     expect_success((yield operations.aliases_update.build(alias, body={"class": name})), f"Move alias {alias}")
 
 
-def delete_alias(alias: str) -> Flow[None]:
-    expect((yield operations.aliases_delete.build(alias)), f"Delete alias {alias}", 204, 404)
-
-
 def read_shards(name: str) -> Flow[dict[str, str]]:
     """Return the status of each shard. All tenants must be active."""
     response = yield from _ask_for_shards(name)
     return {item["name"]: item["status"] for item in decode_list(response, f"Get shards of class {name}")}
 
 
-def delete_if_half_created(name: str, catalog: Catalog) -> Flow[bool]:
-    """Delete a class that has no index, and return True if there was one. It has no objects, and takes none.
+def is_half_created(name: str, catalog: Catalog) -> Flow[bool]:
+    """Return True if a class has no index. It has no objects, and takes none.
 
     Servers before 1.25 leave such a class if the client goes away while they create it.
     """
     if catalog.version >= (1, 25) or name not in catalog.classes:
         return False
-    if _NO_INDEX not in (yield from _ask_for_shards(name)).text:
-        return False
-    yield from delete_class(name)
-    return True
+    return _NO_INDEX in (yield from _ask_for_shards(name)).text
 
 
 def _ask_for_shards(name: str) -> Flow[Response]:
@@ -149,6 +156,13 @@ def read_tenants(definition: JsonObject) -> Flow[dict[str, str]]:
     return {item["name"]: item.get("activityStatus") or "HOT" for item in items}
 
 
+def active_tenants(definition: JsonObject) -> Flow[list[str | None]]:
+    """Return the tenants whose objects can be read, or None as the only one for a class without tenants."""
+    if not has_tenants(definition):
+        return [None]
+    return [name for name, status in sorted((yield from read_tenants(definition)).items()) if status == "HOT"]
+
+
 def set_tenants(definition: JsonObject, tenants: Iterable[str], status: str) -> Flow[None]:
     """Give tenants a status. Missing ones are created if they are to be active."""
     name, existing = definition["class"], (yield from read_tenants(definition))
@@ -159,7 +173,3 @@ def set_tenants(definition: JsonObject, tenants: Iterable[str], status: str) -> 
             expect((yield operations.tenants_update.build(name, body=changed)), f"Update tenants of class {name}", 200)
         if status == "HOT" and (new := [item for item in part if item["name"] not in existing]):
             expect((yield operations.tenants_create.build(name, body=new)), f"Add tenants to class {name}", 200)
-
-
-def delete_tenants(name: str, tenants: list[str]) -> Flow[None]:
-    expect((yield operations.tenants_delete.build(name, body=tenants)), f"Remove tenants of class {name}", 200)

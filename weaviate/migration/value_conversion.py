@@ -57,15 +57,18 @@ class ObjectConverter:
     def _properties(self, values: JsonObject, old_owner: JsonObject, new_owner: JsonObject, prefix: str) -> JsonObject:
         old, new = properties_by_name(old_owner), properties_by_name(new_owner)
         result: JsonObject = {}
+        nulls: JsonObject = {}
         for name, value in values.items():
             path = prefix + name
-            if value is None or path in self.drops:
-                continue
             new_name = self.renames.get(path, name)
+            if value is None or path in self.drops:
+                if prefix and path not in self.drops:  # servers store a null only inside an object
+                    nulls[new_name] = None
+                continue
             converted = self._value(value, old[name], new[new_name], path) if name in old and new_name in new else value
             if converted is not None and result.setdefault(new_name, converted) != converted:
                 raise LossyValueError(f"{new_name} would be both {result[new_name]!r:.80} and {converted!r:.80}")
-        return result
+        return nulls | result
 
     def _value(self, value: Any, old: JsonObject, new: JsonObject, path: str) -> Any:
         kind: str = new["dataType"][0]
@@ -87,9 +90,25 @@ class ObjectConverter:
             return _CONVERSIONS[after](value) if after in _CONVERSIONS else None
         if after == "object":
             return self._properties(value, old, new, f"{path}.")
+        if after == "int" and isinstance(value, (int, float)):  # servers round 2**63-1 to a number that they refuse
+            return max(-(2**63), min(int(value), 2**63 - 1))
         if after == "phoneNumber":  # the server computes the rest
             return {key: value[key] for key in ("input", "defaultCountry") if value.get(key)}
         return (_date(value) or value) if after == "date" else value
+
+
+def convert_all(
+    converter: ObjectConverter, objects: Mapping[str, JsonObject]
+) -> tuple[dict[str, ObjectContent], dict[str, str]]:
+    """Return the converted objects, and the reasons for the others."""
+    contents: dict[str, ObjectContent] = {}
+    failed: dict[str, str] = {}
+    for uuid, item in objects.items():
+        try:
+            contents[uuid] = converter.convert(item)
+        except LossyValueError as error:
+            failed[uuid] = str(error)
+    return contents, failed
 
 
 def _reference(value: JsonObject, old: list[str], new: list[str]) -> JsonObject | None:

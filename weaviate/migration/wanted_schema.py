@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, Any
 
 import orjson
 
+from weaviate.alias_mark import marked_alias, under_alias
 from weaviate.arguments import check_type, class_name_of, property_name_of
-from weaviate.class_parts import omit, properties_by_name, section
+from weaviate.class_parts import omit, properties_by_name, reference_targets, section
 from weaviate.types import is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
@@ -27,6 +28,8 @@ class WantedClass:
     renames: Mapping[str, str]
     drops: frozenset[str] = frozenset()
     may_be_alias: bool = True
+    may_reindex: bool = True
+    """False once the server has refused to change an index in place."""
 
     @property
     def name(self) -> str:
@@ -91,7 +94,12 @@ def wanted_classes(
         if path in renames[name]:
             raise ValueError(f"{text} can't be both renamed and dropped: choose one")
         drops[name].add(path)
-    return [WantedClass(item, renames[name], frozenset(drops[name]), alias) for name, item in classes.items()]
+    # A definition from `schema.get` has the name of the class behind the alias, which references need.
+    referenced = {name for item in classes.values() for names in reference_targets(item).values() for name in names}
+    return [
+        WantedClass(item if name in referenced else under_alias(item), renames[name], frozenset(drops[name]), alias)
+        for name, item in classes.items()
+    ]
 
 
 def _removed_path(text: str, action: str, classes: Mapping[str, JsonObject]) -> tuple[str, str]:
@@ -100,6 +108,8 @@ def _removed_path(text: str, action: str, classes: Mapping[str, JsonObject]) -> 
     if not name or not path:
         raise ValueError(f"can't {action} {text!r}: give the class and the property, such as Article.title")
     name = class_name_of(name)
+    if name not in classes:
+        name = next((stored for stored, item in classes.items() if marked_alias(item) == name), name)
     if name not in classes:
         raise ValueError(f"can't {action} {text}: the wanted schema has no class {name}, it has {', '.join(classes)}")
     if has_path(classes[name], path):

@@ -185,6 +185,8 @@ class Schema:
         rename: Mapping[str, str] | None = None,
         drop: Iterable[str] = (),
         alias: bool = True,
+        accept: Iterable[str] = (),
+        keep_old: bool = False,
     ) -> MigrationPlan:
         """Return what `apply` would do with these arguments, and change nothing.
 
@@ -195,9 +197,11 @@ class Schema:
         Article
           call     add title (text)
         """
+        from weaviate.migration.migration_plan import ApplyOptions, accepted_harms
         from weaviate.migration.planning import read_plan
 
-        return self._connection.run(read_plan(self._connection, self._wanted(wanted, rename, drop, alias)))
+        options = ApplyOptions(accepted_harms(accept), keep_old)
+        return self._connection.run(read_plan(self._connection, self._wanted(wanted, rename, drop, alias), options))
 
     def apply(
         self,
@@ -206,6 +210,10 @@ class Schema:
         rename: Mapping[str, str] | None = None,
         drop: Iterable[str] = (),
         alias: bool = True,
+        accept: Iterable[str] = (),
+        switch: bool = True,
+        keep_old: bool = False,
+        backup: str | PathLike[str] | None = None,
         confirm: Callable[[MigrationPlan], bool] | None = None,
         progress: bool | None = None,
     ) -> MigrationPlan:
@@ -219,13 +227,19 @@ class Schema:
         possible. With `alias=False` the class is created again instead. The plan says what other programs will notice.
         `confirm` gets it before any change, and returns True to go on. `progress` shows a bar, by default on terminals.
 
-        Raises `MigrationError` if the plan is not possible or not confirmed, or if values can't be converted. After any
-        error or interruption, the same call continues.
+        `switch=False` copies, checks and stops; the same call without it finishes. `keep_old=True` keeps the class that
+        an alias led to, and `backup="old.jsonl"` saves the old classes in a file.
+
+        Raises `MigrationError` if the plan is not possible or not confirmed, if values can't be converted, or if data
+        would be wrong: because of "writers" during a refill, "replicas" that differ, or a "ttl" that starts again.
+        `accept` lists those to go on with. After any error or interruption, the same call continues.
         """
+        from weaviate.migration.migration_plan import ApplyOptions, accepted_harms, backup_path
         from weaviate.migration.plan_execution import apply_schema
 
         classes = self._wanted(wanted, rename, drop, alias)
-        return self._connection.drive(apply_schema(self._connection, classes, confirm, progress=progress))
+        options = ApplyOptions(accepted_harms(accept), keep_old, switch, backup_path(backup), confirm, progress)
+        return self._connection.drive(apply_schema(self._connection, classes, options))
 
     @overload
     def get(self, class_name: None = None) -> responses.Schema: ...

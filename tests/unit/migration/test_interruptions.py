@@ -42,10 +42,10 @@ class Scene:
         for number, uuid in enumerate([ONE, TWO], 1):
             self.client.data_object.create({"words": str(number)}, "Article", uuid, [number], tenant=tenant)
 
-    def apply(self, before=lambda _: None, after=lambda _: None):
+    def apply(self, before=lambda _: None, after=lambda _: None, **options):
         """Migrate. Both functions get each write as text, and `before` may answer it."""
         self.before, self.after = before, after
-        return weaviate.Client(":memory:", transport=self).schema.apply(WANTED, alias=self.alias)
+        return weaviate.Client(":memory:", transport=self).schema.apply(WANTED, alias=self.alias, **options)
 
     def send(self, request, deadline):
         if request.method == "GET" or "graphql" in request.target or "grpc" in request.target:
@@ -149,7 +149,7 @@ def test_a_program_that_writes_after_every_request_loses_nothing(way):
                 scene.client.data_object.delete(earlier, "Article")
                 del expected[earlier]
 
-    scene.apply(after=write)
+    scene.apply(after=write, accept=[] if way == "moved alias" else ["writers"])
 
     assert scene.objects() == expected
     assert scene.is_tidy()

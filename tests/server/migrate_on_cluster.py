@@ -1,0 +1,236 @@
+"""Change small classes on three nodes, with blind deletes, overwrites, a restarted node and `kill -9` of the command.
+
+    python -m tests.server.migrate_on_cluster VERSION FIRST_SEED LAST_SEED
+
+A run must succeed with every acknowledged write and delete in effect, or stop with an error. After an error, the writer
+pauses and does what the error says. Then the command must succeed, again with everything in effect.
+"""
+
+import argparse
+import json
+import logging
+import re
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+from collections import Counter
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from pathlib import Path
+from random import Random
+
+import httpx
+
+import weaviate
+from tests.server.three_nodes import ThreeNodes
+from weaviate.util import generate_uuid5
+
+COUNT = 120
+MOMENTS = {
+    "copy": bool,
+    "read-only": lambda state: state.get("is_read_only"),
+    "switch": lambda state: state.get("phase", "copy") != "copy",
+    "after the switch": lambda state: state.get("is_source_gone"),
+}
+CAUSES = {
+    "other programs write to": "writers, before the switch",
+    "may be lost: repeat them": "writers, during the switch",
+    "--accept replicas": "replicas",
+}
+
+
+class Run:
+    """One seeded run. `states` has what each uuid may be: the number in its body, or None if it is deleted."""
+
+    def __init__(self, cluster, http, version, seed):
+        self.cluster, self.http, self.name, self.random = cluster, http, f"Article{seed}", Random(seed)
+        self.factor = (1, 3)[seed % 2]
+        self.way = ("refill", "new alias", "moved alias")[seed // 2 % 3] if version >= "1.32" else "refill"
+        self.writer = self.random.choice(["before", "before", "always", "always", "from the switch"])
+        self.restart = self.random.choice(["before", "before", *MOMENTS])
+        self.kill = self.random.choice(list(MOMENTS))
+        self.node = self.random.choice([1, 2])
+        self.url = cluster.urls[self.node if self.restart == "before" else 0]
+        self.states = {generate_uuid5(number): {number} for number in range(COUNT)}
+        self.number, self.acknowledged, self.is_over = COUNT, 0, threading.Event()
+
+    def call(self, method, path, body=None, node=0, **options):
+        return self.http.request(method, f"{self.cluster.urls[node]}/v1{path}", json=body, **options)
+
+    def create(self):
+        stored = f"{self.name}_v2" if self.way == "moved alias" else self.name
+        properties = [{"name": name, "dataType": ["text"]} for name in ("body", "words")]
+        definition = {"class": stored, "properties": properties, "replicationConfig": {"factor": self.factor}}
+        self.call("POST", "/schema", definition).raise_for_status()
+        if stored != self.name:
+            self.call("POST", "/aliases", {"alias": self.name, "class": stored}).raise_for_status()
+        objects = [self.item(uuid, number, words=str(number)) for uuid, (number,) in self.states.items()]
+        assert "error" not in self.call("POST", "/batch/objects?consistency_level=ALL", {"objects": objects}).text
+
+    def item(self, uuid, number, **more):
+        return {"class": self.name, "id": uuid, "properties": {"body": f"n{number}", **more}, "vector": [number, 1]}
+
+    def put(self, uuid, state, level="QUORUM", node=0, timeout=60):
+        """Write or blindly delete an object. Return True if that was acknowledged."""
+        self.states.setdefault(uuid, {None}).add(state)  # a write that fails may have happened
+        options = {"node": node, "params": {"consistency_level": level}, "timeout": timeout}
+        with suppress(httpx.TransportError):
+            if state is None:
+                response = self.call("DELETE", f"/objects/{self.name}/{uuid}", **options)
+            else:
+                response = self.call("POST", "/batch/objects", {"objects": [self.item(uuid, state)]}, **options)
+            if response.status_code == 204 or '"SUCCESS"' in response.text:
+                self.states[uuid] = {state}
+                self.acknowledged += 1
+                return True
+        return False
+
+    def write(self):
+        self.number += 1
+        kind = self.random.choice(["add", "overwrite", "delete"])
+        settled = [uuid for uuid, states in self.states.items() if len(states) == 1]  # a failed write may yet arrive
+        uuid = self.random.choice(settled) if settled and kind != "add" else generate_uuid5(self.number)
+        node = self.random.choice([0, 3 - self.node])
+        if not self.put(uuid, None if kind == "delete" else self.number, node=node, timeout=0.5):
+            time.sleep(0.2)
+
+    def keep_writing(self):
+        if self.writer == "always" or (self.writer == "from the switch" and self.wait_for("switch")):
+            while not self.is_over.wait(0.05):
+                self.write()
+
+    def wait_for(self, moment, has_ended=lambda: False):
+        while not self.is_over.wait(0.02) and not has_ended():
+            with suppress(httpx.TransportError, ValueError, LookupError):
+                found = self.call("GET", f"/objects?class={self.name}_migration", timeout=1).json()["objects"][0]
+                if MOMENTS[moment](json.loads(found["properties"]["state"])):
+                    return True
+        return False
+
+    def restart_node(self, writes=0):
+        self.cluster.kill(self.node)
+        for _ in range(writes):
+            self.write()
+        time.sleep(10 if writes else 1)  # until the other nodes no longer retry these writes
+        self.cluster.start(self.node)
+        self.cluster.wait_until_healthy()
+
+    def restart_at_moment(self):
+        if self.restart != "before" and self.wait_for(self.restart):
+            self.restart_node()
+        elif self.restart != "before":
+            self.restart = "not reached"
+
+    def start(self, *more):
+        file = self.cluster.folder / "wanted.json"
+        file.write_text(json.dumps({"class": self.name, "properties": [{"name": "words", "dataType": ["int"]}]}))
+        command = [sys.executable, "-m", "weaviate", "schema", "apply", file, "--url", self.url, "--yes", *more]
+        command += ["--no-alias"] * (self.way == "refill")
+        return subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True)
+
+    def apply_with_faults(self):
+        """Run the command, kill it, and run it again. Return its error."""
+        with ThreadPoolExecutor() as pool:
+            others = [pool.submit(self.keep_writing), pool.submit(self.restart_at_moment)]
+            try:
+                first = process = self.start()
+                if self.wait_for(self.kill, lambda: first.poll() is not None):
+                    time.sleep(self.random.uniform(0, 0.1))
+                    first.kill()
+                if first.wait() < 0:
+                    process = self.start()
+                else:
+                    self.kill = "not reached"
+                return error_of(process)
+            finally:
+                self.is_over.set()
+                for each in others:
+                    each.result()
+
+    def follow(self, error):
+        """Do what an error says, and return the error of the next run."""
+        may_be_lost = "may be lost: repeat them" in error
+        for uuid in self.wrong() if may_be_lost else re.findall(r"^([\da-f-]{36}):", error, re.MULTILINE):
+            assert self.put(uuid, next(iter(self.states[uuid])), "ALL")
+        return error_of(self.start(*["--accept", "writers"] * may_be_lost))
+
+    def wrong(self):
+        """Return the uuids that are not as acknowledged on one of the nodes."""
+        for uuid in self.states if self.factor > 1 else ():  # a write at QUORUM may have missed the restarted node
+            if self.call("GET", f"/objects/{self.name}/{uuid}?consistency_level=ALL").status_code == 500:
+                assert None in self.states[uuid], "only a delete can be in conflict"
+                self.put(uuid, None, "ALL")
+        wrong = set()
+        for url in self.cluster.urls:
+            with weaviate.Client(url) as client:
+                found = {item["id"]: item for item in client.data_object.iterate(self.name, include=["vector"])}
+            wrong |= {uuid for uuid in self.states.keys() | found.keys() if not self.is_right(uuid, found.get(uuid))}
+        return wrong
+
+    def is_right(self, uuid, item):
+        number = item and int(item["properties"]["body"][1:])
+        if item and (item["vector"] != [number, 1] or (number < COUNT and item["properties"]["words"] != number)):
+            return False
+        return number in self.states.get(uuid, {None})
+
+    def clear(self):
+        """Delete all classes, and return their number."""
+        names = [item["class"] for item in self.call("GET", "/schema").json()["classes"]]
+        for name in names:
+            self.call("DELETE", f"/schema/{name}")
+        return len(names)
+
+    def run(self):
+        """Print what happened, and return the outcome."""
+        self.create()
+        for _ in range(15):
+            self.write()
+        if self.restart == "before":
+            self.restart_node(writes=15)
+        errors = [self.apply_with_faults()]
+        is_locked = "old schema and takes writes" in errors[0] and not self.put(generate_uuid5("last"), self.number)
+        while errors[-1] and len(errors) < 5:
+            errors.append(self.follow(errors[-1]))
+        wrong, classes = () if errors[-1] else self.wrong(), self.clear()
+        cause = next((cause for text, cause in CAUSES.items() if text in errors[0]), "the server")
+        outcome = f"error ({cause})" if errors[0] else "success"
+        if wrong or errors[-1] or classes != 1 or is_locked:
+            outcome = f"WRONG: {len(wrong)} objects, {classes} classes, locked: {is_locked}, after {outcome}"
+        print(
+            f"{self.name}: factor {self.factor}, {self.way}; writer: {self.writer}; restart: {self.restart}", end="; "
+        )
+        print(f"kill: {self.kill}; {self.acknowledged} acknowledged -> {outcome}", flush=True)
+        for error in filter(None, errors):
+            print("    " + " ".join(error.splitlines()[-2:]), flush=True)
+        return outcome
+
+
+def error_of(process):
+    text = process.communicate()[1]
+    assert "Traceback" not in text, text
+    return text if process.returncode else ""
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("version", help="a server version such as 1.39")
+    parser.add_argument("first", type=int, help="the first seed")
+    parser.add_argument("last", type=int, help="the last seed")
+    parser.add_argument("--offset", type=int, default=0, help="is added to all ports")
+    options = parser.parse_args()
+    logging.getLogger("weaviate").setLevel(logging.ERROR)
+    with (
+        tempfile.TemporaryDirectory() as folder,
+        ThreeNodes(options.version, Path(folder), options.offset) as cluster,
+        httpx.Client(trust_env=False, timeout=120) as http,
+    ):
+        seeds = range(options.first, options.last + 1)
+        outcomes = Counter(Run(cluster, http, options.version, seed).run() for seed in seeds)
+    print(dict(outcomes))
+    sys.exit(any(outcome.startswith("WRONG") for outcome in outcomes))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,81 @@
+"""A cluster of three real servers on loopback, whose nodes can be killed and started again. Its ports are fixed."""
+
+import os
+import subprocess
+import time
+from contextlib import suppress
+from pathlib import Path
+
+import httpx
+
+from tests import servers
+
+NODES = range(3)
+
+
+class ThreeNodes:
+    """Runs while its `with` block does. Clusters with different `offset`s, in tens, can run at the same time."""
+
+    def __init__(self, version, folder, offset=0):
+        pattern = f"weaviate-v{servers.newest_release(version)}-*"
+        self.binary = next(path for path in Path(servers.DEFAULT_BINARY_PATH).glob(pattern) if os.access(path, os.X_OK))
+        self.folder, self.offset, self.processes = Path(folder), offset, {}
+        self.urls = [f"http://127.0.0.1:{8090 + offset + node}" for node in NODES]
+
+    def __enter__(self):
+        try:
+            for node in NODES:
+                self.start(node)
+                time.sleep(3)
+            self.wait_until_healthy()
+        except BaseException:
+            self.__exit__()
+            raise
+        return self
+
+    def __exit__(self, *_):
+        for node in self.processes:
+            self.kill(node)
+
+    def start(self, node):
+        gossip, raft = 7900 + self.offset, 8500 + self.offset
+        settings = {
+            "API_BASED_MODULES_DISABLED": "true",
+            "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "true",
+            "CLUSTER_ADVERTISE_ADDR": "127.0.0.1",
+            "CLUSTER_ADVERTISE_PORT": gossip + 2 * node,
+            "CLUSTER_DATA_BIND_PORT": gossip + 2 * node + 1,
+            "CLUSTER_GOSSIP_BIND_PORT": gossip + 2 * node,
+            "CLUSTER_HOSTNAME": f"weaviate-{node}",
+            "CLUSTER_IN_LOCALHOST": "true",
+            "CLUSTER_JOIN": f"localhost:{gossip}" if node else "",
+            "DISABLE_TELEMETRY": "true",
+            "GO_PROFILING_PORT": 6260 + self.offset + node,
+            "GRPC_PORT": 50251 + self.offset + node,
+            "LOG_LEVEL": "warning",
+            "PERSISTENCE_DATA_PATH": self.folder / str(node),
+            "RAFT_BOOTSTRAP_EXPECT": 3,
+            "RAFT_INTERNAL_RPC_PORT": raft + 2 * node + 1,
+            "RAFT_JOIN": ",".join(f"weaviate-{each}:{raft + 2 * each}" for each in NODES),
+            "RAFT_PORT": raft + 2 * node,
+        }
+        command = [self.binary, "--scheme", "http", "--host", "127.0.0.1", "--port", self.urls[node].split(":")[-1]]
+        with (self.folder / f"{node}.log").open("ab") as log:
+            env = {name: str(value) for name, value in settings.items()}
+            self.processes[node] = subprocess.Popen(command, env=env, stdout=log, stderr=log)
+
+    def kill(self, node):
+        self.processes[node].kill()
+        self.processes[node].wait()
+
+    def wait_until_healthy(self):
+        with httpx.Client(trust_env=False) as http:
+            for _ in range(360):
+                with suppress(httpx.HTTPError):
+                    for url in self.urls:
+                        http.get(f"{url}/v1/.well-known/ready").raise_for_status()
+                    views = [http.get(f"{url}/v1/nodes").raise_for_status().json()["nodes"] for url in self.urls]
+                    if [node["status"] for view in views for node in view] == ["HEALTHY"] * 9:
+                        return
+                time.sleep(0.5)
+        raise TimeoutError(f"the cluster is not healthy: see the logs in {self.folder}")

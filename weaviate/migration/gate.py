@@ -1,0 +1,228 @@
+"""The gate: every delete of a migration is in this file, behind the checks that allow it.
+
+A check that fails raises `MigrationError`, and nothing is deleted.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate.class_parts import reference_targets
+from weaviate.connect import operations
+from weaviate.connect.operations import expect
+from weaviate.exceptions import MigrationError
+from weaviate.migration import evidence, schema_calls, shard_states
+from weaviate.migration.checkpoints import (
+    checkpoint_class,
+    has_checkpoint_class,
+    has_shards,
+    is_source_in_use,
+    read_checkpoint,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from weaviate.connect.flow import Flow
+    from weaviate.migration.checkpoints import CheckpointKeeper
+    from weaviate.migration.class_mirror import ClassMirror
+    from weaviate.migration.object_access import ObjectAccess
+    from weaviate.migration.replicas import Replicas
+    from weaviate.migration.schema_calls import Catalog
+    from weaviate.types import JsonObject
+
+
+class Gate:
+    """Decides what the migration of one class may delete. `accept` has the harms that the user accepts."""
+
+    def __init__(self, keeper: CheckpointKeeper, version: tuple[int, ...], accept: frozenset[str]) -> None:
+        self._keeper = keeper
+        self._order = keeper.state.order
+        self._version = version
+        self._accept = accept
+        self._is_open = False
+
+    # Before the switch.
+
+    def check_classes(self) -> Flow[JsonObject]:
+        """Check that the source is what the plan saw, and the copy ours and as planned. Return the copy."""
+        order, catalog = self._order, (yield from self._catalog())
+        if not (yield from is_source_in_use(self._keeper.state, catalog)):
+            raise MigrationError(f"{order.source} was replaced while it was copied: apply the schema again")
+        copy = self.own_copy(catalog)
+        if changed := evidence.changed_since_plan(order, catalog.classes[order.source]):
+            raise MigrationError(f"{order.source} was changed after the plan ({changed}): apply the schema again")
+        if unplanned := evidence.unplanned_settings(order, copy):
+            raise MigrationError(
+                f"{order.copy} has settings that the plan does not name ({unplanned}): put them into the wanted schema"
+            )
+        for name, definition in catalog.classes.items():
+            if order.source != order.successor and any(
+                order.source in each for each in reference_targets(definition).values()
+            ):
+                raise MigrationError(f"{name} refers to {order.source} now: apply the schema again for a new plan")
+        return copy
+
+    def check_writers(self, mirror: ClassMirror) -> Flow[None]:
+        """Check that the run saw no writes that a refill would lose or undo."""
+        if self._order.refills and "writers" not in self._accept and (yield from mirror.writes.can_be_lost()):
+            raise MigrationError(
+                f"other programs write to {self._order.name} ({mirror.writes}). It has to be deleted and filled again, "
+                "which can lose writes and undo deletes. Pause them and apply the schema again, or --accept writers"
+            )
+
+    def prove(self, mirror: ClassMirror, replicas: Replicas) -> Flow[bool]:
+        """Open the gate if the read-only source and its copy are equal on all replicas. False asks for another try."""
+        self._is_open = False
+        copy = yield from self.check_classes()
+        was_read_only = yield from mirror.is_source_read_only()
+        if was_read_only:
+            yield from replicas.check(self._order.source_definition)
+        yield from replicas.repair(copy)
+        changes = yield from mirror.catch_up("compare")
+        yield from self.check_writers(mirror)
+        if not self._order.refills:
+            yield from shard_states.wait_until_ready(copy, self._keeper.state.compressed)
+        self._is_open = was_read_only and not changes
+        return (yield from self.is_still_open(mirror))
+
+    def is_still_open(self, mirror: ClassMirror) -> Flow[bool]:
+        """Repeat the quick checks. A node that restarts forgets that a shard is read-only."""
+        yield from self.check_classes()
+        self._is_open = self._is_open and (yield from mirror.is_source_read_only())
+        return self._is_open
+
+    def free_name(self) -> Flow[None]:
+        """Delete the source, or the alias that leads to it."""
+        order = self._order
+        if not self._is_open:
+            raise MigrationError(f"{order.source} is not proved to be in {order.copy}: apply the schema again")
+        yield from _delete_class(order.name) if order.name == order.source else _delete_alias(order.name)
+
+    def delete_objects(self, copy: ObjectAccess, uuids: Iterable[str]) -> Flow[None]:
+        """Delete objects from the copy that were deleted from the source."""
+        yield from self.check_classes()
+        for uuid in uuids:
+            response = yield operations.objects_class_delete.build(
+                self._order.copy, uuid, consistency_level=copy.level, tenant=copy.tenant
+            )
+            expect(response, f"Delete object {uuid} of class {copy.name}", 204, 404)
+
+    def delete_tenants(self, tenants: list[str]) -> Flow[None]:
+        """Delete tenants from the copy that were deleted from the source."""
+        name = (yield from self.check_classes())["class"]
+        expect((yield operations.tenants_delete.build(name, body=tenants)), f"Remove tenants of class {name}", 200)
+
+    def discard_copy(self) -> Flow[None]:
+        """Delete the copy while the source is still in use. A class without our mark stays."""
+        order, catalog = self._order, (yield from self._catalog())
+        if not (yield from is_source_in_use(self._keeper.state, catalog)):
+            raise MigrationError(f"another run has switched {order.name} meanwhile: apply the schema again")
+        if order.is_copy(catalog.classes.get(order.copy)):
+            yield from _delete_class(order.copy)
+
+    # After the switch.
+
+    def delete_stray(self, stray: JsonObject, rescued: dict[str, JsonObject]) -> Flow[None]:
+        """Delete a class that took the free name. `rescued` are its objects that were verified in the copy."""
+        self.own_copy((yield from self._catalog()))
+        if (yield from evidence.read_all(stray)) == rescued:
+            yield from _delete_class(self._order.name)
+
+    def delete_old_class(self) -> Flow[bool]:
+        """Delete the class that an alias led to. Return False, and keep it, if it may have been written since."""
+        order, state, catalog = self._order, self._keeper.state, (yield from self._catalog())
+        old, new = catalog.classes[order.source], catalog.classes.get(order.successor)
+        if (
+            new is None
+            or catalog.resolve(order.name) != order.successor
+            or not (yield from has_shards(old, state.shards))
+        ):
+            return False
+        if not (yield from shard_states.is_read_only(old)) and not (yield from evidence.is_in(old, new, order)):
+            return False
+        yield from _delete_class(order.source)
+        return True
+
+    def check_no_doubt(self) -> None:
+        """Check that no writes showed while the class was missing or incomplete."""
+        if self._keeper.state.doubt and "writers" not in self._accept:
+            order = self._order
+            kept = f" {order.copy} is kept until then, with the objects from before." if order.refills else ""
+            raise MigrationError(
+                f"{order.name} has the new schema and takes writes, but {self._keeper.state.doubt}. Writes and deletes "
+                f"of that time may be lost: repeat them, then apply the schema again with --accept writers.{kept}"
+            )
+
+    def delete_refilled_copy(self) -> Flow[None]:
+        """Delete the copy after a refill, whose comparison with it is in the checkpoint."""
+        order, state, catalog = self._order, self._keeper.state, (yield from self._catalog())
+        if not order.is_copy(catalog.classes.get(order.copy)):
+            return
+        self.check_no_doubt()
+        found = catalog.classes.get(order.name)
+        if found is None or state.refilled_shards is None or not (yield from has_shards(found, state.refilled_shards)):
+            raise MigrationError(
+                f"{order.name} is not the class that was filled from {order.copy}. Delete {order.copy} if you don't "
+                "need its objects, then apply the schema again"
+            )
+        yield from _delete_class(order.copy)
+
+    # What holds no data of the user.
+
+    def delete_spare_alias(self) -> Flow[None]:
+        """Delete the alias of rehearsals."""
+        order, catalog = self._order, (yield from self._catalog())
+        if catalog.aliases.get(order.spare_alias) in {order.name, order.copy}:
+            yield from _delete_alias(order.spare_alias)
+
+    def delete_checkpoint(self) -> Flow[None]:
+        """End the migration."""
+        yield from self._keeper.check()
+        yield from _delete_class(checkpoint_class(self._keeper.name))
+
+    def delete_late_copy(self) -> Flow[None]:
+        """Delete the copy that this run created again after another run had finished the migration."""
+        catalog = yield from schema_calls.read_catalog(self._version)
+        if not has_checkpoint_class(self._keeper.name, catalog) and (
+            yield from evidence.is_late_copy(self._order, catalog)
+        ):
+            yield from _delete_class(self._order.copy)
+
+    def own_copy(self, catalog: Catalog) -> JsonObject:
+        """Return the definition of the copy, which must have our mark."""
+        name = self._order.copy
+        if not self._order.is_copy(catalog.classes.get(name)):
+            raise MigrationError(f"the copy {name} was deleted or replaced by another class: apply the schema again")
+        return catalog.classes[name]
+
+    def _catalog(self) -> Flow[Catalog]:
+        yield from self._keeper.check()
+        return (yield from schema_calls.read_catalog(self._version))
+
+
+def delete_empty_checkpoint(name: str, catalog: Catalog) -> Flow[None]:
+    """Delete the class for the state of a run that ended before it stored any."""
+    if has_checkpoint_class(name, catalog) and not (yield from read_checkpoint(name, catalog)):
+        yield from _delete_class(checkpoint_class(name))
+
+
+def delete_if_half_created(name: str, catalog: Catalog) -> Flow[bool]:
+    """Delete a class that can't hold objects, and return True if there was one."""
+    if is_half_created := (yield from schema_calls.is_half_created(name, catalog)):
+        yield from _delete_class(name)
+    return is_half_created
+
+
+def delete_index(name: str, property_name: str, index: schema_calls.IndexName) -> Flow[bool]:
+    """Delete the index of a property that the plan turns off, whose values stay. Return False if that is refused."""
+    response = yield operations.schema_objects_properties_delete.build(name, property_name, index)
+    return expect(response, f"Delete an index of {name}.{property_name}", 200, 422).status_code == 200
+
+
+def _delete_class(name: str) -> Flow[None]:
+    expect((yield operations.schema_objects_delete.build(name)), f"Delete class {name}", 200)
+
+
+def _delete_alias(alias: str) -> Flow[None]:
+    expect((yield operations.aliases_delete.build(alias)), f"Delete alias {alias}", 204, 404)

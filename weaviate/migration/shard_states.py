@@ -1,0 +1,125 @@
+"""The state of a class's shards on all nodes: read-only, indexed, compressed."""
+
+from __future__ import annotations
+
+import math
+from typing import TYPE_CHECKING, NamedTuple
+
+from weaviate.class_parts import has_tenants, section, vectors_by_name
+from weaviate.connect import operations
+from weaviate.connect.flow import Pause
+from weaviate.connect.operations import decode_object
+from weaviate.exceptions import MigrationError
+from weaviate.migration import schema_calls
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Sequence
+
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+_FIRST_PAUSE, _LONGEST_PAUSE = 0.02, 1.0
+
+_PATIENCE_SECONDS = 1_800
+"""The longest time without visible progress. A shard shows none while it trains its compression."""
+
+_START_SECONDS = 60
+"""The time in which a compression has to begin."""
+
+
+class Replica(NamedTuple):
+    """A shard on one node."""
+
+    shard: str
+    status: str
+    is_compressed: bool = False
+    queue: int = 0
+
+
+def read_replicas(name: str) -> Flow[list[Replica] | None]:
+    """Return the shards of a class on all healthy nodes, or None if the caller's role may not read them."""
+    response = yield operations.nodes_get_class.build(name, output="verbose")
+    if response.status_code == 403:
+        return None
+    nodes: list[JsonObject] = decode_object(response, f"Get the nodes of class {name}").get("nodes") or []
+    shards: list[JsonObject] = [
+        item for node in nodes if node.get("status") == "HEALTHY" for item in node.get("shards") or ()
+    ]
+    return [
+        Replica(
+            item["name"], item["vectorIndexingStatus"], bool(item.get("compressed")), item.get("vectorQueueLength") or 0
+        )
+        for item in shards
+    ]
+
+
+def is_read_only(definition: JsonObject) -> Flow[bool]:
+    """Return True if no replica of a class takes writes. An inactive tenant would, once it is active."""
+    if set((yield from schema_calls.read_tenants(definition)).values()) - {"HOT"}:
+        return False
+    shards = yield from schema_calls.read_shards(definition["class"])
+    replicas = yield from read_replicas(definition["class"])
+    return {*shards.values(), *(each.status for each in replicas or ())} <= {"READONLY"}
+
+
+def compressions(definition: JsonObject) -> set[tuple[str, str]]:
+    """Return each vector with each compression that is turned on for it, such as ("default", "pq")."""
+    indexes = {name: section(vector, "vectorIndexConfig") for name, vector in vectors_by_name(definition).items()}
+    return {
+        (name, kind)
+        for name, index in indexes.items()
+        for part in (index, section(index, "hnsw"), section(index, "flat"))
+        for kind in ("bq", "pq", "rq", "sq")
+        if section(part, kind).get("enabled")
+    }
+
+
+def read_compressed(source: JsonObject, planned: JsonObject) -> Flow[list[str]]:
+    """Return the tenants, or "" for a class without, whose trained compression the successor has to get too."""
+    kinds = {kind for _, kind in compressions(source)} & {kind for _, kind in compressions(planned)}
+    if kinds.isdisjoint({"pq", "sq"}):  # the others need no training, and are there from the first object on
+        return []
+    replicas = yield from read_replicas(source["class"])
+    if replicas is None:
+        return [tenant or "" for tenant in (yield from schema_calls.active_tenants(source))]
+    return sorted({_part(source, each) for each in replicas} - _uncompressed(source, replicas))
+
+
+def wait_until_ready(definition: JsonObject, compressed: Collection[str] = ()) -> Flow[None]:
+    """Wait until a class takes writes, its vectors are indexed, and the parts in `compressed` are compressed."""
+    name, is_started = definition["class"], False
+    least, waited, pause = math.inf, 0.0, _FIRST_PAUSE
+    while True:
+        replicas = yield from read_replicas(name)
+        if replicas is None:
+            shards = yield from schema_calls.read_shards(name)
+            replicas = [Replica(shard, status, is_compressed=is_started) for shard, status in shards.items()]
+        busy = [each for each in replicas if each.status in {"INDEXING", "LOADING", "READONLY"} or each.queue]
+        if not busy and _uncompressed(definition, replicas).isdisjoint(compressed):
+            return
+        if not busy and not is_started:  # without ASYNC_INDEXING, only an update of a filled class starts the training
+            yield from schema_calls.update_class((yield from schema_calls.read_class(name)))
+            is_started, least = True, math.inf
+        elif (left := sum(1 + each.queue for each in busy)) < least:
+            least, waited = left, 0.0
+        elif waited > (_PATIENCE_SECONDS if busy else _START_SECONDS):
+            raise MigrationError(_why_not_ready(name, busy))
+        yield Pause(pause)
+        waited, pause = waited + pause, min(2 * pause, _LONGEST_PAUSE)
+
+
+def _why_not_ready(name: str, busy: Sequence[Replica]) -> str:
+    if busy:
+        return f"the shard {busy[0].shard} of {name} stays {busy[0].status}: see the server's log for the cause"
+    return (
+        f"the server does not compress the vectors of {name}, which may be too few to train on: lower trainingLimit "
+        "or turn the compression off in the wanted schema"
+    )
+
+
+def _uncompressed(definition: JsonObject, replicas: Sequence[Replica]) -> set[str]:
+    return {_part(definition, each) for each in replicas if not each.is_compressed}
+
+
+def _part(definition: JsonObject, replica: Replica) -> str:
+    return replica.shard if has_tenants(definition) else ""
