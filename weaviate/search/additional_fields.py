@@ -7,11 +7,10 @@ from typing import TYPE_CHECKING, Any, cast
 
 import orjson
 
-from weaviate.connect.floats import read_floats
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError
 from weaviate.search.fields import select, select_from
 from weaviate.search.generative import generate_reader
-from weaviate.search.replies import certainty_of, inner_list, number_text, vector_value
+from weaviate.search.replies import certainty_of, inner_list, number_text, packed_vector
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -42,10 +41,6 @@ class AdditionalFields:
         ]
         never_null = _STORED if is_reference else _STORED | _SCORES
         self.is_never_null = not never_null.isdisjoint(field.name for field in self._fields)
-
-    def named(self, name: str) -> Field | None:
-        """Return the first field of that name."""
-        return next((field for field in self._fields if field.name == name), None)
 
     def only(self, name: str) -> Field | None:
         """Return the field of that name, for fields of which a message has one."""
@@ -99,7 +94,7 @@ def _reader(field: Field, type_name: str) -> Callable[[AnyDict], Any]:
 
 def _vectors_reader(fields: Sequence[Field], type_name: str) -> Callable[[AnyDict], Any]:
     def read(metadata: AnyDict) -> JsonObject:
-        vectors = {vector["name"]: vector_value(vector) for vector in inner_list(metadata, "vectors")}
+        vectors = {vector["name"]: packed_vector(vector) for vector in inner_list(metadata, "vectors")}
         return select_from(vectors, fields, type_name)
 
     return read
@@ -151,5 +146,5 @@ _READERS: dict[str, Callable[[AnyDict], Any]] = {
     "lastUpdateTimeUnix": _when_present("lastUpdateTimeUnix", str),
     "queryProfile": _query_profile,
     "score": _when_present("score", number_text),
-    "vector": lambda metadata: metadata.get("vector") or read_floats(metadata.get("vectorBytes", b"")),
+    "vector": lambda metadata: metadata.get("vectorBytes", b""),
 }

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
     from weaviate.search.fields import Field
-    from weaviate.types import JsonObject
+    from weaviate.types import AnyDict, JsonObject
 
 _COMMON = frozenset({"__typename", "count", "type"})
 _KINDS = {
@@ -86,7 +86,15 @@ class AggregateTranslation:
 
     def answer(self) -> Flow[list[JsonObject]]:
         """Return the metrics as GraphQL does: one result, or one for each group."""
-        reply = yield from call("Aggregate", self._message)
+        return self.answer_to(self._message)
+
+    def only_message(self) -> JsonObject:
+        """Return the message that `answer` sends."""
+        return {**self._message}
+
+    def answer_to(self, message: AnyDict) -> Flow[list[JsonObject]]:
+        """Send `only_message` with other values, and return what `answer` does."""
+        reply = yield from call("Aggregate", message)
         if reply.get("singleResult") is not None:
             return [self._read(reply["singleResult"])]
         return [self._read(group) for group in inner_list(inner(reply, "groupedResults"), "groups")]

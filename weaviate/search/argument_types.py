@@ -5,6 +5,7 @@ Messages would cut a number to size, or take one type for another. Unknown keys 
 
 from __future__ import annotations
 
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
 from weaviate.exceptions import QueryTypeError
@@ -30,9 +31,14 @@ _CHECKED_BY_FILTERS = frozenset({"IntOrList", "TextOrList", "DateOrList"})
 
 def check_query(root: str, query: Field) -> None:
     """Raise `QueryTypeError` for wrong arguments of a class below `Get` or `Aggregate`, or of its fields."""
-    tables = default_checker().tables
-    _check_keys(query.arguments, tables.GET_ARGUMENTS if root == "Get" else tables.AGGREGATE_ARGUMENTS, "")
+    check_arguments(root, query.arguments)
     _check_fields(query)
+
+
+def check_arguments(root: str, arguments: Mapping[str, Any]) -> None:
+    """Raise `QueryTypeError` for wrong arguments of a class below `Get` or `Aggregate`."""
+    tables = default_checker().tables
+    _check_keys(arguments, tables.GET_ARGUMENTS if root == "Get" else tables.AGGREGATE_ARGUMENTS, "")
 
 
 def _check_fields(parent: Field) -> None:
@@ -80,9 +86,14 @@ def _check_object(value: Any, type_: str, path: str) -> None:
         raise _wrong(path, "an object", value)
     types = dict.fromkeys(value, type_[1:-1]) if type_[0] == "{" else default_checker().tables.INPUTS[type_]
     _check_keys(value, types, f"{path}.")
-    for key, inner in types.items():
-        if inner[-1] == "!" and value.get(key) is None:
+    for key in _required_keys(type_):
+        if value.get(key) is None:
             raise QueryTypeError(f"{path} needs the key {key!r}")
+
+
+@cache
+def _required_keys(type_: str) -> tuple[str, ...]:
+    return tuple(key for key, inner in default_checker().tables.INPUTS.get(type_, {}).items() if inner[-1] == "!")
 
 
 def _wrong(path: str, expected: str, value: Any) -> QueryTypeError:

@@ -221,7 +221,7 @@ class _Reader:
         return Field(
             node.name.value,
             (node.alias or node.name).value,
-            _entries(node.arguments, self._variables) if node.arguments else {},
+            entries(node.arguments, self._variables) if node.arguments else {},
             None if node.selection_set is None else self.selection(node.selection_set),
         )
 
@@ -250,18 +250,19 @@ class _Reader:
         return Selection((), {name: selection.of(name)})
 
     def _includes(self, directive: DirectiveNode) -> bool:
-        name, arguments = directive.name.value, _entries(directive.arguments or (), self._variables)
+        name, arguments = directive.name.value, entries(directive.arguments or (), self._variables)
         if name not in {"include", "skip"} or len(arguments) != 1 or type(arguments.get("if")) is not bool:
             raise QueryValueError(f"the directive @{name} is invalid: use @include or @skip, with (if: true) or false")
         return arguments["if"] is not (name == "skip")
 
 
-def _entries(nodes: Sequence[ArgumentNode | ObjectFieldNode], variables: Mapping[str, Any]) -> JsonObject:
-    entries = {item.name.value: _literal(item.value, variables) for item in nodes}
-    if len(entries) < len(nodes):
+def entries(nodes: Sequence[ArgumentNode | ObjectFieldNode], variables: Mapping[str, Any]) -> JsonObject:
+    """Return the values of arguments, or of the fields of an input object, in plain Python."""
+    values = {item.name.value: _literal(item.value, variables) for item in nodes}
+    if len(values) < len(nodes):
         ((name, _),) = Counter(item.name.value for item in nodes).most_common(1)
         raise QueryValueError(f"{name} is given twice: remove one")
-    return entries
+    return values
 
 
 def _literal(node: ValueNode, variables: Mapping[str, Any]) -> Any:
@@ -280,7 +281,7 @@ def _literal(node: ValueNode, variables: Mapping[str, Any]) -> Any:
         case ListValueNode():
             return [_literal(item, variables) for item in node.values]
         case ObjectValueNode():
-            return _entries(node.fields, variables)
+            return entries(node.fields, variables)
         case VariableNode():
             return _variable(node.name.value, variables)
         case _:

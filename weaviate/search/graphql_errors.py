@@ -66,6 +66,8 @@ def fields_without_values(
     """
     for field in selection.every_field():
         if field.selection is None:
+            if objects and objects[0].get(field.key) is not None:
+                continue
             if field.name != "__typename" and all(item.get(field.key) is None for item in objects):
                 yield is_nested or field.name[0].isupper()
             continue

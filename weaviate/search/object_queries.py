@@ -7,6 +7,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, Any, Unpack, cast
 
 from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
+from weaviate.connect.protobuf import Constant
 from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import GraphQLRequiredError, QueryValueError
 from weaviate.search.fields import Content
@@ -163,6 +164,20 @@ class GetTranslation:
         whole._options, whole._inputs = {**self._options, "generative": task["generative"]}, task["properties"]
         return (yield from whole._answer_within_threshold())
 
+    def only_message(self) -> JsonObject | None:
+        """Return the message that `answer` sends for a query without `traits`, None for groups and profiles."""
+        properties, metadata = self._selected.request(0)
+        if "groupBy" in self._options or "queryProfile" in metadata:
+            return None
+        message = {**self._scope, **self._search, **self._options, "offset": self._offset, "sortBy": self._sort}
+        selected = {"properties": Constant(properties), "metadata": Constant(metadata)}
+        return _with_limit(message | selected, self._limits[0])
+
+    def answer_to(self, message: AnyDict) -> Flow[list[JsonObject]]:
+        """Send `only_message` with other values, and return what `answer` does."""
+        reply = yield from search(message)
+        return self._selected.read([*zip(reply["results"])])
+
     def _calls(self) -> ModuleCalls:
         return ModuleCalls(self._scope, self._selected.request(0)[0])
 
@@ -217,9 +232,8 @@ class GetTranslation:
         untried = [*limits]
         while untried:
             limit = untried.pop(0)
-            sent = {key: value for key, value in {**message, "limit": limit}.items() if value or key == "properties"}
             try:
-                reply = yield from self._reply(sent)
+                reply = yield from self._reply(_with_limit(message, limit))
             except RefusedCall as refused:
                 total = ServerApis.lower_limit(limit + offset, refused) if self._asks_for_all else None
                 if total is None or total <= offset:
@@ -369,6 +383,11 @@ class GetTranslation:
                 raise QueryValueError("groupBy.objectsPerGroup must be at least 1 to generate or rerank")
             groups = yield from self._run_modules(list(zip(uuids, groups, strict=True)))
         return self._selected.read([[group] for group in groups])
+
+
+def _with_limit(message: AnyDict, limit: int) -> JsonObject:
+    """Return a message with a limit, and without its empty fields."""
+    return {key: value for key, value in {**message, "limit": limit}.items() if value or key == "properties"}
 
 
 def _properties_of(message: Any) -> Iterator[str]:

@@ -28,10 +28,14 @@ from weaviate.exceptions import (
     WeaviateTimeoutError,
 )
 from weaviate.gql.execute import QueryText, post_graphql
+from weaviate.search.answer_vectors import KeyPath, convert_vectors, vector_paths
+from weaviate.search.fields import selected_fields
 from weaviate.search.introspection import answer_introspection, is_introspection
 from weaviate.search.known_names import KnownNames
+from weaviate.search.plans import PlannedQuery, planned
 from weaviate.search.thresholds import answer_whole, may_take_several_requests
 from weaviate.search.translation import Translation, answer_document
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -88,6 +92,7 @@ class QueryApi:
     def __init__(self, connection: BaseConnection, *, is_local: bool = False) -> None:
         self._apis = connection.apis
         self._is_local = is_local
+        self._arrays = connection.returns_arrays
         self._names = known_names(connection.apis)
 
     def execute(self, query: QueryLike, operation_name: str | None = None) -> Flow[JsonObject]:
@@ -100,9 +105,9 @@ class QueryApi:
         failure: Outcome | None = None
         if translation is not None:
             try:
-                if translation.is_paid:
+                if isinstance(translation, Translation) and translation.is_paid:
                     return (yield from spending.watch(self._answer_paid(translation)))
-                return (yield from translation.answer(self._names))
+                return (yield from translation.answer(self._names, arrays=self._arrays))
             except MessagesUnavailableError as error:
                 if spending.has_paid or translation.needs_messages:
                     raise _unavailable(error.response, "a search message failed") from None
@@ -119,7 +124,7 @@ class QueryApi:
             # A free message finds out, because a paid one that gets lost can't be sent by GraphQL.
             with suppress(RefusedCall):
                 yield from call("Search", translation.probe())
-        return (yield from translation.answer(self._names))
+        return (yield from translation.answer(self._names, arrays=self._arrays))
 
     def _answer_by_graphql(
         self, query: QueryLike, operation_name: str | None, text: str, failure: Outcome | None
@@ -140,6 +145,8 @@ class QueryApi:
         else:
             if failure is not None:
                 self._apis.saw_fallback_work(failure)
+            if self._arrays and "vector" in text and is_object(answer.get("data")):
+                convert_vectors(answer["data"], _selected_vectors(query, operation_name), arrays=True)
             return answer
         if isinstance(failure, WeaviateTimeoutError):
             raise failure
@@ -155,21 +162,29 @@ class QueryApi:
         raise _GraphQLOffError(reason, response)
 
     def _answer(self, query: QueryLike, operation_name: str | None, reason: str) -> Flow[JsonObject]:
-        return answer_by_messages(query, self._names, operation_name=operation_name, reason=reason)
+        return answer_by_messages(query, self._names, operation_name=operation_name, reason=reason, arrays=self._arrays)
 
     def _preferred_translation(
         self, query: QueryLike, operation_name: str | None, text: str | None
-    ) -> Translation | None:
+    ) -> Translation | PlannedQuery | None:
         """Translate a query if messages are the first choice for it. With `text`, only if GraphQL can't answer it."""
         apis = self._apis
         if text is not None and not (apis.allows_messages and any(word in text for word in ("boost", "mmr", "hybrid"))):
             return None
         try:
-            translation = Translation(query.ast(), operation_name=operation_name)
+            document = query.ast()
+            translation = planned(document, operation_name) or Translation(document, operation_name=operation_name)
         except (GraphQLError, RecursionError, WeaviateQueryError):
             return None  # GraphQL may have an answer
         is_first_choice = text is None and (not apis.has_graphql or translation.is_best_by_messages)
         return translation if is_first_choice or translation.needs_messages else None
+
+
+def _selected_vectors(query: QueryLike, operation_name: str | None) -> list[KeyPath]:
+    try:
+        return [*vector_paths(selected_fields(query.ast(), {}, operation_name).every_field())]
+    except (GraphQLError, RecursionError, WeaviateQueryError):
+        return []  # only the server can read this query
 
 
 def graphql_refusal(response: Response) -> str | None:
@@ -193,6 +208,7 @@ def answer_by_messages(
     operation_name: str | None = None,
     *,
     reason: str = f"the GraphQL API is off, and {_NO_MESSAGES}",
+    arrays: bool = False,
 ) -> Flow[JsonObject]:
     """Answer a query without the GraphQL API: `{"data": ..., "errors": [...]}`.
 
@@ -201,9 +217,11 @@ def answer_by_messages(
     """
     try:
         document = query.ast()
+        if (known := None if variables else planned(document, operation_name)) is not None:
+            return (yield from known.answer(names, arrays=arrays))
         if is_introspection(document):
             return (yield from answer_introspection(document, variables, operation_name))
-        return (yield from answer_document(document, variables, operation_name, names=names))
+        return (yield from answer_document(document, variables, operation_name, names=names, arrays=arrays))
     except GraphQLError as error:
         return {"errors": [{"path": None, **error.formatted}]}
     except RecursionError:

@@ -11,7 +11,7 @@ from decimal import Decimal
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
 
-from weaviate.connect.floats import json_number, read_all_floats, read_floats
+from weaviate.connect.floats import json_number
 from weaviate.connect.message_api import call
 from weaviate.connect.protobuf import field_key, message_reader, read_varint, skip
 
@@ -195,12 +195,6 @@ def packed_vector(vector: JsonObject) -> bytes | list[bytes]:
         return data
     size = 4 * int.from_bytes(data[:2], "little")
     return [data[start : start + size] for start in range(2, len(data), size or 1)]
-
-
-def vector_value(vector: JsonObject) -> list[Any]:
-    """Return a named vector as a list of numbers, and a multi-vector as a list of such lists."""
-    packed = packed_vector(vector)
-    return read_floats(packed) if isinstance(packed, bytes) else list(read_all_floats(packed))
 
 
 def certainty_of(distance: float) -> float:

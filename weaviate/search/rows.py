@@ -6,7 +6,6 @@ from dataclasses import replace
 from itertools import zip_longest
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate.connect.floats import read_all_floats
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError, QueryValueError
 from weaviate.search.additional_fields import AdditionalFields
 from weaviate.search.fields import Selection, select, select_from
@@ -91,12 +90,7 @@ class ClassSelection:
         return properties, metadata
 
     def read(self, rows: Sequence[Row]) -> list[JsonObject]:
-        """Return the objects as GraphQL does."""
-        if self.additional is not None and self.additional.named("vector"):
-            found = [row[0] for row in rows if row[0].metadata.get("vectorBytes")]
-            vectors = read_all_floats([item.metadata["vectorBytes"] for item in found])
-            for item, vector in zip(found, vectors, strict=True):
-                item.add_metadata(vector=vector)
+        """Return the objects as GraphQL does, but with packed vectors. See `convert_vectors`."""
         empty = self._empty
         objects = [empty | row[0].values for row in rows]
         if self._has_aliases or sum(map(len, objects)) > len(empty) * len(rows):  # modules and boosts add some

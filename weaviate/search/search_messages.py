@@ -166,7 +166,7 @@ def _weights(weights: Content, names: list[str]) -> list[messages.WeightsForTarg
     return [{"target": name, "weight": left[name].pop(0)} for name in names]
 
 
-_SEARCHES: dict[str, tuple[str, Callable[[Content], object]]] = {
+SEARCHES: dict[str, tuple[str, Callable[[Content], object]]] = {
     "bm25": ("bm25Search", _bm25),
     "hybrid": ("hybridSearch", _hybrid),
     "nearAudio": ("nearAudio", _near_media("audio")),
@@ -183,7 +183,7 @@ _SEARCHES: dict[str, tuple[str, Callable[[Content], object]]] = {
 
 def take_searches(arguments: Content) -> JsonObject:
     """Return the searches among the arguments of a query as fields of a message: `{"nearVector": {...}}`."""
-    return {_SEARCHES[name][0]: arguments.translate(name, _SEARCHES[name][1]) for name in arguments.among(_SEARCHES)}
+    return {SEARCHES[name][0]: arguments.translate(name, SEARCHES[name][1]) for name in arguments.among(SEARCHES)}
 
 
 def boost_message(boost: Content) -> messages.Boost:

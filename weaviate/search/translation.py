@@ -15,6 +15,7 @@ from weaviate.exceptions import (
 )
 from weaviate.gql.ranking import MESSAGE_ARGUMENTS
 from weaviate.search.aggregate_queries import AggregateTranslation
+from weaviate.search.answer_vectors import convert_vectors, vector_paths
 from weaviate.search.argument_types import check_query
 from weaviate.search.beacons import by_vector_of, foreign_object
 from weaviate.search.fields import selected_fields
@@ -22,7 +23,7 @@ from weaviate.search.graphql_errors import error_of, fields_without_values
 from weaviate.search.object_queries import GetTranslation
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from graphql.language import DocumentNode
 
@@ -57,6 +58,7 @@ def answer_document(
     operation_name: str | None = None,
     *,
     names: KnownNames | None = None,
+    arrays: bool = False,
 ) -> Flow[JsonObject]:
     """Translate a document, send its messages, and return `{"data": ..., "errors": [...]}` as GraphQL has it.
 
@@ -67,7 +69,7 @@ def answer_document(
     except (QueryTypeError, QueryValueError) as error:
         unknown = yield from _unknown_names(document, names, is_refused=True)
         return {"errors": unknown or [{"locations": [], "message": str(error), "path": None}]}
-    return (yield from translation.answer(names))
+    return (yield from translation.answer(names, arrays=arrays))
 
 
 def _unknown_names(
@@ -88,6 +90,20 @@ def _unknown_names(
     except ValueError:
         pass  # the classes have no GraphQL schema
     return []
+
+
+def check_names(
+    document: DocumentNode, roots: Sequence[Field], names: KnownNames | None, data: JsonObject
+) -> Flow[list[JsonObject]]:
+    """Return the errors for unknown names, unless the values in `data` show that all exist."""
+    doubts: set[bool] = set()
+    for root in roots:
+        for field in root.fields:
+            if field.selection is not None:
+                found = fields_without_values(field.selection, data[root.key][field.key] if data else [])
+                doubts.update(is_nested and root.name == "Get" for is_nested in found)
+                doubts.update(() if field.name[0].isupper() else (True,))
+    return (yield from _unknown_names(document, names, is_needed=True in doubts)) if doubts else []
 
 
 class Translation:
@@ -132,39 +148,35 @@ class Translation:
         """True if messages are the first choice on a server that has both APIs."""
         return next((api for trait, api in FIRST_CHOICE.items() if trait in self._traits), "messages") == "messages"
 
+    def only_query(self) -> tuple[Field, AggregateTranslation | GetTranslation | None]:
+        """Return the first root field, and its query if that is valid, free, and needs nothing special."""
+        root = self._roots[0]
+        query = next(iter(self._queries[root.key].values()), None)
+        return root, None if self._traits or self.is_paid or isinstance(query, QueryValueError) else query
+
     def probe(self) -> JsonObject:
         """Return a search message that costs nothing, and needs no other permission than the queries."""
         field = next(field for root in self._roots for field in root.fields if field.selection is not None)
         return {"collection": field.name, "tenant": field.arguments.get("tenant"), "limit": 1, "properties": {}}
 
-    def answer(self, names: KnownNames | None = None) -> Flow[JsonObject]:
+    def answer(self, names: KnownNames | None = None, *, arrays: bool = False) -> Flow[JsonObject]:
         """Send the messages, and return `{"data": ..., "errors": [...]}` as GraphQL has it.
 
         If a query fails, or a selected field has no value, `names` finds out whether it exists. For a paid query it
-        does so first, because an error would discard the results.
+        does so first, because an error would discard the results. `arrays` returns vectors as arrays of numpy.
         """
         data: JsonObject = {}
         errors: list[JsonObject] = []
-        if self.is_paid and (unknown := (yield from self._check_names(names, data))):
+        if self.is_paid and (unknown := (yield from check_names(self._document, self._roots, names, data))):
             return {"errors": unknown}
         for root in self._roots:
             data[root.key] = yield from self._answer(root, errors)
+        convert_vectors(data, vector_paths(self._roots), arrays=arrays)
         if errors:
             unknown = yield from _unknown_names(self._document, names, is_refused=True)
             return {"errors": unknown} if unknown else {"data": data, "errors": errors}
-        unknown = [] if self.is_paid else (yield from self._check_names(names, data))
+        unknown = [] if self.is_paid else (yield from check_names(self._document, self._roots, names, data))
         return {"errors": unknown} if unknown else {"data": data}
-
-    def _check_names(self, names: KnownNames | None, data: JsonObject) -> Flow[list[JsonObject]]:
-        """Return the errors for unknown names, unless the values in `data` show that all exist."""
-        doubts: set[bool] = set()
-        for root in self._roots:
-            for field in root.fields:
-                if field.selection is not None:
-                    found = fields_without_values(field.selection, data[root.key][field.key] if data else [])
-                    doubts.update(is_nested and root.name == "Get" for is_nested in found)
-                    doubts.update(() if field.name[0].isupper() else (True,))
-        return (yield from _unknown_names(self._document, names, is_needed=True in doubts)) if doubts else []
 
     def _answer(self, root: Field, errors: list[JsonObject]) -> Flow[Any]:
         """Return the answers of the queries below a root field. A rejected query is null and adds an error."""

@@ -1,0 +1,53 @@
+"""The vectors in the answer to a query: where they are, and their numbers as lists or arrays.
+
+Rows are read with their vectors still packed, because converting many at once takes half the time.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from weaviate.connect.floats import read_all_floats
+from weaviate.connect.vector_arrays import as_array
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator
+
+    from weaviate.search.fields import Field
+    from weaviate.types import JsonObject
+
+KeyPath: TypeAlias = tuple[str, ...]
+
+
+def vector_paths(fields: Iterable[Field], parent: str = "") -> Iterator[KeyPath]:
+    """Yield the keys that lead to each selected vector, also in references and groups."""
+    for field in fields:
+        if parent == "_additional" and field.name == "vector":
+            yield (field.key,)
+        elif parent == "_additional" and field.name == "vectors":
+            yield from ((field.key, named.key) for named in field.fields)
+        elif field.selection is not None:
+            yield from ((field.key, *path) for path in vector_paths(field.selection.every_field(), field.name))
+
+
+def convert_vectors(data: JsonObject, paths: Iterable[KeyPath], *, arrays: bool) -> None:
+    """Replace the packed vectors in the data of an answer by lists, or all its vectors by arrays."""
+    for *keys, last in paths:
+        found = [(owner, owner.get(last)) for owner in _objects_at(data, keys)]
+        numbers = read_all_floats([vector for _, vector in found if isinstance(vector, bytes)])
+        for owner, vector in found:
+            if isinstance(vector, bytes):
+                owner[last] = as_array(vector) if arrays else next(numbers)
+            elif is_list(vector) and arrays:
+                owner[last] = as_array(vector)
+            elif is_list(vector) and vector and isinstance(vector[0], bytes):
+                owner[last] = list(read_all_floats(vector))
+
+
+def _objects_at(data: JsonObject, keys: Iterable[str]) -> list[JsonObject]:
+    objects = [data]
+    for key in keys:
+        values: list[Any] = [item.get(key) for item in objects]
+        objects = [item for value in values for item in (value if is_list(value) else (value,)) if is_object(item)]
+    return objects

@@ -1,0 +1,191 @@
+"""Translate the shape of a query once, and only its values for each call, like a prepared statement of SQL.
+
+The shape is the text of the query with examples in place of its values. A plan is made from that text alone: it holds
+nothing that a server said, and no search, filter or tenant of a user. Plans are for queries that one free message
+answers. `Translation` does everything else, and words all errors.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from functools import lru_cache
+from typing import TYPE_CHECKING, Any
+
+from graphql import GraphQLError, parse
+from graphql.language import FieldNode, OperationDefinitionNode, OperationType
+
+from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
+from weaviate.exceptions import QueryValueError, WeaviateBaseError, WeaviateQueryError
+from weaviate.gql.document import print_node
+from weaviate.search.answer_vectors import convert_vectors, vector_paths
+from weaviate.search.argument_types import check_arguments
+from weaviate.search.fields import entries, translated
+from weaviate.search.filters import filter_message
+from weaviate.search.graphql_errors import fields_without_values
+from weaviate.search.search_messages import SEARCHES, has_multi_vector
+from weaviate.search.thresholds import asks_for_all
+from weaviate.search.translation import Translation, check_names
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from graphql.language import DocumentNode
+
+    from weaviate.connect.flow import Flow
+    from weaviate.search.answer_vectors import KeyPath
+    from weaviate.search.fields import Field, Selection
+    from weaviate.search.known_names import KnownNames
+    from weaviate.types import JsonObject
+
+_MOST_PLANS = 256
+_LONGEST_SHAPE = 4000
+"""Characters."""
+
+_SCOPE = {"tenant": 'tenant:"t"', "where": 'where:{path:"p" operator:IsNull valueBoolean:true}'}
+_EXAMPLES = {
+    "Aggregate": _SCOPE,
+    "Get": {
+        **_SCOPE,
+        "after": 'after:"a"',
+        "bm25": 'bm25:{query:"q"}',
+        "hybrid": 'hybrid:{query:"q"}',
+        "limit": "limit:1",
+        "nearObject": 'nearObject:{id:"i"}',
+        "nearText": 'nearText:{concepts:"c"}',
+        "nearVector": "nearVector:{vector:[1]}",
+        "offset": "offset:1",
+    },
+}
+"""The arguments that are values. Each becomes one field of the message, whatever the others are."""
+
+_RANKED_HYBRID = 'hybrid:{query:"q" fusionType:rankedFusion}'
+"""A shape of its own, because its rows are read in another way."""
+
+_PART_OF_SHAPE = frozenset({"autocut", "consistencyLevel", "groupBy", "limit", "sort"})
+
+
+@dataclass(frozen=True, slots=True)
+class _Plan:
+    """`message` has the examples. `send` sends it with other values, and returns the objects."""
+
+    root: Field
+    key: str
+    selection: Selection
+    message: JsonObject
+    send: Callable[[JsonObject], Flow[list[JsonObject]]]
+    vectors: tuple[KeyPath, ...]
+
+
+class PlannedQuery:
+    """A query as the message of its plan. It sends the same bytes as its `Translation`, and has the same answer."""
+
+    is_paid = needs_messages = False
+    is_best_by_messages = True
+
+    def __init__(self, document: DocumentNode, plan: _Plan, message: JsonObject) -> None:
+        self._document, self._plan, self._message = document, plan, message
+
+    def answer(self, names: KnownNames | None = None, *, arrays: bool = False) -> Flow[JsonObject]:
+        """See `Translation.answer`."""
+        plan = self._plan
+        try:
+            objects = yield from plan.send(self._message)
+        except (QueryValueError, RefusedCall, ReplyTooLargeError) as error:
+            return (yield from _after_failure(Translation(self._document).answer(names, arrays=arrays), error))
+        data = {plan.root.key: {plan.key: objects}}
+        has_gaps = [*fields_without_values(plan.selection, objects[:1])]
+        if has_gaps and (unknown := (yield from check_names(self._document, [plan.root], names, data))):
+            return {"errors": unknown}
+        convert_vectors(data, plan.vectors, arrays=arrays)
+        return {"data": data}
+
+
+def planned(document: DocumentNode, operation_name: str | None = None) -> PlannedQuery | None:
+    """Return a document as the message of a plan, None if it needs a `Translation`."""
+    operation = document.definitions[0] if len(document.definitions) == 1 and not operation_name else None
+    if not isinstance(operation, OperationDefinitionNode) or operation.operation is not OperationType.QUERY:
+        return None
+    root = None if operation.variable_definitions else _only_field(operation)
+    query = None if root is None or root.alias or root.arguments else _only_field(root)
+    if root is None or query is None or (kind := root.name.value) not in _EXAMPLES:
+        return None
+    try:
+        arguments = entries(query.arguments or (), {})
+        check_arguments(kind, arguments)
+        shape = _shape(kind, query, arguments)
+        plan = None if shape is None or len(shape) > _LONGEST_SHAPE else _plan(shape)
+        values = None if plan is None else _values(kind, arguments)
+    except WeaviateQueryError:
+        return None
+    return None if plan is None or values is None else PlannedQuery(document, plan, plan.message | values)
+
+
+def _only_field(parent: OperationDefinitionNode | FieldNode) -> FieldNode | None:
+    nodes = () if parent.selection_set is None else parent.selection_set.selections
+    return nodes[0] if len(nodes) == 1 and isinstance(nodes[0], FieldNode) and not nodes[0].directives else None
+
+
+def _shape(kind: str, query: FieldNode, arguments: JsonObject) -> str | None:
+    """Return the text of a query with examples for its values, None if it may have values in other places."""
+    selected = "" if query.selection_set is None else print_node(query.selection_set)
+    if "(" in selected or None in arguments.values():
+        return None
+    examples, parts = _EXAMPLES[kind], ""
+    for node in query.arguments or ():
+        name = node.name.value
+        if name == "hybrid" and arguments[name].get("fusionType") == "rankedFusion" and name in examples:
+            parts += f" {_RANKED_HYBRID}"
+        elif name in examples or name in _PART_OF_SHAPE:
+            parts += f" {examples.get(name) or print_node(node)}"
+        else:
+            return None
+    return f"{{{kind}{{{(query.alias or query.name).value}:{query.name.value}{parts and f'({parts})'}{selected}}}}}"
+
+
+@lru_cache(maxsize=_MOST_PLANS)
+def _plan(shape: str) -> _Plan | None:
+    try:
+        root, query = Translation(parse(shape, no_location=True)).only_query()
+    except (GraphQLError, WeaviateQueryError):
+        return None
+    (field,) = root.fields
+    if query is None or field.selection is None or not field.name[0].isupper():  # then its name is always checked
+        return None
+    message = query.only_message()
+    paths = tuple(vector_paths([root]))
+    return None if message is None else _Plan(root, field.key, field.selection, message, query.answer_to, paths)
+
+
+def _values(kind: str, arguments: JsonObject) -> JsonObject | None:
+    """Return the fields of the message for the values of a query, None if one changes how it is answered."""
+    fields: JsonObject = {}
+    for name, value in arguments.items():
+        if name == "where":
+            fields["filters"] = translated(name, value, filter_message)
+        elif name in SEARCHES:
+            field, message_of = SEARCHES[name]
+            fields[field] = translated(name, value, message_of)
+            if "beacon" in value or asks_for_all(arguments) or (name == "hybrid" and has_multi_vector(fields[field])):
+                return None
+        elif name in _EXAMPLES[kind]:
+            if value == "" or (name == "limit" and value < 1) or (name == "offset" and value < 0):
+                return None
+            fields[name] = value or None
+    return fields
+
+
+def _after_failure(flow: Flow[JsonObject], error: Exception) -> Flow[JsonObject]:
+    """Go on with a flow whose first request was sent already, and failed."""
+    next(flow)
+    try:
+        step = flow.throw(error)
+        while True:
+            try:
+                response: Any = yield step
+            except WeaviateBaseError as later:
+                step = flow.throw(later)
+            else:
+                step = flow.send(response)
+    except StopIteration as stop:
+        answer: JsonObject = stop.value
+        return answer
