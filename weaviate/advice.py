@@ -57,6 +57,12 @@ _ADVICE = (
 """Patterns of messages, in the words of real servers and of local mode, and their advice. The first match counts."""
 
 
+def with_regeneration(message: str) -> str:
+    """Return the error for a name that the generated tables lack, followed by how to get newer ones."""
+    advice = "If a newer server has it, run `weaviate-codegen all` and pass the package as Client(url, api=...)"
+    return f"{message}{'' if message.endswith('?') else '.'} {advice}"
+
+
 def with_advice(message: str) -> str:
     """Return a message, followed by what to do if that is known."""
     for pattern, advice in _ADVICE:

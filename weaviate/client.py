@@ -127,7 +127,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, RestT_co, ApiT]):
         self._connection.tracing = self._config.tracing
         self._connection.trace_queries = self._config.trace_queries
         self._connection.apis.choice = self._config.query_api
-        self._connection.message_tables = message_tables(self._generated.messages)
+        self._connection.apis.message_tables = message_tables(self._generated.messages)
         # Tests with a transport of their own expect queries at /v1/graphql, and local mode gains nothing by messages.
         self._connection.is_remote = transport is None and not self._is_local
         self._connection.apis.prefers_messages = self._connection.is_remote

@@ -16,7 +16,6 @@ from weaviate.connect.encoding import ServerUrl, check_call_path, check_headers,
 from weaviate.connect.flow import Concurrent, Pause, Send, Together, drive, drive_async, respond
 from weaviate.connect.grpc_web import framed, unframed
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_HEADERS, is_from_message_api
-from weaviate.connect.message_tables import INSTALLED
 from weaviate.connect.operations import decode_object, unexpected_status
 from weaviate.connect.paid_queries import TIMEOUT_ADVICE, is_paid, may_be_timeout, may_have_run
 from weaviate.connect.protobuf import encode
@@ -35,6 +34,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from weaviate.connect.flow import Flow, Steps
+    from weaviate.connect.message_tables import MessageTables
     from weaviate.connect.oidc import Login
     from weaviate.connect.operations import Operation
     from weaviate.connect.retry import Outcome, RetryPolicy
@@ -100,7 +100,6 @@ class BaseConnection:
         self.returns_arrays = False
         self.is_remote = False  # True for our own HTTP, where a request runs no code of the user or of local mode
         self.apis = ServerApis(clock)
-        self.message_tables = INSTALLED
         self._owns_transport = True
         self._origin: Self | None = None
         self._has_own_authorization = False
@@ -146,6 +145,11 @@ class BaseConnection:
     def wait_until_ready(self, period: int) -> Steps[None]:
         """Return the steps of `Connection.wait_for_weaviate`."""
         return wait_until_ready(self, period)
+
+    @property
+    def message_tables(self) -> MessageTables:
+        """The descriptions of the server's messages."""
+        return self.apis.message_tables
 
     def use_login(self, login: Login) -> None:
         """Send the tokens of a login instead of a fixed authorization header."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.operations import message_call, object_or_none, unexpected_status
 from weaviate.connect.protobuf import decode
 from weaviate.connect.retry import TRANSIENT_STATUSES
@@ -59,7 +60,9 @@ class ReplyTooLargeError(MessagesUnavailableError):
     """The reply to a call is larger than the server's setting GRPC_MAX_MESSAGE_SIZE."""
 
 
-def call(method: str, message: Mapping[str, Any], shortcuts: Shortcuts = ()) -> Flow[JsonObject]:
+def call(
+    method: str, message: Mapping[str, Any], shortcuts: Shortcuts = (), tables: MessageTables = INSTALLED
+) -> Flow[JsonObject]:
     """Send a message to a method such as `Search`, and return the reply. `weaviate.connect.protobuf` has their form.
 
     Raises `RefusedCall`, `ReplyTooLargeError`, `MessagesUnavailableError` or `ResponseCannotBeDecodedException`.
@@ -68,7 +71,7 @@ def call(method: str, message: Mapping[str, Any], shortcuts: Shortcuts = ()) -> 
     if not _is_reply(response):
         raise error_of(response)
     try:
-        return decode(f"{method}Reply", response.content, shortcuts)
+        return decode(f"{method}Reply", response.content, shortcuts, tables)
     except ValueError as error:
         raise ResponseCannotBeDecodedException(f"{method} ({error})", response) from error
 

@@ -12,6 +12,9 @@ if TYPE_CHECKING:
 
     from weaviate.generated_api import PicklableModule
 
+_TRANSLATED = (1, 39, 0)
+"""The server version whose messages `weaviate.search` translates by hand. Later fields go by their generated names."""
+
 
 class MessageTables:
     """The tables of one generated package, loaded at their first use. Compared and hashed by identity."""
@@ -47,6 +50,23 @@ class MessageTables:
         """The first server version that has a field or value, such as "BM25.searchOperator", unless all have it."""
         return dict(self._modules().tables.SINCE)
 
+    @cached_property
+    def additions(self) -> Mapping[str, frozenset[str]]:
+        """The fields and values that are newer than the translation of queries, by their message or enum."""
+        later = {place for place, since in INSTALLED.since.items() if release_numbers(since) > _TRANSLATED}
+        if self is INSTALLED and not later:
+            return {}
+        known = {f"{owner}.{name}" for owner, names in INSTALLED.numbers.items() for name in names} - later
+        return {
+            owner: new
+            for owner, names in self.numbers.items()
+            if (new := frozenset(name for name in names if f"{owner}.{name}" not in known))
+        }
+
+    def is_addition(self, word: str) -> bool:
+        """Return True if a word of a query stands for any of the `additions`."""
+        return any(spells(word, name) for names in self.additions.values() for name in names)
+
     def is_known(self, place: str, version: str) -> bool:
         """Return True if a server of this version knows a field or value. All do if the version is unknown."""
         since = self.since.get(place)
@@ -56,6 +76,12 @@ class MessageTables:
         import weaviate_messages
 
         return weaviate_messages if self._package is None else self._package.module
+
+
+def spells(word: object, name: str) -> bool:
+    """Return True if a word of a query stands for a field or value: "NotLike" for OPERATOR_NOT_LIKE."""
+    parts = name.lower().split("_")
+    return str(word).lower().replace("_", "") in ("".join(parts[start:]) for start in range(len(parts)))
 
 
 @cache

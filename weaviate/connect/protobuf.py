@@ -11,6 +11,7 @@ import struct
 from functools import cache
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from weaviate.advice import with_regeneration
 from weaviate.connect.floats import json_number, shortest_float
 from weaviate.connect.message_tables import INSTALLED
 from weaviate.connect.wire_format import (
@@ -106,8 +107,10 @@ def encode(name: str, message: Mapping[str, Any], version: str = "", tables: Mes
         return b"".join([writers[key](value) for key, value in message.items() if value is not None])
     except KeyError as error:
         place = next((place for place in tables.since if place.endswith(f".{error.args[0]}")), None)
-        reason = "" if place is None else f": it needs Weaviate {tables.since[place]}, the server has {version}"
-        raise ValueError(f"{name} has no field or value {error}{reason}") from None
+        unknown = f"{name} has no field or value {error}"
+        if place is None:
+            raise ValueError(with_regeneration(unknown)) from None
+        raise ValueError(f"{unknown}: it needs Weaviate {tables.since[place]}, the server has {version}") from None
     except (AttributeError, TypeError, struct.error, OverflowError) as error:
         raise ValueError(f"{name} can't have these values: {error}") from error
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Literal
 
 from weaviate.connect.grpc_web import is_framing_refused
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_PATH, is_from_message_api
+from weaviate.connect.message_tables import INSTALLED
 from weaviate.connect.retry import backoff
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
@@ -36,6 +37,7 @@ class ServerApis:
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self.choice: Literal["auto", "graphql", "search"] = "auto"
         self.release: tuple[int, ...] = ()
+        self.message_tables = INSTALLED
         self.prefers_messages = True
         self.uses_grpc_web = False
         self._clock = clock

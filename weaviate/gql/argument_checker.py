@@ -25,6 +25,7 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 
 import weaviate_graphql.tables
 
+from weaviate.advice import with_regeneration
 from weaviate.arguments import get_vector, rfc3339, type_name
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError, WeaviateQueryError
 from weaviate.gql.document import (
@@ -125,7 +126,7 @@ def unknown_key(key: Any, path: str, known: Iterable[str]) -> WeaviateQueryError
         return QueryTypeError(f"the keys of {path} must be str, {type_name(key)} was given")
     keys = sorted(known)
     hint = did_you_mean(key, keys) or f": its keys are {', '.join(keys)}"
-    return QueryValueError(f"{path} has no key {key!r}{hint}")
+    return QueryValueError(with_regeneration(f"{path} has no key {key!r}{hint}"))
 
 
 def did_you_mean(word: str, known: Iterable[str]) -> str:
@@ -294,7 +295,7 @@ class ArgumentChecker:
         if type_ is not None:
             return self.check(type_)(value, name)
         if self.strict:
-            raise QueryValueError(f"there is no argument {name!r}{did_you_mean(name, arguments)}")
+            raise QueryValueError(with_regeneration(f"there is no argument {name!r}{did_you_mean(name, arguments)}"))
         return json_value(value, checked_name(name, "an argument"))
 
     def check(self, type_: str) -> Check:

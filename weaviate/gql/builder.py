@@ -38,6 +38,14 @@ if TYPE_CHECKING:
 else:
     VectorName = TypeVar("VectorName", bound=str)
 
+_OWN_CHECKS = {
+    **{name: f"with_{name}" for name in ("after", "ask", "boost", "limit", "offset", "sort", "tenant", "where")},
+    **{f"near{kind}": f"with_near_{kind.lower()}" for kind in ("Object", "Text", "Vector")},
+    "mmr": "_set_mmr",
+    "objectLimit": "with_object_limit",
+}
+"""The methods for arguments that need more checks than their generated types."""
+
 
 class QueryBuilder(ABC, Generic[Answer]):
     """A query that can be built, copied and printed. `Answer` is the type that `do` returns."""
@@ -209,6 +217,22 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
     def with_tenant(self, tenant: str) -> Self:
         """Query the objects of one tenant. Multi-tenant classes need it."""
         return self._set("tenant", tenant)
+
+    def with_argument(self, name: str, value: Any) -> Self:
+        """Set an argument by its generated name, such as one of a newer server: `with_argument("ef", 64)`.
+
+        Name and value are checked by the tables of `Client(url, api=my_api)`, or by the installed ones. It also takes
+        the whole dict of a search whose method has none: `with_argument("bm25", {"query": "tides", "fuzzy": True})`.
+        """
+        method = getattr(self, _OWN_CHECKS.get(checked_name(name, "an argument"), ""), None)
+        if method is not None:
+            method(value)
+            return self
+        return (
+            self._set_search(name, searches.near_content(value, name))
+            if name in searches.SEARCHES
+            else self._set(name, value)
+        )
 
     @abstractmethod
     def _argument_types(self) -> Mapping[str, str]:

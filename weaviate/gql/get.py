@@ -142,7 +142,7 @@ class GetQuery(ClassQuery[Answer, VectorName]):
         `{"conditions": [{"timeDecay": {"property": "publishedAt", "scale": "7d"}}], "weight": 0.3}`. Other conditions
         are `filter`, `numericDecay` and `propertyValue`.
         """
-        self._arguments["boost"] = ranking_node("boost", content)
+        self._arguments["boost"] = ranking_node("boost", content, self._connection)
         return self
 
     def with_mmr(self, limit: int, balance: float = 0.5) -> Self:
@@ -150,7 +150,10 @@ class GetQuery(ClassQuery[Answer, VectorName]):
 
         `balance` is the weight of the similarity to the search, from 0 to 1; the rest is for differences.
         """
-        self._arguments["mmr"] = ranking_node("mmr", {"limit": limit, "balance": balance})
+        return self._set_mmr({"limit": limit, "balance": balance})
+
+    def _set_mmr(self, content: AnyDict) -> Self:
+        self._arguments["mmr"] = ranking_node("mmr", content, self._connection)
         return self
 
     def with_additional(self, properties: Any) -> Self:

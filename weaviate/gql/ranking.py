@@ -7,6 +7,7 @@ from functools import cache
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, Literal, Required, TypeAlias, TypedDict, get_args, get_origin, get_type_hints
 
+from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.gql.argument_checker import ArgumentChecker, default_checker
 from weaviate.gql.where import where_node
 from weaviate.types import AnyDict
@@ -80,16 +81,23 @@ MESSAGE_ARGUMENTS = frozenset(_ARGUMENTS)
 """The names of the arguments."""
 
 
-def ranking_node(name: str, content: Any) -> ValueNode:
-    """Check the content of one of `MESSAGE_ARGUMENTS` and return its node."""
-    return _check(name)(content, name)
+def ranking_node(name: str, content: Any, connection: object = None) -> ValueNode:
+    """Check the content of one of `MESSAGE_ARGUMENTS` and return its node.
+
+    If the connection's messages have gained keys for them, unknown keys are left to the translation, which knows those.
+    """
+    tables: MessageTables = getattr(connection, "message_tables", INSTALLED)
+    has_more = any(owner.startswith(("Boost", "Selection", "Filters")) for owner in tables.additions)
+    return _check(name, has_more)(content, name)
 
 
 @cache
-def _check(name: str) -> Check:
+def _check(name: str, has_more: bool) -> Check:
     tables: Any = SimpleNamespace(INPUTS={}, ENUMS={}, SCALARS={})
-    checks: dict[str, Check] = {"Where": lambda value, path: where_node(value, default_checker(), path)}
-    return ArgumentChecker(tables, validation="schema", checks=checks).check(_add_type(_ARGUMENTS[name], tables))
+    filters = default_checker("off") if has_more else default_checker()
+    checks: dict[str, Check] = {"Where": lambda value, path: where_node(value, filters, path)}
+    checker = ArgumentChecker(tables, validation="off" if has_more else "schema", checks=checks)
+    return checker.check(_add_type(_ARGUMENTS[name], tables))
 
 
 def _add_type(annotation: Any, tables: Any) -> str:

@@ -14,6 +14,7 @@ from enum import Enum
 from io import BufferedReader
 from typing import TYPE_CHECKING, Any, Generic, TypeAlias, TypedDict, TypeVar
 
+from weaviate.advice import with_regeneration
 from weaviate.arguments import get_valid_uuid
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import (
@@ -273,7 +274,7 @@ def provider_entries(
     known = {name: type_ for name, type_ in inputs.get("GenerateSingleResult", {}).items() if type_ in inputs}
     if provider not in known and checker.strict:
         hint = did_you_mean(str(provider), known) or f": the providers are {', '.join(known)}"
-        raise QueryValueError(f"generate has no provider {provider!r}{hint}")
+        raise QueryValueError(with_regeneration(f"generate has no provider {provider!r}{hint}"))
     settings = {**checked_mapping(options or {}, "options"), **({} if model is None else {"model": model})}
     check = checker.check(known[provider]) if provider in known else json_value
     return [(checked_name(provider, "a provider"), check(settings, f"generate.{provider}"))]

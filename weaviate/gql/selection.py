@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, cast
 from graphql import GraphQLError, parse
 from graphql.language import FieldNode, InlineFragmentNode, OperationDefinitionNode, SelectionSetNode
 
+from weaviate.advice import with_regeneration
 from weaviate.exceptions import AdditionalPropertiesException, QueryAttributeError, QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import did_you_mean, json_value, wrong_type
 from weaviate.gql.document import argument_node, checked_name, field_node, fragment_node, print_node
@@ -283,7 +284,9 @@ def _argument(key: str, value: Any, name: str, types: Mapping[str, str], checker
     if key in types:
         return checker.check(types[key])(value, f"_additional.{name}({key})")
     if checker.strict:
-        raise QueryValueError(f"_additional.{name} has no argument {key!r}{did_you_mean(key, types)}")
+        raise QueryValueError(
+            with_regeneration(f"_additional.{name} has no argument {key!r}{did_you_mean(key, types)}")
+        )
     return json_value(value, key)
 
 
@@ -310,7 +313,7 @@ def _check_fields(nodes: Iterable[SelectionNode], known: Mapping[str, ResultFiel
             continue
         name = node.name.value
         if name not in known:
-            raise QueryValueError(f"{path} has no field {name!r}{did_you_mean(name, known)}")
+            raise QueryValueError(with_regeneration(f"{path} has no field {name!r}{did_you_mean(name, known)}"))
         for argument in node.arguments or ():
             if argument.name.value not in known[name].arguments:
                 raise QueryValueError(f"{path}.{name} has no argument {argument.name.value!r}")

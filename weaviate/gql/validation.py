@@ -5,6 +5,7 @@ The GraphQL schema is built from the server's class definitions, without introsp
 
 from __future__ import annotations
 
+import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
@@ -34,6 +35,7 @@ from graphql.validation import (
 
 from weaviate.class_parts import has_tenants
 from weaviate.connect import operations
+from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.operations import decode_object
 from weaviate.connect.startup import META
 from weaviate.connect.transport import Request
@@ -58,6 +60,12 @@ _RULES = (
     ScalarLeafsRule,
     ValuesOfCorrectTypeRule,
 )
+_UNKNOWN_NAME = re.compile(
+    r"(?:Unknown argument|Value|.* unknown field) '(\w+)'|Field '(\w+)' is not defined"
+    r"|Cannot query field '(\w+)' on type '(?:\w+Additional\w*|\w+Fields|Aggregate\w+Obj)'"
+)
+"""Errors of graphql-core for unknown names, except those of properties."""
+
 _CACHE_SIZE = 1024
 
 
@@ -86,10 +94,15 @@ class _Known:
     description: _Description
     schema: GraphQLSchema | None
     valid: set[tuple[Any, ...]]
+    tables: MessageTables
 
     def errors(self, document: DocumentNode) -> list[str]:
         shape = document_shape(document)
-        errors = [] if shape in self.valid else schema_errors(document, self.description.definitions, self.schema)
+        errors = (
+            []
+            if shape in self.valid
+            else schema_errors(document, self.description.definitions, self.schema, self.tables)
+        )
         if not errors and len(self.valid) < _CACHE_SIZE:
             self.valid.add(shape)
         return errors
@@ -113,7 +126,7 @@ class SchemaCheck:
         stamp = self._apis.stamp()
         description = yield from _fetch_description()
         schema = known.schema if known is not None and known.description == description else description.schema()
-        self._known = known = _Known(stamp, description, schema, set())
+        self._known = known = _Known(stamp, description, schema, set(), self._apis.message_tables)
         return known.errors(document)
 
     def __reduce__(self) -> tuple[Any, ...]:
@@ -142,11 +155,20 @@ def _fetch_description() -> Flow[_Description]:
     return _Description(definitions, meta, aliases)
 
 
-def schema_errors(document: DocumentNode, definitions: dict[str, Any], schema: GraphQLSchema | None) -> list[str]:
+def schema_errors(
+    document: DocumentNode, definitions: dict[str, Any], schema: GraphQLSchema | None, tables: MessageTables = INSTALLED
+) -> list[str]:
     if schema is None:
         return ["the server has no classes: create a class first"]
     errors = [error.message for error in validate(schema, document, _RULES) if not _is_for_messages(error)]
+    errors = [error for error in errors if not is_about_addition(error, tables)]
     return errors[:5] or class_errors(document, definitions)
+
+
+def is_about_addition(error: str, tables: MessageTables) -> bool:
+    """Return True for an error about a name that a client's messages have gained. The installed schema lacks those."""
+    found = _UNKNOWN_NAME.match(error)
+    return found is not None and tables.is_addition(next(filter(None, found.groups())))
 
 
 def _is_for_messages(error: GraphQLError) -> bool:

@@ -47,24 +47,25 @@ _KEYS = dict.fromkeys(("path", "operator", "operands", *VALUE_KEYS))
 def where_node(content: Any, checker: ArgumentChecker, path: str = "where") -> ObjectValueNode:
     """Check a filter, or a `Condition` of a typed class, and return its node. `path` names the filter in errors."""
     given: Mapping[Any, Any] = checked_mapping(getattr(content, "content", content), path)
-    unknown = [key for key in given if key not in _KEYS]
-    if not unknown:
+    if given.keys() <= _KEYS.keys():
         return object_node(_entries(given, checker, path))
-    if checker.strict:
-        known = {key: value for key, value in given.items() if key in _KEYS}
-        try:
-            entries = _entries(known, checker, path)
-        except QueryKeyError:
-            checker.leave_out(unknown, path, _KEYS, is_complete=False)
-            raise
-        checker.leave_out(unknown, path, _KEYS, is_complete=True)
-        return object_node(entries)
+    types = checker.tables.INPUTS["Where"]  # those of a newer server may have more keys
+    unknown = [key for key in given if key not in _KEYS and key not in types] if checker.strict else []
+    known = {key: value for key, value in given.items() if key not in unknown}
     more = [
-        (checked_name(key, f"a key of {path}"), json_value(given[key], f"{path}.{key}"))
-        for key in unknown
-        if not str(key).startswith("value")
+        (checked_name(key, f"a key of {path}"), checker.check(types.get(key, "Json"))(value, f"{path}.{key}"))
+        for key, value in known.items()
+        if key not in _KEYS and value is not None and not str(key).startswith("value")
     ]
-    return object_node([*_entries(given, checker, path), *more])
+    try:
+        entries = _entries(known, checker, path)
+    except QueryKeyError:
+        if unknown:
+            checker.leave_out(unknown, path, _KEYS, is_complete=False)
+        raise
+    if unknown:
+        checker.leave_out(unknown, path, _KEYS, is_complete=True)
+    return object_node([*entries, *more])
 
 
 def _entries(given: Mapping[Any, Any], checker: ArgumentChecker, path: str) -> list[tuple[str, ValueNode]]:

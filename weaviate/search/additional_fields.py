@@ -7,9 +7,11 @@ from typing import TYPE_CHECKING, Any, cast
 
 import orjson
 
+from weaviate.advice import with_regeneration
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError
 from weaviate.search.fields import select, select_from
 from weaviate.search.generative import generate_reader
+from weaviate.search.new_fields import new_metadata_reader, new_metadata_request
 from weaviate.search.replies import certainty_of, inner_list, number_text, packed_vector
 
 if TYPE_CHECKING:
@@ -62,6 +64,8 @@ class AdditionalFields:
                 request |= {"certainty": True, "distance": True}
             elif name in _STORED or name in _FOUND:
                 request["uuid" if name == "id" else name] = True
+            else:
+                request |= new_metadata_request(field)
         return cast("messages.MetadataRequest", request)
 
     def read(self, metadata: AnyDict, number: int = 0) -> JsonObject | None:
@@ -86,10 +90,12 @@ def _reader(field: Field, type_name: str) -> Callable[[AnyDict], Any]:
             return _rerank_reader(fields, f"{type_name}Reranker")
         case name if name in _READERS:
             return _READERS[name]
+        case _ if (read := new_metadata_reader(field)) is not None:
+            return read
         case name if name in _GRAPHQL_ONLY:
             raise GraphQLRequiredError(f"_additional.{name}")
         case name:
-            raise QueryTypeError(f"_additional has no field {name!r}")
+            raise QueryTypeError(with_regeneration(f"_additional has no field {name!r}"))
 
 
 def _vectors_reader(fields: Sequence[Field], type_name: str) -> Callable[[AnyDict], Any]:

@@ -10,6 +10,7 @@ from weaviate.connect.message_api import call
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError, QueryValueError
 from weaviate.search.fields import Content, select, select_from
 from weaviate.search.filters import filter_message
+from weaviate.search.new_fields import completed, value_reader
 from weaviate.search.replies import inner, inner_list, number_text
 from weaviate.search.search_messages import take_searches
 
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from weaviate.connect.flow import Flow
+    from weaviate.connect.message_tables import MessageTables
     from weaviate.connect.protobuf import messages
     from weaviate.search.fields import Field
     from weaviate.types import AnyDict, JsonObject
@@ -30,6 +32,7 @@ _KINDS = {
 }
 """The figures that each kind of request has. Servers take `int` for numbers and dates as well."""
 
+_FIGURES = frozenset[str]().union(*_KINDS.values())
 _DEFAULT_OCCURRENCES = 5
 
 
@@ -43,9 +46,10 @@ class AggregateTranslation:
         self._type = f"Aggregate{field.name}"
         self._fields = field.fields
         self._message: messages.AggregateRequest = {"collection": field.name}
-        with Content(field.name, field.arguments, is_class=True) as arguments:
+        with Content(field.name, field.arguments, field.tables, is_class=True) as arguments:
             self._translate_search(arguments)
             self._translate_options(arguments)
+            self._message.update(arguments.take_new())
         self._message["objectsCount"] = any(item.name == "meta" for item in self._fields)
         properties: dict[str, list[Field]] = {}
         for item in self._fields:
@@ -54,7 +58,12 @@ class AggregateTranslation:
                 raise QueryValueError(f'{item.name} needs a selection of subfields: "{item.name} {{ {example} }}"')
             if item.selection is not None and item.name not in {"groupedBy", "meta"}:
                 properties.setdefault(item.name, []).extend(item.fields)
-        self._message["aggregations"] = [_aggregation(name, figures) for name, figures in properties.items()]
+        self._message["aggregations"] = [_aggregation(*item, field.tables) for item in properties.items()]
+        self._tables, self.has_new_fields = field.tables, False
+        if field.tables.additions:
+            before, self._message = self._message, completed("AggregateRequest", self._message, field.tables)
+            names = {figure.name for figures in properties.values() for figure in figures}
+            self.has_new_fields = before != self._message or not names <= _FIGURES
 
     def _translate_search(self, arguments: Content) -> None:
         arguments.refuse("ask")
@@ -94,7 +103,7 @@ class AggregateTranslation:
 
     def answer_to(self, message: AnyDict) -> Flow[list[JsonObject]]:
         """Send `only_message` with other values, and return what `answer` does."""
-        reply = yield from call("Aggregate", message)
+        reply = yield from call("Aggregate", message, tables=self._tables)
         if reply.get("singleResult") is not None:
             return [self._read(reply["singleResult"])]
         return [self._read(group) for group in inner_list(inner(reply, "groupedResults"), "groups")]
@@ -116,17 +125,18 @@ class AggregateTranslation:
             return select_from(values, fields, f"{self._type}GroupedByObj")
         if field.name not in properties:
             return None
-        (figures,) = (value for key, value in properties[field.name].items() if key != "property")
+        ((kind, figures),) = ((key, value) for key, value in properties[field.name].items() if key != "property")
         type_name = f"{self._type}{field.name}"
-        return select(fields, f"{type_name}Obj", lambda item: _figure(item, type_name, figures))
+        return select(fields, f"{type_name}Obj", lambda item: _figure(item, type_name, kind, figures))
 
 
-def _aggregation(name: str, figures: list[Field]) -> Any:
+def _aggregation(name: str, figures: list[Field], tables: MessageTables) -> Any:
     """Return the request for the metrics of one property."""
     names = {figure.name for figure in figures}
-    kind = next((kind for kind, known in _KINDS.items() if names <= known), None)
+    kinds = _with_new_figures(tables) if tables.additions else _KINDS
+    kind = next((kind for kind, known in kinds.items() if names <= known), None)
     if kind is None:
-        known = frozenset[str]().union(*_KINDS.values())
+        known = frozenset[str]().union(*kinds.values())
         if unknown := names - known:
             possible = ", ".join(sorted(known - {"__typename"}))
             raise QueryValueError(f"an aggregate has no {min(unknown)!r}: use one of {possible}")
@@ -139,12 +149,22 @@ def _aggregation(name: str, figures: list[Field]) -> Any:
     return {"property": name, kind: request}
 
 
-def _figure(field: Field, type_name: str, figures: JsonObject) -> Any:
+def _with_new_figures(tables: MessageTables) -> dict[str, frozenset[str]]:
+    """Return `_KINDS` with the figures that the messages have gained. Numbers and dates may have their own."""
+    requests = tables.fields["AggregateRequestAggregation"]
+    kinds = {**_KINDS, "number": _KINDS["int"], "date": _KINDS["int"] - {"mean", "sum"}}
+    return {kind: known.union(tables.additions.get(requests.get(kind, ""), ())) for kind, known in kinds.items()}
+
+
+def _figure(field: Field, type_name: str, kind: str, figures: JsonObject) -> Any:
     if field.name == "topOccurrences":
         items = inner_list(inner(figures, "topOccurences"), "items")
         type_name = f"{type_name}TopOccurrencesObj"
         return [select_from(item, field.fields, type_name) for item in items[: _occurrences(field)]]
     value = figures.get(field.name)
+    if value is not None and field.name not in _FIGURES:
+        types = field.tables.fields
+        value = value_reader(types[types["AggregateReplyAggregationsAggregation"][kind]][field.name], field)(value)
     return None if isinstance(value, float) and isnan(value) else value
 
 

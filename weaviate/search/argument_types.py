@@ -51,7 +51,8 @@ def _check_fields(parent: Field) -> None:
             raise QueryTypeError(f"_additional.{field.name} {rule}")
         if field.arguments:
             types = known.arguments if known else {"limit": "Int"} if field.name == "topOccurrences" else {}
-            if unknown := field.arguments.keys() - types.keys():
+            new = field.tables.additions.get("Rerank", ()) if field.name == "rerank" else ()
+            if unknown := field.arguments.keys() - {*types, *new}:
                 raise QueryTypeError(f"{field.name} has no argument {min(unknown)!r}")
             _check_keys(field.arguments, types, f"{field.name}.")
         if field.selection is not None:

@@ -24,6 +24,8 @@ from graphql.language import (
     VariableNode,
 )
 
+from weaviate.advice import with_regeneration
+from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import json_value
 from weaviate.gql.document import (
@@ -101,12 +103,13 @@ class Selection:
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """A selected field; `key` is its alias or name."""
+    """A selected field; `key` is its alias or name. `tables` describe the messages that it is translated to."""
 
     name: str
     key: str
     arguments: Mapping[str, Any]
     selection: Selection | None
+    tables: MessageTables = INSTALLED
 
     @property
     def fields(self) -> tuple[Field, ...]:
@@ -145,7 +148,9 @@ def _union(first: Field, second: Field) -> Field:
     return replace(first, selection=merged([first.selection, second.selection]))
 
 
-def selected_fields(document: DocumentNode, variables: Mapping[str, Any], operation_name: str | None) -> Selection:
+def selected_fields(
+    document: DocumentNode, variables: Mapping[str, Any], operation_name: str | None, tables: MessageTables = INSTALLED
+) -> Selection:
     """Return the root fields of the named operation, or of the only one."""
     operations = [node for node in document.definitions if isinstance(node, OperationDefinitionNode)]
     named = [node for node in operations if node.name is not None and node.name.value == operation_name]
@@ -165,7 +170,7 @@ def selected_fields(document: DocumentNode, variables: Mapping[str, Any], operat
         if definition.default_value is not None
     }
     fragments = {node.name.value: node for node in document.definitions if isinstance(node, FragmentDefinitionNode)}
-    return _Reader(fragments, {**values, **variables}).selection(operation.selection_set)
+    return _Reader(fragments, {**values, **variables}, tables).selection(operation.selection_set)
 
 
 def document_of(roots: Iterable[Field]) -> DocumentNode:
@@ -195,7 +200,10 @@ def _value_node(value: Any) -> ValueNode:
 
 
 class _Reader:
-    def __init__(self, fragments: Mapping[str, FragmentDefinitionNode], variables: Mapping[str, Any]) -> None:
+    def __init__(
+        self, fragments: Mapping[str, FragmentDefinitionNode], variables: Mapping[str, Any], tables: MessageTables
+    ) -> None:
+        self._tables = tables
         self._fragments = fragments
         self._variables = variables
         self._open: list[str] = []
@@ -223,6 +231,7 @@ class _Reader:
             (node.alias or node.name).value,
             entries(node.arguments, self._variables) if node.arguments else {},
             None if node.selection_set is None else self.selection(node.selection_set),
+            self._tables,
         )
 
     def _spread(self, name: str) -> Selection:
@@ -294,16 +303,30 @@ def _variable(name: str, variables: Mapping[str, Any]) -> Any:
     return variables[name]
 
 
+@dataclass(frozen=True, slots=True)
+class Untranslated:
+    """Stands in a message for a key that may be a new field, or with `is_choice` for what may be a new enum value.
+
+    `new_fields.completed` converts it, or raises `error` if this message has no such thing.
+    """
+
+    path: str
+    value: Any
+    error: Exception
+    is_choice: bool = False
+
+
 class Content:
     """The keys of an argument. A `with` block must take each of them, or it raises an error for the unknown ones.
 
     Servers ignore the fields of a message that they don't know, so a forgotten key would give a wrong result.
     """
 
-    def __init__(self, name: str, content: Any, *, is_class: bool = False) -> None:
+    def __init__(self, name: str, content: Any, tables: MessageTables = INSTALLED, *, is_class: bool = False) -> None:
         if not is_mapping(content):
             raise QueryTypeError(f"{name} must be an object, {type(content).__name__} was given")
         self.name = name
+        self.tables = tables
         self._prefix = "" if is_class else f"{name}."
         self._rest = {key: value for key, value in content.items() if value is not None}
 
@@ -313,6 +336,10 @@ class Content:
     def among(self, keys: Container[str]) -> list[str]:
         """Return those of the keys that are given and not yet taken."""
         return [key for key in self._rest if key in keys]
+
+    def left(self) -> list[str]:
+        """Return the keys that are not yet taken."""
+        return list(self._rest)
 
     def take(self, key: str) -> Any:
         """Return the value of a key, None if it is missing."""
@@ -341,18 +368,29 @@ class Content:
         """Return what `choices` has for the value of a key, None if it is missing."""
         value = self.take(key)
         if (required or value is not None) and str(value) not in choices:
-            raise QueryValueError(f"{self.name}.{key} is {value!r}: it must be one of {', '.join(choices)}")
+            error = QueryValueError(f"{self.name}.{key} is {value!r}: it must be one of {', '.join(choices)}")
+            if value is None or not self.tables.is_addition(value):
+                raise error
+            return Untranslated(f"{self._prefix}{key}", value, error, is_choice=True)
         return None if value is None else choices[value]
+
+    def take_new(self, keys: Container[str] | None = None) -> Any:
+        """Return the keys that are left and may be new fields, or are among `keys`, as a part of a message."""
+        new = list(filter(self.tables.is_addition, self._rest)) if keys is None else self.among(keys)
+        return {key: Untranslated(f"{self._prefix}{key}", self.take(key), self._unknown(key)) for key in new}
+
+    def _unknown(self, key: str) -> QueryTypeError:
+        return QueryTypeError(with_regeneration(f"{self.name} has no key {key!r}"))
 
     def translate(self, key: str, message_of: Callable[[Content], object]) -> Any:
         """Return the message for the object that a key has, None if it is missing. Messages leave out None."""
         value = self.take(key)
-        return None if value is None else translated(f"{self._prefix}{key}", value, message_of)
+        return None if value is None else translated(f"{self._prefix}{key}", value, message_of, self.tables)
 
     def translate_each(self, key: str, message_of: Callable[[Content], T]) -> list[T]:
         """Return a message for each object in the list that a key has."""
         items = enumerate(self.take_list(key))
-        return [translated(f"{self._prefix}{key}[{index}]", item, message_of) for index, item in items]
+        return [translated(f"{self._prefix}{key}[{index}]", item, message_of, self.tables) for index, item in items]
 
     def refuse(self, key: str) -> None:
         """Raise `GraphQLRequiredError` if this key is given, because search messages don't support it."""
@@ -364,10 +402,13 @@ class Content:
 
     def __exit__(self, kind: object, *_: object) -> None:
         if kind is None and self._rest:
-            raise QueryTypeError(f"{self.name} has no key {next(iter(self._rest))!r}")
+            raise self._unknown(next(iter(self._rest)))
 
 
-def translated(name: str, value: Any, message_of: Callable[[Content], T]) -> T:
+def translated(name: str, value: Any, message_of: Callable[[Content], T], tables: MessageTables = INSTALLED) -> T:
     """Return the message for an argument. Raises `QueryTypeError` for keys that `message_of` does not take."""
-    with Content(name, value) as content:
-        return message_of(content)
+    with Content(name, value, tables) as content:
+        message = message_of(content)
+        if tables.additions and type(message) is dict:
+            cast("JsonObject", message).update(content.take_new())
+        return cast("T", message)

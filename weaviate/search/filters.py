@@ -64,7 +64,7 @@ def filter_message(where: Content) -> messages.Filters:
     for key, field in _VALUES.items():
         if key in where:
             message.update(_value(field, where.take(key), is_time=path[-1] in _TIMES))
-    message["valueGeo"] = where.translate("valueGeoRange", _geo_range)
+    message["valueGeo"] = where.translate("valueGeoRange", geo_range_message)
     return message
 
 
@@ -110,7 +110,8 @@ def _date(value: Any) -> Any:
     return moment.isoformat(timespec="milliseconds").replace("+00:00", "Z")
 
 
-def _geo_range(geo_range: Content) -> messages.GeoCoordinatesFilter:
+def geo_range_message(geo_range: Content) -> messages.GeoCoordinatesFilter:
+    """Return the message for `valueGeoRange`."""
     if "geoCoordinates" not in geo_range or "distance" not in geo_range:
         raise QueryTypeError(f"{geo_range.name} needs the keys geoCoordinates and distance")
     latitude, longitude = geo_range.translate("geoCoordinates", lambda at: (at.take("latitude"), at.take("longitude")))

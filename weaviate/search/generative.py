@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import re
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from weaviate.exceptions import GraphQLRequiredError, QueryValueError
 from weaviate.search.fields import Content, select
 from weaviate.search.replies import inner, inner_list
-from weaviate.types import is_list
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -40,10 +41,10 @@ _ENUMS = {"reasoningEffort": "REASONING_EFFORT_", "verbosity": "VERBOSITY_"}
 
 def rerank_message(field: Field) -> messages.Rerank:
     """Return the message for `rerank(property: ..., query: ...)`."""
-    with Content("rerank", field.arguments) as rerank:
+    with Content("rerank", field.arguments, field.tables) as rerank:
         if not field.arguments.get("property"):
             raise QueryValueError("rerank needs the argument property: the text that the reranker reads")
-        return {"property": rerank.take("property"), "query": rerank.take("query")}
+        return {"property": rerank.take("property"), "query": rerank.take("query"), **rerank.take_new()}
 
 
 def generate_message(field: Field) -> messages.GenerativeSearch:
@@ -51,7 +52,7 @@ def generate_message(field: Field) -> messages.GenerativeSearch:
     selected = [item.name for item in field.fields]
     metadata = [name for name in selected if name not in _RESULTS]
     for name in metadata:
-        if name not in _METADATA:
+        if name not in _METADATA and name not in field.tables.additions.get("GenerativeMetadata", ()):
             raise GraphQLRequiredError(f"_additional.generate.{name}")
 
     def single(content: Content) -> JsonObject:
@@ -63,7 +64,7 @@ def generate_message(field: Field) -> messages.GenerativeSearch:
         properties = _option("properties", content.take_list("properties") or None)
         return {"task": content.take("task"), "properties": properties, **_call(content, metadata)}
 
-    with Content("generate", with_shared_settings(field.arguments)) as given:
+    with Content("generate", with_shared_settings(field.arguments), field.tables) as given:
         return {"single": given.translate("singleResult", single), "grouped": given.translate("groupedResult", grouped)}
 
 
@@ -71,8 +72,8 @@ def with_shared_settings(arguments: AnyDict) -> JsonObject:
     """Give both kinds of generation the provider's options and `debug` of either, as servers do within one query."""
     parts = {name: part for name, part in arguments.items() if part is not None}
     given = [item for part in parts.values() for item in part.items()]
-    shared = {key: value for key, value in given if key not in {"prompt", "properties", "task"}}
-    return {name: part if _PROVIDERS & part.keys() else shared | part for name, part in parts.items()}
+    shared = {key: value for key, value in given if key == "debug" or is_object(value)}
+    return {name: part if any(map(is_object, part.values())) else shared | part for name, part in parts.items()}
 
 
 def prompt_properties(prompt: str) -> list[str]:
@@ -90,15 +91,23 @@ def _call(content: Content, metadata: list[str]) -> JsonObject:
     """Return the settings of a call: at most one provider with its options."""
     message: JsonObject = {"debug": bool(content.take("debug"))}
     content.refuse("octoai")
-    if len(providers := content.among(_PROVIDERS)) > 1:
+    tables = content.tables
+    new = tables.additions.get("GenerativeProvider", frozenset())
+    if len(providers := content.among(_PROVIDERS | (new & tables.groups["GenerativeProvider"].keys()))) > 1:
         raise QueryValueError(f"{content.name} has options for {' and '.join(providers)}: give one provider")
-    for name in providers:
-        options = {_SPELLINGS.get(key, key): _option(key, value) for key, value in content.take(name).items()}
-        message["queries"] = [{name: options}]
+    query = {name: content.translate(name, partial(_options, name)) for name in providers if name not in new}
+    if query := query | content.take_new(new):
+        message["queries"] = [query]
     if metadata:
         queries = message.setdefault("queries", [{metadata[0]: {}}])
         queries[0]["returnMetadata"] = True
     return message
+
+
+def _options(provider: str, content: Content) -> JsonObject:
+    """Return the options of a provider, except for new ones."""
+    new = content.tables.additions.get(content.tables.fields["GenerativeProvider"].get(provider, ""), ())
+    return {_SPELLINGS.get(key, key): _option(key, content.take(key)) for key in content.left() if key not in new}
 
 
 def _option(key: str, value: Any) -> Any:

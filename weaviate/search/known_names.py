@@ -13,7 +13,7 @@ from weaviate.class_parts import reference_targets
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object
 from weaviate.connect.startup import META
-from weaviate.gql.validation import document_shape
+from weaviate.gql.validation import document_shape, is_about_addition
 from weaviate.search.graphql_errors import is_unknown_class, name_errors
 
 if TYPE_CHECKING:
@@ -64,6 +64,7 @@ class KnownNames:
 
     def __init__(self, apis: ServerApis) -> None:
         self._apis = apis
+        self.tables = apis.message_tables
         self._valid: dict[tuple[Any, ...], tuple[tuple[int, float], _Classes]] = {}
 
     def errors(self, document: DocumentNode, *, fresh: bool = False) -> Flow[list[JsonObject]]:
@@ -80,7 +81,8 @@ class KnownNames:
         if before is None or before.definitions != definitions or not self._apis.is_current(since):
             self._valid.pop(shape, None)
             classes = _Classes(definitions, decode_object((yield META), "Get meta"))
-            if classes != before and (errors := (yield from _explained_errors(document, classes, names))):
+            errors = [] if classes == before else (yield from _explained_errors(document, classes, names))
+            if errors := [error for error in errors if not is_about_addition(error["message"], self.tables)]:
                 return errors
             if len(self._valid) >= _CACHE_SIZE:
                 self._valid.clear()

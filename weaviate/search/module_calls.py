@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterable
 
     from weaviate.connect.flow import Flow
+    from weaviate.connect.message_tables import MessageTables
     from weaviate.search.replies import FoundObject
     from weaviate.types import AnyDict, JsonObject
 
@@ -37,7 +38,8 @@ _ALL = {"returnAllNonrefProperties": True}
 class ModuleCalls:
     """Calls modules for objects of one class. `scope` has class and tenant, `selected` the properties of the query."""
 
-    def __init__(self, scope: AnyDict, selected: AnyDict) -> None:
+    def __init__(self, scope: AnyDict, selected: AnyDict, tables: MessageTables) -> None:
+        self._tables = tables
         self._scope = scope
         self._selected = selected
 
@@ -127,7 +129,7 @@ class ModuleCalls:
     def _search(self, uuids: Collection[str], **more: AnyDict) -> Flow[JsonObject]:
         """Send a message for these objects, or for any one object."""
         which = {"limit": len(uuids), "filters": uuid_filter(list(uuids))} if uuids else {"limit": 1}
-        return search({**self._scope, **which, "metadata": {"uuid": True}, **more})
+        return search({**self._scope, **which, "metadata": {"uuid": True}, **more}, self._tables)
 
 
 def with_properties(request: AnyDict, names: Iterable[str], references: Iterable[AnyDict] = ()) -> JsonObject:

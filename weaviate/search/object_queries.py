@@ -7,6 +7,7 @@ from itertools import groupby
 from typing import TYPE_CHECKING, Any, Unpack, cast
 
 from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
+from weaviate.connect.message_tables import INSTALLED
 from weaviate.connect.protobuf import Constant
 from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import GraphQLRequiredError, QueryValueError
@@ -14,9 +15,17 @@ from weaviate.search.fields import Content
 from weaviate.search.filters import filter_message, uuid_filter
 from weaviate.search.generative import generate_message, rerank_message
 from weaviate.search.module_calls import ModuleCalls, add_grouped, generation_error, with_properties
+from weaviate.search.new_fields import completed, selects_new
 from weaviate.search.replies import FoundObject, search
 from weaviate.search.rows import ClassSelection, GroupSelection
-from weaviate.search.search_messages import boost_message, has_multi_vector, mmr_message, take_searches
+from weaviate.search.search_messages import (
+    boost_message,
+    group_by_message,
+    has_multi_vector,
+    mmr_message,
+    sort_message,
+    take_searches,
+)
 from weaviate.search.thresholds import (
     FIRST_STEP,
     FIRST_STEP_WITH_EMBEDDING,
@@ -45,6 +54,7 @@ _THRESHOLD_LIMITS = (FIRST_STEP, 1000, MOST_RESULTS, 10 * MOST_RESULTS, 100 * MO
 """The limits to try for all objects within a distance. Servers refuse those above QUERY_MAXIMUM_RESULTS."""
 
 _LEVELS = {level: f"CONSISTENCY_LEVEL_{level}" for level in ("ONE", "QUORUM", "ALL")}
+_MODULES = {"grouped": "GenerativeSearchGrouped", "rerank": "Rerank", "single": "GenerativeSearchSingle"}
 _OF_FIRST_ROW = ("generated", "queryProfile")
 _VECTORS = frozenset({"vector", "vectors"})
 """The metadata that a search does not need to find objects."""
@@ -64,16 +74,19 @@ class GetTranslation:
         self._inputs: JsonObject = {}  # the properties that modules in the search read
         self._arguments = field.arguments
         self._asks_for_all = asks_for_all(field.arguments)
-        with Content(field.name, field.arguments, is_class=True) as arguments:
+        with Content(field.name, field.arguments, field.tables, is_class=True) as arguments:
             searches = take_searches(arguments)
             self._has_search, self._is_near = bool(searches), bool(searches.keys() - {"bm25Search", "hybridSearch"})
             self._search = self._translate_search(arguments, searches)
             self._translate_options(arguments)
             self._translate_limits(arguments)
-            self._sort = arguments.translate_each("sort", _sort_message)
+            self._sort = arguments.translate_each("sort", sort_message)
+            self._search.update(arguments.take_new())
         if self._sort and "groupBy" in self._options:
             raise GraphQLRequiredError("sort with groupBy")
         self._group = self._translate_additional(field.name)
+        self.has_new_fields = bool(field.tables.additions) and self._translate_new_fields(field)
+        self._tables = field.tables if self.has_new_fields else INSTALLED  # which have faster readers
         self.is_paid = bool(self._modules)
         self._place_modules()
 
@@ -92,7 +105,7 @@ class GetTranslation:
         if "groupBy" in arguments:
             if not self._has_search:
                 raise QueryValueError("groupBy needs a search, such as nearVector or bm25")
-            self._options["groupBy"] = arguments.translate("groupBy", _group_by_message)
+            self._options["groupBy"] = arguments.translate("groupBy", group_by_message)
         if "boost" in arguments:
             self._options["boost"] = arguments.translate("boost", boost_message)
         arguments.refuse("ask")
@@ -127,6 +140,14 @@ class GetTranslation:
         if (group := additional.only("group")) is None or "groupBy" not in self._options:
             return None
         return GroupSelection(group, class_name, list(self._options["groupBy"].get("path", ())))
+
+    def _translate_new_fields(self, field: Field) -> bool:
+        """Complete the parts of the message. Return True if the query sends or selects a new field."""
+        tables, before = field.tables, (self._scope, self._search, self._options, self._sort, self._modules)
+        self._scope, self._search, self._options = (completed("SearchRequest", part, tables) for part in before[:3])
+        self._sort = [completed("SortBy", item, tables) for item in self._sort]
+        self._modules = {name: completed(_MODULES[name], part, tables) for name, part in self._modules.items()}
+        return before != (self._scope, self._search, self._options, self._sort, self._modules) or selects_new(field)
 
     def _place_modules(self) -> None:
         """Let the search itself run a module where it would get the same objects as with GraphQL, and only once."""
@@ -179,7 +200,10 @@ class GetTranslation:
         return self._selected.read([*zip(reply["results"])])
 
     def _calls(self) -> ModuleCalls:
-        return ModuleCalls(self._scope, self._selected.request(0)[0])
+        return ModuleCalls(self._scope, self._selected.request(0)[0], self._tables)
+
+    def _ask(self, message: AnyDict) -> Flow[JsonObject]:
+        return search(message, self._tables)
 
     def _answer_within_threshold(self) -> Flow[list[JsonObject]]:
         if not self._asks_for_all or self._options.keys().isdisjoint({"autocut", "groupBy"}):
@@ -230,10 +254,11 @@ class GetTranslation:
         reply: JsonObject = {}
         offset = message.get("offset", 0)
         untried = [*limits]
+        new = {key: message[key] for key in self._tables.additions.get("SearchRequest", ()) if key in message}
         while untried:
             limit = untried.pop(0)
             try:
-                reply = yield from self._reply(_with_limit(message, limit))
+                reply = yield from self._reply(_with_limit(message, limit) | new)  # also those that are 0
             except RefusedCall as refused:
                 total = ServerApis.lower_limit(limit + offset, refused) if self._asks_for_all else None
                 if total is None or total <= offset:
@@ -253,14 +278,14 @@ class GetTranslation:
         """
         try:
             if not self._inputs:
-                return (yield from search(message))
+                return (yield from self._ask(message))
             inputs = self._inputs["nonRefProperties"], self._inputs.get("refProperties", ())
-            return (yield from search({**message, "properties": with_properties(message["properties"], *inputs)}))
+            return (yield from self._ask({**message, "properties": with_properties(message["properties"], *inputs)}))
         except RefusedCall as refused:
             if "generative" not in message:
                 raise
             error = generation_error(refused)
-            return {**(yield from search({**message, "generative": None})), "generativeError": error}
+            return {**(yield from self._ask({**message, "generative": None})), "generativeError": error}
         except ReplyTooLargeError:
             if not message.keys().isdisjoint({"boost", "generative", "groupBy", "rerank"}):
                 raise
@@ -271,7 +296,7 @@ class GetTranslation:
         metadata: JsonObject = message.get("metadata") or {}
         vectors = {key: metadata[key] for key in metadata if key in _VECTORS}
         others = {key: metadata[key] for key in metadata if key not in _VECTORS}
-        reply = yield from search({**message, "properties": {}, "metadata": {**others, "uuid": True}})
+        reply = yield from self._ask({**message, "properties": {}, "metadata": {**others, "uuid": True}})
         selected = {"properties": message["properties"], "metadata": {**vectors, "uuid": True}}
         found = yield from self._objects([result.uuid for result in reply["results"]], selected, in_halves=True)
         kept: list[FoundObject] = [result for result in reply["results"] if result.uuid in found]
@@ -321,12 +346,18 @@ class GetTranslation:
             add_grouped(results[0], reply)
         if results and reply.get("queryProfile") is not None:
             results[0].add_metadata(queryProfile=reply["queryProfile"])
+        self._add_new_reply_fields(results, reply)
         return results
+
+    def _add_new_reply_fields(self, results: list[FoundObject], reply: JsonObject) -> None:
+        if names := self._tables.additions.get("SearchReply"):
+            for result in results:
+                result.add_metadata(reply={name: reply.get(name) for name in names})
 
     def _sorted_search(self, limits: Sequence[int]) -> Flow[list[FoundObject]]:
         """Search, then let the server sort the objects: a message can't combine both."""
         if not limits[0] and needs_embedding(self._arguments):  # any objects show the server's default limit
-            limits = [len((yield from search({**self._scope, "properties": {}}))["results"])]
+            limits = [len((yield from self._ask({**self._scope, "properties": {}}))["results"])]
         elif not limits[0]:
             limits = [len((yield from self._found(limits, offset=self._offset)))]
         results = yield from self._results([limit + self._offset for limit in limits])
@@ -360,7 +391,7 @@ class GetTranslation:
     def _fetch(self, uuids: list[str], **more: Unpack[messages.SearchRequest]) -> Flow[list[FoundObject]]:
         """Send a search for objects that were found before."""
         common = {"limit": len(uuids), "filters": uuid_filter(uuids), "properties": {}, "metadata": {"uuid": True}}
-        return list((yield from search({**self._scope, **common, **more}))["results"])
+        return list((yield from self._ask({**self._scope, **common, **more}))["results"])
 
     def _groups(self, limits: Sequence[int]) -> Flow[list[JsonObject]]:
         """Return the groups of a search. As in GraphQL, each is an object whose own properties are null."""
@@ -377,6 +408,7 @@ class GetTranslation:
                 group.add_metadata(group=self._group.read(number, result, rows))
             if result["rerank"] is not None:
                 group.add_metadata(rerankScore=result["rerank"]["score"], rerankScorePresent=True)
+        self._add_new_reply_fields(groups, reply)
         if self._modules:
             uuids = [result["objects"][0].uuid for result in reply["groupByResults"] if result["objects"]]
             if len(uuids) < len(groups):
@@ -401,15 +433,3 @@ def _properties_of(message: Any) -> Iterator[str]:
                 yield from _properties_of(value)
             elif value and value.isidentifier() and value[0] != "_":
                 yield value
-
-
-def _sort_message(sort: Content) -> messages.SortBy:
-    order = sort.take("order") or "asc"
-    if str(order) not in {"asc", "desc"}:
-        raise QueryValueError(f"sort.order is {order!r}: it must be asc or desc")
-    return {"path": sort.take_list("path"), "ascending": order == "asc"}
-
-
-def _group_by_message(group_by: Content) -> messages.GroupBy:
-    groups, objects = group_by.take_int("groups") or 0, group_by.take_int("objectsPerGroup") or 0
-    return {"path": group_by.take_list("path"), "numberOfGroups": groups, "objectsPerGroup": objects}

@@ -2,7 +2,8 @@
 
 The shape is the text of the query with examples in place of its values. A plan is made from that text alone: it holds
 nothing that a server said, and no search, filter or tenant of a user. Plans are for queries that one free message
-answers. `Translation` does everything else, and words all errors.
+answers. `Translation` does everything else, and words all errors. That includes queries with the new fields of
+`Client(api=...)`, so a plan is the same for all clients.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ from graphql import GraphQLError, parse
 from graphql.language import FieldNode, OperationDefinitionNode, OperationType
 
 from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
+from weaviate.connect.message_tables import INSTALLED
 from weaviate.exceptions import QueryValueError, WeaviateBaseError, WeaviateQueryError
 from weaviate.gql.document import print_node
 from weaviate.search.answer_vectors import convert_vectors, vector_paths
@@ -22,6 +24,7 @@ from weaviate.search.argument_types import check_arguments
 from weaviate.search.fields import entries, translated
 from weaviate.search.filters import filter_message
 from weaviate.search.graphql_errors import fields_without_values
+from weaviate.search.new_fields import completed
 from weaviate.search.search_messages import SEARCHES, has_multi_vector
 from weaviate.search.thresholds import asks_for_all
 from weaviate.search.translation import Translation, check_names
@@ -171,7 +174,7 @@ def _values(kind: str, arguments: JsonObject) -> JsonObject | None:
             if value == "" or (name == "limit" and value < 1) or (name == "offset" and value < 0):
                 return None
             fields[name] = value or None
-    return fields
+    return None if INSTALLED.additions and completed("SearchRequest", fields, INSTALLED) != fields else fields
 
 
 def _after_failure(flow: Flow[JsonObject], error: Exception) -> Flow[JsonObject]:

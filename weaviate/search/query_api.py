@@ -169,11 +169,16 @@ class QueryApi:
     ) -> Translation | PlannedQuery | None:
         """Translate a query if messages are the first choice for it. With `text`, only if GraphQL can't answer it."""
         apis = self._apis
-        if text is not None and not (apis.allows_messages and any(word in text for word in ("boost", "mmr", "hybrid"))):
+        may_need_messages = apis.message_tables.additions or any(
+            word in (text or "") for word in ("boost", "mmr", "hybrid")
+        )
+        if text is not None and not (apis.allows_messages and may_need_messages):
             return None
         try:
             document = query.ast()
-            translation = planned(document, operation_name) or Translation(document, operation_name=operation_name)
+            translation = planned(document, operation_name) or Translation(
+                document, None, operation_name, apis.message_tables
+            )
         except (GraphQLError, RecursionError, WeaviateQueryError):
             return None  # GraphQL may have an answer
         is_first_choice = text is None and (not apis.has_graphql or translation.is_best_by_messages)

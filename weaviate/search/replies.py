@@ -8,11 +8,13 @@ from __future__ import annotations
 
 import struct
 from decimal import Decimal
+from functools import cache, partial
 from types import MappingProxyType
 from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.floats import json_number
 from weaviate.connect.message_api import call
+from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.protobuf import field_key, message_reader, read_varint, skip
 
 if TYPE_CHECKING:
@@ -58,9 +60,9 @@ class FoundObject:
         self.metadata = {**self.metadata, **fields}
 
 
-def search(message: Mapping[str, Any]) -> Flow[JsonObject]:
+def search(message: Mapping[str, Any], tables: MessageTables = INSTALLED) -> Flow[JsonObject]:
     """Send a search, and return its reply. Each result in it is a `FoundObject`."""
-    return call("Search", message, _SHORTCUTS)
+    return call("Search", message, _SHORTCUTS if tables is INSTALLED else _shortcuts_for(tables), tables)
 
 
 def _read_result(data: bytes, position: int, end: int) -> FoundObject:
@@ -103,13 +105,16 @@ def _read_other(name: str, data: bytes, position: int, found: FoundObject) -> in
     """Read one field of a message the general way, and return the position behind it."""
     key, start = read_varint(data, position)
     end = skip(key, data, start)
-    message = message_reader(name, _SHORTCUTS, sparse=True)(data, position, end)
+    _add_fields(message_reader(name, _SHORTCUTS, sparse=True)(data, position, end), found)
+    return end
+
+
+def _add_fields(message: JsonObject, found: FoundObject) -> None:
     for item in message.get("refProps", ()):
         found.references = {item["propName"]: item["properties"], **found.references}
     found.metadata = message.get("metadata", found.metadata)
     found.generated = message.get("generative", found.generated)
     found.class_name = message.get("targetCollection", found.class_name)
-    return end
 
 
 def _read_values(data: bytes, position: int, end: int, found: FoundObject) -> JsonObject:
@@ -174,6 +179,29 @@ _SHORTCUTS: Shortcuts = (
     ("PropertiesResult", lambda data, start, end: _read_properties(data, start, end, FoundObject(), -1)),
     ("Properties", lambda data, start, end: _read_values(data, start, end, FoundObject())),
 )
+
+
+@cache
+def _shortcuts_for(tables: MessageTables) -> Shortcuts:
+    """Return readers that also find the metadata of a newer server. They take the general way, except for values."""
+
+    def read_values(data: bytes, start: int, end: int) -> FoundObject:
+        _read_values(data, start, end, found := FoundObject())
+        return found
+
+    def read_object(name: str, data: bytes, start: int, end: int) -> FoundObject:
+        message = message_reader(name, shortcuts, tables, sparse=True)(data, start, end)
+        found: FoundObject = message.get("properties") or message.get("nonRefProps") or FoundObject()
+        _add_fields(message, found)
+        return found
+
+    shortcuts: Shortcuts = (
+        ("SearchResult", partial(read_object, "SearchResult")),
+        ("PropertiesResult", partial(read_object, "PropertiesResult")),
+        ("Properties", read_values),
+        ("MetadataResult", message_reader("MetadataResult", (), tables, sparse=True)),
+    )
+    return shortcuts
 
 
 def inner(message: Mapping[str, Any] | None, key: str) -> JsonObject:

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.floats import pack_floats
 from weaviate.exceptions import GraphQLRequiredError, QueryValueError
-from weaviate.search.fields import Content, translated
-from weaviate.search.filters import filter_message
+from weaviate.search.fields import Content, Untranslated, translated
+from weaviate.search.filters import filter_message, geo_range_message
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -31,7 +31,7 @@ _MODIFIERS = {"log1p": "PROPERTY_VALUE_MODIFIER_LOG1P", "sqrt": "PROPERTY_VALUE_
 _WORD_OPERATORS = {"And": "OPERATOR_AND", "AndCross": "OPERATOR_AND_CROSS", "Or": "OPERATOR_OR"}
 
 
-def _vector(vector: list[Any]) -> messages.Vectors:
+def vector_message(vector: list[Any]) -> messages.Vectors:
     """Return the message for a vector or a multi-vector."""
     rows: list[list[float]] = vector if vector and isinstance(vector[0], list) else [vector]
     try:
@@ -63,7 +63,7 @@ def _near_vector(near: Content) -> messages.NearVector:
     if "vector" in near and "vectorPerTarget" in near:
         raise QueryValueError(f"{near.name} has both vector and vectorPerTarget: give one of them")
     if "vector" in near:
-        message["vectors"] = [_vector(near.take("vector"))]
+        message["vectors"] = [vector_message(near.take("vector"))]
     if (by_target := near.take("vectorPerTarget")) is not None:
         message["targets"] = message.get("targets") or {"targetVectors": list(by_target)}
         names = message["targets"].get("targetVectors", ())
@@ -82,7 +82,7 @@ def _vectors_of(by_target: dict[str, list[Any]], name: str) -> list[messages.Vec
     if by_target.get(name) is None:
         raise QueryValueError(f"nearVector.vectorPerTarget has no vector for the target {name!r}")
     vectors = by_target[name]
-    return list(map(_vector, vectors)) if vectors and is_list(vectors[0]) else [_vector(vectors)]
+    return list(map(vector_message, vectors)) if vectors and is_list(vectors[0]) else [vector_message(vectors)]
 
 
 def _near_text(near: Content) -> messages.NearTextSearch:
@@ -127,13 +127,13 @@ def _hybrid(search: Content) -> messages.Hybrid:
         "properties": search.take_list("properties"),
         "bm25SearchOperator": search.translate("bm25SearchOperator", _word_operator),
         "targets": _targets(search),
-        "vectors": [_vector(search.take("vector"))] if "vector" in search else [],
+        "vectors": [vector_message(search.take("vector"))] if "vector" in search else [],
         "fusionType": search.take_choice("fusionType", _FUSIONS),
     }
     if not 0 <= (message["alphaParam"] or 0) <= 1:
         raise QueryValueError("alpha should be between 0.0 and 1.0")
     for inner in search.take_list("searches")[:1]:  # as in GraphQL, which ignores the others
-        with Content("hybrid.searches", inner) as searches:
+        with Content("hybrid.searches", inner, search.tables) as searches:
             message["nearVector"] = searches.translate("nearVector", _near_vector)
             message["nearText"] = text = searches.translate("nearText", _near_text)
         if text and (text["certainty"] or text["distance"] is not None):  # servers ignore them there
@@ -151,7 +151,7 @@ def _targets(search: Content) -> Any:
 def _combination(targets: Content) -> messages.Targets:
     names, method = targets.take_list("targetVectors"), targets.take_choice("combinationMethod", _COMBINATIONS)
     given: JsonObject = targets.take("weights") or {}
-    if method not in _WEIGHTED:
+    if method not in _WEIGHTED and not (given and isinstance(method, Untranslated)):
         return {"targetVectors": names, "combination": method}
     weights = translated(f"{targets.name}.weights", given, lambda by_name: _weights(by_name, names))
     return {"targetVectors": names, "combination": method, "weightsForTargets": weights}
@@ -213,4 +213,38 @@ def _property_value(function: Content) -> messages.BoostPropertyValueFunction:
 
 def mmr_message(mmr: Content) -> messages.Selection:
     """Return the `selection` of a vector search for `mmr`."""
-    return {"mmr": {"limit": mmr.take_count("limit"), "balance": mmr.take("balance")}}
+    return {"mmr": {"limit": mmr.take_count("limit"), "balance": mmr.take("balance"), **mmr.take_new()}}
+
+
+def sort_message(sort: Content) -> messages.SortBy:
+    """Return the message for one criterion of `sort`."""
+    order = sort.take("order") or "asc"
+    if str(order) not in {"asc", "desc"}:
+        raise QueryValueError(f"sort.order is {order!r}: it must be asc or desc")
+    return {"path": sort.take_list("path"), "ascending": order == "asc"}
+
+
+def group_by_message(group_by: Content) -> messages.GroupBy:
+    """Return the message for `groupBy`."""
+    groups, objects = group_by.take_int("groups") or 0, group_by.take_int("objectsPerGroup") or 0
+    return {"path": group_by.take_list("path"), "numberOfGroups": groups, "objectsPerGroup": objects}
+
+
+TRANSLATIONS: dict[str, Callable[[Content], Any]] = {
+    "BM25": _bm25,
+    "Filters": filter_message,
+    "GeoCoordinatesFilter": geo_range_message,
+    "GroupBy": group_by_message,
+    "Hybrid": _hybrid,
+    "NearObject": SEARCHES["nearObject"][1],
+    "NearTextSearchMove": _move,
+    "NearVector": _near_vector,
+    "SearchOperatorOptions": _word_operator,
+    "SortBy": sort_message,
+    "Targets": _combination,
+    **{
+        f"Near{kind}Search": SEARCHES[f"near{kind}"][1]
+        for kind in ("Audio", "Depth", "IMU", "Image", "Text", "Thermal", "Video")
+    },
+}
+"""The messages that queries write in GraphQL's form, each with its translation."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.connect.message_api import RefusedCall
+from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.exceptions import (
     GraphQLRequiredError,
     QueryTypeError,
@@ -20,6 +21,7 @@ from weaviate.search.argument_types import check_query
 from weaviate.search.beacons import by_vector_of, foreign_object
 from weaviate.search.fields import selected_fields
 from weaviate.search.graphql_errors import error_of, fields_without_values
+from weaviate.search.new_fields import NewFieldError
 from weaviate.search.object_queries import GetTranslation
 
 if TYPE_CHECKING:
@@ -41,6 +43,7 @@ _ROOTS: dict[str, type[AggregateTranslation | GetTranslation]] = {
 FIRST_CHOICE = {
     "boost or mmr": "messages",  # GraphQL has neither
     "hybrid search by a multi-vector": "messages",  # nor this
+    "new fields": "messages",  # those of `Client(api=...)`
     "all objects within a distance": "messages",  # GraphQL cuts them off
     "several or invalid queries": "graphql",  # one request, and the server's own errors
     "several messages": "graphql",  # one request
@@ -49,7 +52,7 @@ FIRST_CHOICE = {
 }
 """The API for a query with `query_api="auto"`. The first row that applies decides. Without one, messages answer."""
 
-_ONLY_MESSAGES = frozenset({"boost or mmr", "hybrid search by a multi-vector"})
+_ONLY_MESSAGES = frozenset({"boost or mmr", "hybrid search by a multi-vector", "new fields"})
 
 
 def answer_document(
@@ -65,7 +68,7 @@ def answer_document(
     `names` finds unknown names. Raises `GraphQLRequiredError` for a clause that messages have no equivalent for.
     """
     try:
-        translation = Translation(document, variables, operation_name)
+        translation = Translation(document, variables, operation_name, INSTALLED if names is None else names.tables)
     except (QueryTypeError, QueryValueError) as error:
         unknown = yield from _unknown_names(document, names, is_refused=True)
         return {"errors": unknown or [{"locations": [], "message": str(error), "path": None}]}
@@ -114,10 +117,14 @@ class Translation:
     """
 
     def __init__(
-        self, document: DocumentNode, variables: Mapping[str, Any] | None = None, operation_name: str | None = None
+        self,
+        document: DocumentNode,
+        variables: Mapping[str, Any] | None = None,
+        operation_name: str | None = None,
+        tables: MessageTables = INSTALLED,
     ) -> None:
         self._document = document
-        self._roots = selected_fields(document, variables or {}, operation_name).of_any().fields
+        self._roots = selected_fields(document, variables or {}, operation_name, tables).of_any().fields
         self._queries = {root.key: _translate(root) for root in self._roots}
         self._traits = self._find_traits()
         self.is_paid = any(
@@ -136,6 +143,8 @@ class Translation:
             traits.add("an object of another class")
         if any(not MESSAGE_ARGUMENTS.isdisjoint(field.arguments) for root in self._roots for field in root.fields):
             traits.add("boost or mmr")
+        if any(isinstance(each, NewFieldError) or getattr(each, "has_new_fields", False) for each in queries):
+            traits.add("new fields")
         return traits
 
     @property

@@ -1,0 +1,73 @@
+"""The guide to new servers, followed with the wheel, outside the checkout."""
+
+import os
+import subprocess
+import sys
+import sysconfig
+
+import pytest
+from weaviate_codegen.cli import main
+
+from tests.docs.test_examples import ROOT, blocks
+from tests.newer_server import SNAPSHOTS, newer_server
+
+GUIDE = ROOT / "docs" / "guides" / "new-servers.md"
+
+TYPED = """
+from typing import assert_type
+
+import my_api
+import weaviate
+from my_api.rest.models import Meta
+
+client, awaited = weaviate.Client("", api=my_api), weaviate.AsyncClient("", api=my_api)
+plain: tuple[weaviate.Client, weaviate.AsyncClient] = client, awaited
+assert_type(client.rest.search.bm25(), Meta)
+assert_type(awaited.rest, my_api.AsyncRestApi)
+client.query.get("Article", ["title"]).with_near_vector({"vector": [0.1], "probes": 8}).with_argument("ef", 64)
+weaviate.Client("", api="my_api")  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
+"""
+
+
+@pytest.mark.tools
+def test_the_guide_ends_in_a_request_with_new_fields(unpacked_wheel, tmp_path):
+    # With -S, Python does not read the .pth file that leads to the checkout.
+    environ = os.environ | {"PYTHONPATH": os.pathsep.join([str(unpacked_wheel), sysconfig.get_path("purelib")])}
+
+    def python(*arguments):
+        command = [
+            sys.executable,
+            "-S",
+            *(str(each).replace("http://localhost:8080", server.url) for each in arguments),
+        ]
+        return subprocess.run(command, cwd=tmp_path, env=environ, capture_output=True, text=True, check=False)
+
+    commands = [line.split()[1:] for _, lines in blocks(GUIDE, ("sh",)) for line in lines]
+    commands.append(["graphql", "--messages", SNAPSHOTS / "messages-1.39.0.json", "--out", "my_graphql"])
+    with newer_server(tmp_path / "weaviate-source" / "grpc" / "proto") as server:
+        server.reply = {"results": [{"metadata": {"chance": 0.25, "chancePresent": True}}]}
+        diff, *others = [python("-m", "weaviate_codegen.cli", *command) for command in commands]
+        (program,) = [python("-c", "\n".join(code)) for _, code in blocks(GUIDE, ("python no-run",))]
+
+    assert "operation added: `search.bm25`" in diff.stdout
+    assert [done.stderr for done in (*others, program) if done.returncode] == []
+    (message,) = server.messages
+    assert (message["nearVector"]["probes"], message["ef"]) == (8, 64)
+    assert "'chance': 0.25" in program.stdout
+
+
+@pytest.mark.tools
+def test_a_client_with_a_package_is_a_client_for_type_checkers(tmp_path):
+    with newer_server(tmp_path / "proto") as server:
+        assert main(["all", "--url", server.url, "--proto", str(server.proto), "--out", str(tmp_path / "my_api")]) == 0
+    (tmp_path / "program.py").write_text(TYPED)
+    (tmp_path / "pyrightconfig.json").write_text('{"typeCheckingMode": "strict"}')
+    environ = os.environ | {"MYPYPATH": os.pathsep.join([str(tmp_path), "generated"])}
+
+    for command in (["mypy", "--strict"], ["basedpyright", "--pythonpath", sys.executable, "-p", tmp_path]):
+        files = [tmp_path / "program.py", tmp_path / "my_api" / "__init__.py"]
+        done = subprocess.run(
+            [sys.executable, "-m", *command, *files], cwd=ROOT, env=environ, capture_output=True, text=True, check=False
+        )
+
+        assert done.returncode == 0, done.stdout + done.stderr

@@ -1,0 +1,213 @@
+"""Fields of messages that are newer than this package's translation: `Client(api=...)` sends and reads them by name.
+
+The translation leaves them in its messages as `Untranslated`. `completed` knows the type of each message, so it checks
+and converts them by the generated tables. The forms are those that `weaviate-codegen` gives to the query types.
+"""
+
+from __future__ import annotations
+
+import base64
+from operator import itemgetter
+from os.path import commonprefix
+from typing import TYPE_CHECKING, Any
+
+from weaviate.arguments import FLOAT32_MAX
+from weaviate.connect.floats import read_floats
+from weaviate.connect.message_tables import spells
+from weaviate.connect.protobuf import decode
+from weaviate.exceptions import QueryTypeError, QueryValueError
+from weaviate.search.fields import Untranslated, select, translated
+from weaviate.search.replies import packed_vector
+from weaviate.search.search_messages import TRANSLATIONS, vector_message
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from weaviate.connect.message_tables import MessageTables
+    from weaviate.search.fields import Field
+    from weaviate.types import AnyDict, JsonObject
+
+_INTEGERS = {
+    "int32": range(-(2**31), 2**31),
+    "int64": range(-(2**63), 2**63),
+    "uint32": range(2**32),
+    "uint64": range(2**64),
+}
+_SCALARS: dict[str, tuple[str, Callable[[Any], bool]]] = {
+    "bool": ("true or false", lambda value: type(value) is bool),
+    "double": ("a finite number", lambda value: type(value) in {int, float} and abs(value) < 1e308),
+    "float": ("a 32-bit float", lambda value: type(value) in {int, float} and abs(value) <= FLOAT32_MAX),
+    "json": ("an object", is_object),
+    "null": ("true", lambda value: value is True),
+    "string": ("a string", lambda value: isinstance(value, str)),
+}
+_LISTS = frozenset({"BooleanArray", "IntArray", "NumberArray", "TextArray"})
+"""Messages that only wrap a list, in their field `values`."""
+
+
+class NewFieldError(QueryValueError):
+    """A new field has a wrong value. GraphQL would only say that it does not know the field."""
+
+
+def completed(name: str, message: AnyDict, tables: MessageTables) -> Any:
+    """Return a message of this type with its `Untranslated` values converted."""
+    kinds = tables.fields.get(name, {})
+    whole: JsonObject = {}
+    for key, value in message.items():
+        kind = kinds.get(key, "").removesuffix("?")
+        if isinstance(value, Untranslated):
+            new = tables.additions.get(kind if value.is_choice else name, ())
+            if not (any(spells(value.value, each) for each in new) if value.is_choice else key in new):
+                raise value.error
+            whole[key] = _converted(kind, value.value, value.path, tables)
+        elif is_object(value) and kind in tables.fields:
+            whole[key] = completed(kind, value, tables)
+        elif is_list(value) and kind[1:-1] in tables.fields:
+            whole[key] = [completed(kind[1:-1], item, tables) for item in value]
+        else:
+            whole[key] = value
+    _check_groups(name, whole, tables)
+    return whole
+
+
+def _check_groups(name: str, message: JsonObject, tables: MessageTables) -> None:
+    """Of several fields that exclude each other, servers would take the last."""
+    chosen: dict[str, str] = {}
+    for key, group in tables.groups.get(name, {}).items():
+        if message.get(key) is not None and chosen.setdefault(group, key) != key:
+            raise NewFieldError(f"{chosen[group]} and {key} exclude each other: give one of them")
+
+
+def _converted(kind: str, value: Any, path: str, tables: MessageTables) -> Any:
+    kind = kind.removesuffix("?")
+    if kind[0] == "[":
+        is_one = not is_list(value) or (kind == "[Vectors]" and not all(map(is_list, value)))
+        items = enumerate([value] if is_one else value)
+        return [_converted(kind[1:-1], item, f"{path}[{index}]", tables) for index, item in items]
+    if kind[0] == "{":
+        entries = _scalar("json", value, path).items()
+        return {key: _converted(kind[1:-1], item, f"{path}.{key}", tables) for key, item in entries}
+    if kind in tables.enums:
+        found = min((name for name in tables.enums[kind] if spells(value, name)), key=len, default=None)
+        if found is None:
+            raise _wrong(path, f"one of {', '.join(filter(None, _spellings(kind, tables).values()))}", value)
+        return found
+    return _message(kind, value, path, tables) if kind in tables.fields else _scalar(kind, value, path)
+
+
+def _message(name: str, value: Any, path: str, tables: MessageTables) -> Any:
+    kinds = tables.fields[name]
+    if name in TRANSLATIONS:  # a filter in a new argument is written like `where`
+        return completed(name, translated(path, value, TRANSLATIONS[name], tables), tables)
+    if name in _LISTS:
+        return {"values": _converted(kinds["values"], value, path, tables)}
+    if name == "Vectors" and is_list(value):
+        return vector_message(value)
+    if not kinds and type(value) is bool:
+        return dict[str, Any]() if value else None
+    given = {key: item for key, item in _scalar("json", value, path).items() if item is not None}
+    if unknown := given.keys() - kinds.keys():
+        raise NewFieldError(f"{path} has no key {min(unknown)!r}: its keys are {', '.join(kinds)}")
+    message = {key: _converted(kinds[key], item, f"{path}.{key}", tables) for key, item in given.items()}
+    _check_groups(name, message, tables)
+    return message
+
+
+def _scalar(kind: str, value: Any, path: str) -> Any:
+    if kind == "bytes":
+        try:
+            return base64.b64decode(value, validate=True)
+        except (TypeError, ValueError):
+            raise _wrong(path, "a string in base64", value) from None
+    if (allowed := _INTEGERS.get(kind)) is not None:
+        if type(value) is not int or value not in allowed:
+            raise _wrong(path, f"a whole number from {allowed.start} to {allowed.stop - 1}", value)
+    elif not _SCALARS[kind][1](value):
+        raise _wrong(path, _SCALARS[kind][0], value)
+    return value
+
+
+def _wrong(path: str, expected: str, value: Any) -> NewFieldError:
+    return NewFieldError(f"{path} must be {expected}, {value!r:.80} was given")
+
+
+def _spellings(enum: str, tables: MessageTables) -> dict[str, str | None]:
+    """Return the values of an enum as queries write them: FILTER_STRATEGY_ACORN is "acorn"."""
+    names = tables.enums[enum]
+    start = commonprefix(names).rfind("_") + 1  # noqa: RUF071 - these are no paths
+    camel = {name: name[start].lower() + name[start:].title().replace("_", "")[1:] for name in names}
+    return {name: None if name.endswith("UNSPECIFIED") else camel[name] for name in names}
+
+
+# Results
+
+
+def selects_new(field: Field, *, is_metadata: bool = False) -> bool:
+    """Return True if any `_additional` below a field selects a new field."""
+    owners = (name for name in field.tables.additions if "Metadata" in name or name == "SearchReply")
+    if is_metadata and any(spells(field.name, new) for owner in owners for new in field.tables.additions[owner]):
+        return True
+    below = () if field.selection is None else field.selection.every_field()
+    return any(selects_new(item, is_metadata=is_metadata or field.name == "_additional") for item in below)
+
+
+def new_metadata_request(field: Field) -> JsonObject:
+    """Return the flag that asks for a new field of `_additional`, if it needs one: `chance` or `returnChance`."""
+    tables, names = field.tables, (field.name, field.name[0].upper() + field.name[1:])
+    flags = (flag for flag in tables.additions.get("MetadataRequest", ()) if flag.endswith(names))
+    return {flag: True for flag in sorted(flags, key=len)[:1] if tables.fields["MetadataRequest"][flag][:4] == "bool"}
+
+
+def new_metadata_reader(field: Field) -> Callable[[AnyDict], Any] | None:
+    """Return the reader for a new field of `_additional`, None if there is no such field.
+
+    New fields of the whole reply are in the metadata of each object, under "reply".
+    """
+    tables, name = field.tables, field.name
+    owner = next((each for each in ("MetadataResult", "SearchReply") if name in tables.additions.get(each, ())), None)
+    if owner is None:
+        return None
+    read = value_reader(tables.fields[owner][name], field)
+    if owner == "SearchReply":
+        return lambda metadata: read(metadata.get("reply", {}).get(name))
+    zero = decode(owner, b"", tables=tables).get(name)  # replies leave it out
+    flag = f"{name}Present" if f"{name}Present" in tables.fields[owner] else None
+    return lambda metadata: read(metadata.get(name, zero)) if flag is None or metadata.get(flag) else None
+
+
+def value_reader(kind: str, field: Field) -> Callable[[Any], Any]:
+    """Return a function that gives a decoded value the form of an answer, with the selected fields."""
+    read = _reader(kind.removesuffix("?"), field)
+    return lambda value: None if value is None else read(value)
+
+
+def _reader(kind: str, field: Field) -> Callable[[Any], Any]:
+    tables = field.tables
+    if kind[0] in "[{":
+        item = _reader(kind[1:-1], field)
+        return lambda items: list(map(item, items)) if is_list(items) else {key: item(items[key]) for key in items}
+    if field.selection is not None:
+        kinds = tables.fields.get(kind, {})
+        if unknown := {each.name for each in field.fields} - {"__typename", *kinds}:
+            raise QueryTypeError(f"{field.name} has no field {min(unknown)!r}")
+        readers = {each.key: value_reader(kinds[each.name], each) for each in field.fields if each.name in kinds}
+        return lambda value: select(field.fields, kind, lambda each: readers[each.key](value.get(each.name)))
+    if kind in tables.enums:
+        spellings = _spellings(kind, tables)
+        return lambda value: spellings.get(value, value)
+    if tables.fields.get(kind) == {}:
+        return lambda _: True
+    return _READERS.get(kind, lambda value: value)
+
+
+def _vector(vector: JsonObject) -> list[Any]:
+    packed = packed_vector(vector)
+    return read_floats(packed) if isinstance(packed, bytes) else list(map(read_floats, packed))
+
+
+_READERS: dict[str, Callable[[Any], Any]] = {
+    "Vectors": _vector,
+    "bytes": lambda value: base64.b64encode(value).decode(),
+    **dict.fromkeys(_LISTS, itemgetter("values")),
+}
