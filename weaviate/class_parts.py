@@ -15,6 +15,12 @@ if TYPE_CHECKING:
 UNNAMED = ""
 """The name of the vector that has none."""
 
+NAMED_VECTOR = "vectors."
+"""The start of columns with named vectors. Inside an import, the one without a name is `vectors.` alone."""
+
+ABOUT = "_additional"
+"""The key with the uuid and vectors in rows of a query, and with class, tenant and error in failed rows."""
+
 VECTOR_KEYS = ("vectorizer", "vectorIndexType", "vectorIndexConfig")
 
 _ENGLISH = (

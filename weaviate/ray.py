@@ -15,7 +15,10 @@ from weaviate.arguments import check_type, class_name_of
 from weaviate.batch.results import ImportResult
 from weaviate.data.uuid_ranges import END, divided, uuid_number, uuid_text
 from weaviate.exceptions import BatchError, WeaviateGraphQLError
-from weaviate.files.identity import CONTENT
+from weaviate.files.column_names import UUID_NAMES
+from weaviate.files.identity import CONTENT, random_uuid
+from weaviate.files.table_sources import ArrowSource
+from weaviate.files.tally import CompactCounter
 from weaviate.version import install_command
 
 try:
@@ -35,6 +38,7 @@ if TYPE_CHECKING:
     from weaviate.client import Client
     from weaviate.data.arrow_columns import ArrowTable
     from weaviate.data.crud_data import ExportOptions
+    from weaviate.files.tally import UuidCounter
     from weaviate.gql.argument_checker import Where
     from weaviate.types import AnyDict, ClassName
 
@@ -46,6 +50,33 @@ ERROR_COLUMN = "_error"
 
 ROWS_PER_TASK = 1000
 """A task reads at least about this many rows."""
+
+
+class _SharedCounts:
+    """The actor that counts the uuids of all tasks. A task that Ray repeats gets the same responses again."""
+
+    def __init__(self) -> None:
+        self._counter = CompactCounter()
+        self._repeats: dict[tuple[int, int, int], dict[int, int]] = {}
+
+    def add(self, task: int, call: int, uuids: Sequence[str], step: int) -> dict[int, int]:
+        key = (task, call, hash((step, *uuids)))
+        if key not in self._repeats:
+            self._repeats[key] = {place: count for place, count in enumerate(self._counter.add(uuids, step)) if count}
+        return self._repeats[key]
+
+
+class _TaskCounter:
+    """The `UuidCounter` of one task."""
+
+    def __init__(self, actor: Any, task: int) -> None:
+        self._actor, self._task = actor, task
+        self._calls = 0
+
+    def add(self, uuids: Sequence[str], step: int = 1) -> list[int]:
+        self._calls += step > 0  # failures may differ when the task is repeated
+        repeats = import_module("ray").get(self._actor.add.remote(self._task, self._calls, uuids, step))
+        return [repeats.get(place, 0) for place in range(len(uuids))]
 
 
 class WeaviateDatasink(Datasink[ImportResult]):
@@ -87,6 +118,8 @@ class WeaviateDatasink(Datasink[ImportResult]):
         self._vector: str | Mapping[str, str] | None = check_type(vector, str | Mapping | None, "vector")
         self._tenant = check_type(tenant, str | None, "tenant")
         self._failed_rows = None if failed_rows is None else _absolute(os.fspath(failed_rows))
+        self._counts_name = f"weaviate-import-{random_uuid()}"
+        self._counts: Any = None
 
     def __repr__(self) -> str:
         return f"{type(self).__name__}({self._client!r}, {self._class_name!r})"
@@ -100,16 +133,39 @@ class WeaviateDatasink(Datasink[ImportResult]):
                 raise ValueError(
                     f"{argument}={column!r} is not a column of the dataset, which has {', '.join(columns)}"
                 )
+        ray = import_module("ray")
+        if self._counts is None and ray.is_initialized():
+            # Tasks find it by name, because Ray may have copied this sink before. It stays on the driver's node,
+            # which outlives those of the workers.
+            strategies = import_module("ray.util.scheduling_strategies")
+            here = strategies.NodeAffinitySchedulingStrategy(ray.get_runtime_context().get_node_id(), soft=True)
+            actor = ray.remote(_SharedCounts).options(name=self._counts_name, num_cpus=0, scheduling_strategy=here)
+            self._counts = actor.remote()
+
+    def _counter(self, task: int) -> UuidCounter:
+        ray = import_module("ray")
+        return _TaskCounter(ray.get_actor(self._counts_name), task) if ray.is_initialized() else CompactCounter()
+
+    def _end_counts(self) -> None:
+        if self._counts is not None:
+            import_module("ray").kill(self._counts)
+            self._counts, self._counts_name = None, f"weaviate-import-{random_uuid()}"
+
+    def on_write_failed(self, error: Exception) -> None:
+        """End the actor that counts uuids."""
+        del error
+        self._end_counts()
 
     def write(self, blocks: Iterable[Any], ctx: Any) -> ImportResult:
         """Import the rows of a task."""
         self._client.batch.configure(**self._settings)
         results: list[ImportResult] = []
         failed_rows: list[ArrowTable] = []
+        counter = self._counter(ctx.task_idx)
         with self._client:
             for block in blocks:
                 rows = _to_arrow(block)
-                result = self._import(rows)
+                result = self._import(rows, counter)
                 results.append(replace(result, failed=result.failed[:SAMPLES]))
                 if result.failed and self._failed_rows:
                     failed_rows.append(_with_reasons(rows, result.failed))
@@ -117,15 +173,17 @@ class WeaviateDatasink(Datasink[ImportResult]):
             self._save(failed_rows, f"{ctx.kwargs['write_uuid']}_{ctx.task_idx:06}.parquet")
         return _combined(results)
 
-    def _import(self, rows: ArrowTable) -> ImportResult:
-        uuid = self._uuid or (None if "id" in rows.column_names else CONTENT)  # with None, `id` is taken
-        column = uuid or "id"
+    def _import(self, rows: ArrowTable, counter: UuidCounter) -> ImportResult:
+        column = self._uuid or next((name for name in UUID_NAMES if name in rows.column_names), CONTENT)
+        uuid = CONTENT if column == CONTENT else self._uuid
+        source: Any = ArrowSource(rows)
+        source.counter = counter
         if rows.num_rows and column != CONTENT and (empty := rows[column].null_count):
             raise ValueError(f"{empty} of {rows.num_rows} rows have no uuid in the column {column!r}: remove them")
         with warnings.catch_warnings():
             warnings.simplefilter("ignore", UserWarning)  # `on_write_complete` reports the rows that were not stored
             return self._client.batch.import_objects(
-                rows,
+                source,
                 self._class_name,
                 uuid=uuid,
                 vector=self._vector,
@@ -143,10 +201,11 @@ class WeaviateDatasink(Datasink[ImportResult]):
 
     def on_write_complete(self, write_result: WriteResult[ImportResult]) -> None:
         """Report the rows that were not stored."""
+        self._end_counts()
         self.result = result = _combined(write_result.write_returns)
         if not result.failed:
             return
-        missing, first = result.read - result.stored, result.failed[0]
+        missing, first = result.read - result.stored - result.replaced, result.failed[0]
         text = f"{missing} of {result.read} rows were not stored in {self._class_name}, first: {first.reason}"
         if self._failed_rows:
             warnings.warn(f"{text}. These rows are in {self._failed_rows}", stacklevel=2)
@@ -270,6 +329,7 @@ def _combined(results: Sequence[ImportResult]) -> ImportResult:
         sum(result.stored for result in results),
         [item for result in results for item in result.failed][:SAMPLES],
         sum(result.seconds for result in results),
+        replaced=sum(result.replaced for result in results),
     )
 
 

@@ -1,55 +1,67 @@
-"""`batch.import_objects`: import any number of objects, and report each one that was not stored."""
+"""`batch.import_objects`: import any number of objects, and account for each."""
 
 from __future__ import annotations
 
 import asyncio
+import logging
 import time
 import warnings
-from collections.abc import Sized
-from dataclasses import dataclass, field
-from os import PathLike
-from typing import TYPE_CHECKING, Any
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any, TypeVar
 
 from weaviate.arguments import count_text
 from weaviate.batch.delivery import extend_message
-from weaviate.batch.import_rows import read_object, read_part, read_rows, readable
-from weaviate.batch.item_encoding import encode_object
-from weaviate.batch.results import FailedItem, ImportResult
-from weaviate.data.objects import mark_stored
+from weaviate.batch.results import ImportResult
+from weaviate.batch.row_queue import LINKED_ROWS, RowQueue
 from weaviate.exceptions import BatchError, WeaviateBaseError
-from weaviate.files.import_file import ImportFile, find_class
-from weaviate.files.tables import TablePart
+from weaviate.files.notes import Note
+from weaviate.files.object_source import ObjectSource
+from weaviate.files.row_import import RowImport
+from weaviate.files.table_sources import is_arrow
 from weaviate.progress import progress_bar
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable, Iterable, Iterator
+    from collections.abc import AsyncIterator, Callable, Iterator
     from contextlib import AbstractContextManager
 
     from weaviate.batch.engine import Engine
-    from weaviate.batch.import_rows import Source, VectorSource
+    from weaviate.batch.results import FailedItem
     from weaviate.batch.task_engine import TaskEngine
     from weaviate.batch.thread_engine import ThreadEngine
-    from weaviate.files.records import FileOptions
-    from weaviate.types import JsonObject
+    from weaviate.files.import_plan import ImportRequest
+    from weaviate.files.sources import Part
 
-_CAN_NOT_BE_SENT = (TypeError, ValueError, LookupError, AttributeError)
+T = TypeVar("T")
+
+_LOG = logging.getLogger("weaviate")
 _READ_SECONDS = 0.005  # a change of threads for each row would take longer than reading it
 
 
 def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
     """Send all objects with an engine that is used for nothing else."""
-    if run.is_file:
-        file = run.open_file(engine.connection.run(find_class(run.class_name)))
-        engine.connection.run(file.start())
-    rows = run.rows()
+    rows, ask = run.rows, engine.connection.run
     try:
+        rows.open()
+        ask(rows.find_class())
+        rows.survey()
+        ask(rows.start())
         with run.progress_bar() as advance:
-            for item in rows:
+            for part in rows.parts():
                 engine.wait_for_room()
-                advance(run.add(item))
-        engine.flush()
+                if rows.feed(part):
+                    ask(rows.settle())
+                if run.send_ready():
+                    _end_round(engine, run)
+                advance(len(part.rows) + len(part.skipped))
+        ask(rows.settle(is_last=True))
+        run.send_ready()
+        _end_round(engine, run)
         run.raise_failures()
     except BaseException as error:
+        if _is_of_the_source(error):
+            with suppress(Exception):
+                ask(rows.settle(is_last=True))
+        run.queue_rest(error)
         engine.flush_after(error)
         run.explain(error)
         raise
@@ -58,25 +70,42 @@ def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
     return run.report()
 
 
+def _end_round(engine: ThreadEngine, run: BulkImport) -> None:
+    for linked in run.queue.linked_rows():
+        engine.wait_for_room()
+        run.queue.add_references(linked)
+        run.send_ready()
+    engine.flush()
+    run.raise_errors()
+    run.queue.end_round()
+
+
 async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportResult:
-    """`import_objects` for asyncio."""
-    reads_files = run.is_file or hasattr(run.objects, "__arrow_c_stream__") or hasattr(run.objects, "to_batches")
-    if run.is_file:
-        file = await asyncio.to_thread(run.open_file, await engine.connection.run(find_class(run.class_name)))
-        await engine.connection.run(file.start())
-    rows: Any = run.objects
-    if reads_files:
-        rows = _read_in_thread(iter(await asyncio.to_thread(run.rows)))
-    elif not hasattr(rows, "__aiter__"):  # stays in this thread, which a cursor of sqlite3 needs
-        rows = _async_rows(run.rows())
+    """`import_objects` for asyncio. Files are read in a thread."""
+    rows, ask = run.rows, engine.connection.run
+    reads_files = rows.is_file or is_arrow(rows.objects)
     try:
+        await _call(rows.open, in_thread=reads_files)
+        await ask(rows.find_class())
+        await _call(rows.survey, in_thread=reads_files or not rows.source.is_stream or bool(rows.request.options))
+        await ask(rows.start())
         with run.progress_bar() as advance:
-            async for item in rows:
+            async for part in _read_in_thread(rows.parts()) if reads_files else _parts_of_objects(rows):
                 await engine.wait_for_room()
-                advance(run.add(item))
-        await engine.flush()
+                if rows.feed(part):
+                    await ask(rows.settle())
+                if run.send_ready():
+                    await _end_round_async(engine, run)
+                advance(len(part.rows) + len(part.skipped))
+        await ask(rows.settle(is_last=True))
+        run.send_ready()
+        await _end_round_async(engine, run)
         run.raise_failures()
     except BaseException as error:
+        if _is_of_the_source(error):
+            with suppress(Exception):
+                await ask(rows.settle(is_last=True))
+        run.queue_rest(error)
         await engine.flush_after(error)
         run.explain(error)
         raise
@@ -85,128 +114,129 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
     return run.report()
 
 
-async def _async_rows(rows: Iterable[Any]) -> AsyncIterator[Any]:
-    for row in rows:
-        yield row
+async def _end_round_async(engine: TaskEngine, run: BulkImport) -> None:
+    for linked in run.queue.linked_rows():
+        await engine.wait_for_room()
+        run.queue.add_references(linked)
+        run.send_ready()
+    await engine.flush()
+    run.raise_errors()
+    run.queue.end_round()
 
 
-async def _read_in_thread(rows: Iterator[Any]) -> AsyncIterator[Any]:
-    """Yield rows without blocking the event loop. Those that were read before an error are yielded before it."""
+def _is_of_the_source(error: BaseException) -> bool:
+    """Return True if the rows that were read before an error can still be stored."""
+    return isinstance(error, Exception) and not isinstance(error, WeaviateBaseError)
+
+
+async def _call(function: Callable[[], None], *, in_thread: bool) -> None:
+    if in_thread:
+        await asyncio.to_thread(function)
+    else:
+        function()
+
+
+async def _parts_of_objects(rows: RowImport) -> AsyncIterator[Part]:
+    """Yield the parts of an iterable. It stays in this thread, which a cursor of sqlite3 needs."""
+    if hasattr(rows.objects, "__aiter__") and isinstance(rows.source, ObjectSource):
+        async for item in rows.objects:
+            yield rows.source.part_of(item)
+    else:
+        for part in rows.parts():
+            yield part
+
+
+async def _read_in_thread(parts: Iterator[T]) -> AsyncIterator[T]:
+    """Yield parts without blocking the event loop. Those that were read before an error are yielded before it."""
     while True:
-        some, error = await asyncio.to_thread(_read_some, rows)
-        for row in some:
-            yield row
+        some, error = await asyncio.to_thread(_read_some, parts)
+        for part in some:
+            yield part
         if error is not None:
             raise error
         if not some:
             return
 
 
-def _read_some(rows: Iterator[Any]) -> tuple[list[Any], Exception | None]:
-    some: list[Any] = []
+def _read_some(parts: Iterator[T]) -> tuple[list[T], Exception | None]:
+    some: list[T] = []
     end = time.monotonic() + _READ_SECONDS
     try:
-        for row in rows:
-            some.append(row)
-            if type(row) is TablePart or time.monotonic() > end:
+        for part in parts:
+            some.append(part)
+            if time.monotonic() > end:
                 break
     except Exception as error:  # noqa: BLE001 - raised by the caller
         return some, error
     return some, None
 
 
-@dataclass(slots=True)
 class BulkImport:
-    """Encodes and queues the objects of an import, and reports the result."""
+    """Joins the rows of an import with an engine, and reports the result. The command line changes how it reports."""
 
-    engine: Engine
-    objects: Any
-    class_name: str
-    uuid: Source
-    vector: VectorSource
-    tenant: str | None
-    progress: bool | None
-    total: int | None
-    options: FileOptions
-    read: int = 0
-    started: float = field(default_factory=time.monotonic)
+    def __init__(
+        self,
+        engine: Engine,
+        objects: Any,
+        request: ImportRequest,
+        progress: bool | None = None,
+        total: int | None = None,
+        on_failure: Callable[[FailedItem], None] | None = None,
+    ) -> None:
+        self._engine, self._progress, self._total = engine, progress, total
+        self.rows = RowImport(objects, request, engine.connection, self.say, is_command=on_failure is not None)
+        self.queue = RowQueue(engine, self.rows, on_failure)
+        self._started = time.monotonic()
 
-    @property
-    def is_file(self) -> bool:
-        """True if the objects are given by a path."""
-        return isinstance(self.objects, (str, PathLike))
-
-    def open_file(self, definition: JsonObject | None) -> ImportFile:
-        """Read a file in advance, which decides where uuids and vectors come from."""
-        given: JsonObject = {"uuid": self.uuid, "vector": self.vector, "tenant": self.tenant, "options": self.options}
-        file = ImportFile(self.objects, self.class_name, definition, **given)
-        self.objects, self.uuid, self.vector = file, file.uuid, file.vector
-        return file
-
-    def rows(self) -> Iterable[Any]:
-        """Return the objects, or the parts of a table."""
-        return read_rows(self.objects, self.class_name, self.uuid, self.vector)
+    def say(self, note: Note) -> None:
+        """Log what the user must know."""
+        rows = self.rows
+        _LOG.warning("%s: %s", rows.objects if rows.is_file else f"Import into {rows.request.class_name}", note)
 
     def progress_bar(self) -> AbstractContextManager[Callable[[int], None]]:
-        """Show a progress bar. It needs the number of objects, which is only found out if it is shown."""
-        total = self.total or (lambda: len(self.objects) if isinstance(self.objects, Sized) else None)
-        return progress_bar(f"Importing {self.class_name}", total, wanted=self.progress)
+        """Show a progress bar."""
+        title = f"Importing {self.rows.request.class_name}"
+        return progress_bar(title, self._total or self.rows.source.count, wanted=self._progress)
 
-    def add(self, item: Any) -> int:
-        """Queue an object, or the rows of a table, and return how many these are. Raises errors of earlier requests.
+    def send_ready(self) -> bool:
+        """Queue the rows that are ready, and return True if their round is full. Raises errors of earlier requests."""
+        ready = self.rows.ready
+        while ready:
+            self.queue.add(ready.popleft())
+        self._engine.send_full()
+        if self._engine.errors:
+            self.raise_errors()
+        return self.queue.is_full
 
-        Objects that can't be sent count as failed.
-        """
-        size = 1
-        if type(item) is not TablePart:
-            self._add_object(item)
-        else:
-            size = item.size
-            try:
-                self._add_part(item)
-            except _CAN_NOT_BE_SENT:  # one by one, so that only rows with an error fail
-                for row in item.rows():
-                    self._add_object(row)
-        self.engine.send_full()
-        self._raise_errors()
-        return size
+    def queue_rest(self, error: BaseException) -> None:
+        """Queue what was read before an error, or count it as failed."""
+        self.rows.give_up(f"the import ended with {type(error).__name__}")
+        while self.rows.ready:
+            self.queue.add(self.rows.ready.popleft())
+        if self.queue.linked <= 2 * LINKED_ROWS:
+            for linked in self.queue.linked_rows():
+                self.queue.add_references(linked)
 
-    def _add_part(self, part: TablePart) -> None:
-        name, tenant, as_message = self.class_name, self.tenant, self.engine.as_message
-        encoded = [
-            (uuid, *encode_object(properties, name, uuid, vector, tenant, "properties", as_message=as_message))
-            for properties, uuid, vector in read_part(part, name, tenant, self.uuid, self.vector)
-        ]
-        self.read += part.size
-        self.engine.queue.add_objects(name, tenant, encoded)
-
-    def _add_object(self, item: Any) -> None:
-        name, tenant, as_message = self.class_name, self.tenant, self.engine.as_message
-        index, uuid = self.read, ""
-        self.read += 1
-        try:
-            properties, uuid, vector = read_object(item, name, tenant, self.uuid, self.vector)
-            payload, plain = encode_object(properties, name, uuid, vector, tenant, "properties", as_message=as_message)
-        except _CAN_NOT_BE_SENT as error:
-            reason = f"objects[{index}] can't be sent: {type(error).__name__}: {error}"
-            given = {"class": name, "properties": readable(item)}
-            self.engine.queue.add_failed(FailedItem("object", name, uuid, tenant, given, reason, None, 0, False, index))
-            return
-        mark_stored(item, uuid)
-        self.engine.queue.add("object", name, uuid, tenant, payload, None, plain)
+    def raise_errors(self) -> None:
+        """Raise errors of requests, unless a `BatchError` at the end reports their items."""
+        if self._engine.settings.raise_on_error:
+            self._engine.drop_request_errors()
+        self._engine.raise_errors()
 
     def raise_failures(self) -> None:
-        """Raise errors of requests, and `BatchError` for objects that were not stored, if the batch is set to."""
-        self._raise_errors()
-        if self.engine.settings.raise_on_error and self.engine.queue.number_failed():
-            raise BatchError(self.engine.queue.failed())
+        """Raise `BatchError` for objects that were not stored, if the batch is set to."""
+        if self._engine.settings.raise_on_error and self.queue.failed:
+            raise BatchError(self.queue.failed)
 
     def report(self) -> ImportResult:
         """Return the result, and warn of objects that were not stored."""
         result = self._result()
+        for remark in self.rows.tally.remarks():
+            self.say(Note(remark))
         if result.failed:
             first = result.failed[0]
-            reason = f"{first.uuid}: {first.reason}" if first.uuid else first.reason
+            place = (f"line {first.line}" if first.attempts else "") if first.line else first.uuid
+            reason = f"{place}: {first.reason}" if place else first.reason
             warnings.warn(
                 f"{len(result.failed)} of {result.read} objects were not stored, first: {reason}. See result.failed",
                 stacklevel=4,
@@ -215,23 +245,23 @@ class BulkImport:
 
     def explain(self, error: BaseException) -> None:
         """Set `error.result`, and add to the error's text how much was not stored."""
+        self.queue.end_round()
+        tally = self.rows.tally
+        tally.read = self.queue.accepted + tally.failed + tally.skipped  # without the row that raised
         result = self._result()
+        vars(error)["result"] = result
+        if self.rows.is_command or not (result.read or isinstance(error, WeaviateBaseError)):
+            return
         counts = f"{result.stored} were stored, {len(result.failed)} were not"
         text = f"The import stopped after {count_text(result.read)}: {counts}. See error.result.failed"
         if isinstance(error, WeaviateBaseError):
-            error.result = result
             extend_message(error, text)
         else:  # KeyboardInterrupt, or an error of the iterable
-            vars(error)["result"] = result
             error.add_note(text)
 
     def _result(self) -> ImportResult:
-        queue = self.engine.queue
-        return ImportResult(self.read, queue.snapshot().stored, queue.failed(), time.monotonic() - self.started)
-
-    def _raise_errors(self) -> None:
-        """Raise errors of requests, unless a `BatchError` at the end reports their items."""
-        if self.engine.errors:
-            if self.engine.settings.raise_on_error:
-                self.engine.drop_request_errors()
-            self.engine.raise_errors()
+        tally, seconds = self.rows.tally, time.monotonic() - self._started
+        stored = self.queue.accepted - tally.replaced
+        return ImportResult(
+            tally.read, stored, self.queue.failed, seconds, tally.skipped, tally.replaced, tuple(tally.skipped_rows)
+        )

@@ -39,7 +39,6 @@ if TYPE_CHECKING:
     from types import TracebackType
 
     from weaviate import responses
-    from weaviate.batch.import_rows import Objects, Source, VectorSource
     from weaviate.batch.results import BatchSnapshot, FailedItem, ImportResult, Kind
     from weaviate.batch.settings import Callback
     from weaviate.classes.expressions import Condition
@@ -47,6 +46,7 @@ if TYPE_CHECKING:
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import Connection
     from weaviate.files.records import FileOptions
+    from weaviate.files.sources import Objects, UuidSource, VectorSource
     from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
 
@@ -251,7 +251,7 @@ class Batch:
         objects: Objects,
         class_name: ClassName,
         *,
-        uuid: Source = None,
+        uuid: UuidSource = None,
         vector: VectorSource = None,
         tenant: str | None = None,
         progress: bool | None = None,
@@ -259,15 +259,15 @@ class Batch:
         objects_per_minute: float | None = None,
         **options: Unpack[FileOptions],
     ) -> ImportResult:
-        """Import any number of objects with the settings of this batch. Memory does not grow with their number.
+        """Import any number of objects with the settings of this batch. The result accounts for every row.
 
         A warning reports objects that were not stored, and `result.failed` lists them with their reasons. That includes
         objects that can't be sent. With `raise_on_error`, a `BatchError` is raised instead. If the import can't go on,
         for example because the server is down, the error has the result so far as `error.result`.
 
-        `objects`: dicts, dataclasses, attrs objects or objects of a typed class; a pandas or polars dataframe; an Arrow
-        table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file, or of a folder of
-        Parquet files. Datetimes of dataframes and tables without a time zone are UTC.
+        `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
+        dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
+        or of a folder of Parquet files. Datetimes of dataframes and tables without a time zone are UTC.
         `uuid`: the key or column with the uuid, or a function of the object. "content" derives the uuid from the class,
         the tenant and the properties, so that you can repeat an import without duplicates.
         `vector`: the key or column with the vector, or a function of the object. For named vectors, a dict with the key
@@ -276,10 +276,11 @@ class Batch:
         `progress`: show a progress bar. By default on terminals, if `rich` is installed (extra "progress").
         `total`: the number of objects, for the progress bar.
         `objects_per_minute`: replaces the setting of `configure` for this import.
-        `options`: how to read a file: `detect_types`, `rename`, `columns`, `encoding`, `separator`, `decimal`, `null`
-        and `skip_lines`. They are those of the command `weaviate import`.
+        `options`: `rename`, `schema`, `decimal`, `date_order`, and for files `detect_types`, `columns`, `encoding`,
+        `separator`, `quoting`, `null`, `skip_lines`, `sheet` and `rows_key`. They are those of `weaviate import`.
         """
         from weaviate.batch.bulk import BulkImport, import_objects
+        from weaviate.files.import_plan import ImportRequest
 
         settings = self.settings
         if objects_per_minute is not None:
@@ -288,7 +289,8 @@ class Batch:
         name, engine = class_name_of(class_name), self._engine.with_settings(settings)
         self._shards[Shard(name, tenant)] = None
         engine.send_in_background()
-        return import_objects(engine, BulkImport(engine, objects, name, uuid, vector, tenant, progress, total, options))
+        request = ImportRequest(name, uuid, vector, tenant, options, class_name)
+        return import_objects(engine, BulkImport(engine, objects, request, progress, total))
 
     def delete_objects(
         self,

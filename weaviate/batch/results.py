@@ -2,15 +2,22 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
 from weaviate.batch.item_encoding import item_of
 
 if TYPE_CHECKING:
+    from weaviate.files.tally import SkippedRow
     from weaviate.types import JsonObject
 
 Kind: TypeAlias = Literal["object", "reference"]
+
+
+def _restore(self: Any, state: list[Any]) -> None:
+    """Unpickle a result. Fields that an earlier version did not have get their defaults."""
+    for number, each in enumerate(fields(self)):
+        object.__setattr__(self, each.name, state[number] if number < len(state) else each.default)
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,7 +26,7 @@ class FailedItem:
 
     `stored` is False if it is not on the server, and None if that is unknown. `uuid` and `class_name` belong to the
     object, or to the object that the reference starts from. `index` counts the items that were added before it since
-    the outermost `with` block began: in an import, it is the number of the row.
+    the outermost `with` block began: in an import, it is the number of the row. `line` is its line in an imported file.
     """
 
     kind: Kind
@@ -32,6 +39,7 @@ class FailedItem:
     attempts: int
     stored: bool | None
     index: int
+    line: int | None = None
 
     @property
     def item(self) -> JsonObject:
@@ -58,12 +66,19 @@ class BatchSnapshot:
 
 @dataclass(frozen=True, slots=True)
 class ImportResult:
-    """The result of an import: of `read` objects, `stored` were stored and `failed` lists the others."""
+    """The result of an import: `read` is the sum of `stored`, `len(failed)`, `skipped` and `replaced`.
+
+    `skipped` counts the rows of a file that are no objects, and `skipped_rows` has line and reason of the first 1,000.
+    `replaced` counts the rows whose uuid a later row has too.
+    """
 
     read: int
     stored: int
     failed: list[FailedItem]
     seconds: float
+    skipped: int = 0
+    replaced: int = 0
+    skipped_rows: tuple[SkippedRow, ...] = field(default=(), repr=False)
 
     @property
     def number_errors(self) -> int:
@@ -79,3 +94,7 @@ class ImportResult:
         from weaviate.display.html_tables import import_html
 
         return import_html(self)
+
+
+# Before Python 3.11.4, `dataclass` replaces a `__setstate__` in the body of such a class.
+FailedItem.__setstate__ = ImportResult.__setstate__ = _restore  # type: ignore[attr-defined]

@@ -2,22 +2,21 @@
 
 from __future__ import annotations
 
-from functools import partial
 from typing import TYPE_CHECKING, cast
 
-from weaviate.class_parts import omit_everywhere, replication_factor, vectorizers
+from weaviate.migration.portable_class import as_allowed, portable
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator
+    from collections.abc import Iterator
 
     from weaviate.types import JsonObject
+
+__all__ = ["as_allowed", "differences", "names_of_hashes", "portable"]
 
 _CHOSEN_BY_THE_SERVER = frozenset({"bucketGeneration", "searchableBlockmax", "shardingConfig", "usingBlockMaxWAND"})
 
 _COMPRESSION = frozenset({"bq", "pq", "rq", "sq", "skipDefaultQuantization", "trackDefaultQuantization"})
-_ANY_INDEX = frozenset({"distance", "multivector"})
-"""The settings of a vector index that decide what it finds."""
 
 # What doesn't change the contents of a class.
 _NOT_COMPARED = _CHOSEN_BY_THE_SERVER | _COMPRESSION | {"description", "replicationConfig", "vectorIndexType"}
@@ -27,54 +26,6 @@ def names_of_hashes(definition: JsonObject) -> list[str]:
     """Return the names of the properties that take a blob and keep its hash."""
     properties: list[JsonObject] = definition.get("properties") or []
     return [item["name"] for item in properties if item["dataType"] == ["blobHash"]]
-
-
-def portable(definition: JsonObject, nodes: int, modules: Collection[str]) -> JsonObject:
-    """Return a definition for a server with this number of nodes and these modules."""
-    copy = cast("JsonObject", omit_everywhere(_CHOSEN_BY_THE_SERVER, definition))
-    factor = min(replication_factor(definition), nodes)
-    if factor > 1:
-        copy["replicationConfig"]["factor"] = factor
-    else:  # the server may have a higher minimum
-        copy.pop("replicationConfig", None)
-    missing = {name for name in vectorizers(definition) if name not in modules}
-    if copy.get("vectorizer") in missing:
-        copy["vectorizer"] = "none"
-    vectors: dict[str, JsonObject] = copy.get("vectorConfig") or {}
-    for vector in vectors.values():
-        if missing.intersection(vector["vectorizer"]):
-            vector["vectorizer"] = {"none": {}}
-    return copy
-
-
-def as_allowed(definition: JsonObject, refusal: JsonObject) -> JsonObject:
-    """Return a definition without the vector indexes, or without the compression, that a server does not allow.
-
-    `refusal` is the body of its error. The server then takes its default. Returns an equal one if that can't help.
-    """
-    if refusal.get("errorCode") != "CONFIG_NOT_ALLOWED":
-        return definition
-    is_index = refusal.get("restriction") == "vector_index_type"
-    change = partial(_with_allowed_index, refusal["allowed"]) if is_index else _without_compression
-    vectors: dict[str, JsonObject] = definition.get("vectorConfig") or {}
-    changed = change(definition)
-    return (
-        {**changed, "vectorConfig": {name: change(vector) for name, vector in vectors.items()}} if vectors else changed
-    )
-
-
-def _with_allowed_index(allowed: Collection[str], vector: JsonObject) -> JsonObject:
-    if vector.get("vectorIndexType") in {None, *allowed}:
-        return vector
-    settings: JsonObject = vector.get("vectorIndexConfig") or {}
-    copy = {key: value for key, value in vector.items() if key != "vectorIndexType"}
-    return {**copy, "vectorIndexConfig": {key: value for key, value in settings.items() if key in _ANY_INDEX}}
-
-
-def _without_compression(vector: JsonObject) -> JsonObject:
-    if "vectorIndexConfig" not in vector:
-        return vector
-    return {**vector, "vectorIndexConfig": omit_everywhere(_COMPRESSION, vector["vectorIndexConfig"])}
 
 
 def differences(wanted: JsonObject, existing: JsonObject, place: str = "") -> Iterator[str]:

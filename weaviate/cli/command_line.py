@@ -117,6 +117,7 @@ def _add_import(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--vector", metavar="COLUMN", help="the column with the vector; default: vector")
     parser.add_argument("--tenant", metavar="TENANT", help="the tenant of the objects")
     parser.add_argument("--dry-run", action="store_true", help="show the first objects and store nothing")
+    parser.add_argument("--objects-per-minute", metavar="N", type=float, help="send no more, as for a rate limit")
     _add_failed(parser)
     _add_url(parser)
     add_file_options(parser)
@@ -124,29 +125,27 @@ def _add_import(parser: argparse.ArgumentParser) -> None:
 
 def _import(args: Namespace) -> int:
     from weaviate.arguments import class_name_of
-    from weaviate.cli.file_import import FileObjects, open_file, show_objects
-    from weaviate.cli.object_writer import ObjectWriter
+    from weaviate.cli.file_import import FileImport
+    from weaviate.files.import_plan import ImportRequest
 
     if args.failed and Path(args.failed).resolve() == Path(args.file).resolve():
         raise UsageError("--failed must not be the file that is read")
     options = file_options(args)
     verb = "checked" if args.dry_run else "imported"
     with connect(args.url, args, is_read_only=args.dry_run) as client, RunReport(verb, args.failed) as report:
-        writer = ObjectWriter(client, report)
-        name = args.class_name and class_name_of(args.class_name)
-        file = open_file(args, name, writer, options, report)
-        objects = FileObjects(file, name, args.tenant, args.uuid, writer).read(report)
+        name = class_name_of(args.class_name) if args.class_name else ""
+        request = ImportRequest(name, args.uuid, args.vector, args.tenant, options)
+        run = FileImport(client, args.file, request, report, args.objects_per_minute)
         if args.dry_run:
-            show_objects(objects, file, report)
+            run.check()
         else:
-            writer.create_types(file)
-            writer.write(objects, name or "import")
+            run.store()
         return report.status
 
 
 _IMPORT_NOTES = """notes:
-  The columns have the names of the properties. If the class does not exist, the
-  server creates it. Objects whose uuid exists are replaced, so an import can be
+  The columns have the names of the properties. If the class does not exist, it
+  is created. Objects whose uuid exists are replaced, so an import can be
   repeated if the objects have uuids, or with --uuid content.
 """
 
@@ -167,15 +166,27 @@ def _add_export(parser: argparse.ArgumentParser) -> None:
         action="store_true",
         help="write a CSV file for Excel, with an apostrophe before texts that it would compute",
     )
+    parser.add_argument(
+        "--schema",
+        metavar="FILE",
+        nargs="?",
+        const="",
+        help="write the definition of the class too; default: beside the objects, where `import` finds it",
+    )
     _add_url(parser)
 
 
 def _export(args: Namespace) -> int:
-    from weaviate.cli.file_export import file_format, write_rows
+    from weaviate.cli.file_export import STANDARD_OUTPUT, FileExport, file_format
     from weaviate.cli.object_rows import columns_of
+    from weaviate.files.exported_schema import schema_path
 
     if file_format(args.out) != "csv" and args.spreadsheet:
         raise UsageError(f"--spreadsheet is for files in .csv, {args.out} was given")
+    if args.schema == "" and args.out == STANDARD_OUTPUT:
+        raise UsageError("--schema needs the name of a file if the objects go to standard output")
+    if args.schema and Path(args.schema).resolve() == Path(args.out).resolve():
+        raise UsageError("--schema must not be the file of the objects")
     where = None if args.where is None else _filter(args.where)
     with connect(args.url, args, must_exist=True) as client, RunReport("exported") as report:
         definition = client.schema.get(args.class_name)
@@ -184,7 +195,10 @@ def _export(args: Namespace) -> int:
             raise UsageError(f"--vectors: {name} has a property called vector, which would have the same column")
         export = client.data_object.export(name, where=where, vectors=args.vectors, tenant=args.tenant, progress=False)
         with export:
-            write_rows(args.out, export, columns, partial(report.advance, name), for_spreadsheets=args.spreadsheet)
+            run = FileExport(client, definition, export, columns, report)
+            run.write(args.out, for_spreadsheets=args.spreadsheet)
+        if args.schema is not None:
+            Path(args.schema or schema_path(args.out)).write_bytes(run.schema())
         return report.status
 
 

@@ -7,26 +7,31 @@ import io
 import re
 import sys
 from codecs import BOM_UTF8
+from collections import Counter
 from contextlib import ExitStack
 from functools import partial
 from importlib import import_module
 from pathlib import Path
-from types import NoneType
-from typing import IO, TYPE_CHECKING, Any, TypeAlias
+from typing import IO, TYPE_CHECKING, Any
 
 import orjson
 
+from weaviate.class_parts import properties_by_name, section
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.object_rows import new_object, row_of
+from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.files.exported_schema import METADATA_KEY, encode_classes
+from weaviate.files.spreadsheet import escape_cell
 from weaviate.imports import optional_package
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Callable, Iterator, Sequence
 
+    from weaviate.cli.run_report import RunReport
+    from weaviate.client import Client
     from weaviate.data.export import Export
     from weaviate.types import JsonObject
-
-_Writer: TypeAlias = "Callable[[IO[bytes], Export[JsonObject], Sequence[str], Callable[[int], None]], None]"
 
 STANDARD_OUTPUT = "-"
 
@@ -34,8 +39,10 @@ _LONGEST_NUMBER = 10**15
 """Excel rounds longer numbers."""
 
 _LONGEST_CELL = 32767
-_CONTROLS = re.compile(r"[\x00-\x08\x0b\x0c\x0e-\x1f]")
+_MOST_ROWS = 2**20
+_SHOWN_CHANGES = 5
 _FORMULA_STARTS = ("=", "+", "-", "@", "\t", "\r")
+_PARQUET_DATE = re.compile(r"[^.]*(\.\d{1,6})?Z")
 
 
 def file_format(place: str) -> str:
@@ -48,69 +55,145 @@ def file_format(place: str) -> str:
     return ending
 
 
-def write_rows(
-    place: str,
-    export: Export[JsonObject],
-    columns: Sequence[str],
-    advance: Callable[[int], None],
-    *,
-    for_spreadsheets: bool = False,
-) -> None:
-    """Write all objects of an export. A file appears when it is complete.
+class FileExport:
+    """Writes an export, and reports the values that its format can't hold, with the ids of their objects."""
 
-    `for_spreadsheets`: write a CSV file that Excel opens with the right letters, and without formulas.
-    """
-    write_csv: _Writer = partial(_write_csv, for_spreadsheets=for_spreadsheets)
-    writers: dict[str, _Writer] = {
-        "csv": write_csv,
-        "jsonl": _write_json_lines,
-        "parquet": _write_parquet,
-        "xlsx": _write_sheet,
-    }
-    write = writers[file_format(place)]
-    if place == STANDARD_OUTPUT:
-        write(sys.stdout.buffer, export, columns, advance)
-        sys.stdout.buffer.flush()
-        return
-    part = Path(f"{place}.part")
-    try:
-        with part.open("wb") as file:
-            write(file, export, columns, advance)
-        part.replace(place)
-    finally:
-        part.unlink(missing_ok=True)
+    def __init__(
+        self,
+        client: Client,
+        definition: JsonObject,
+        export: Export[JsonObject],
+        columns: Sequence[str],
+        report: RunReport,
+    ) -> None:
+        self._client, self._definition, self._export = client, definition, export
+        self._columns, self._report = columns, report
+        self._changes = Counter[str]()
+
+    def schema(self) -> bytes:
+        """Return the definitions of the class and of those that it refers to."""
+        return encode_classes(self._definition, self._referred_class)
+
+    def _referred_class(self, name: str) -> JsonObject | None:
+        try:
+            return self._client.schema.get(name)
+        except UnexpectedStatusCodeException as error:
+            if error.status_code not in {403, 404}:
+                raise
+        self._report.say(f"references lead to {name}, whose definition can't be read: create it before an import")
+        return None
+
+    def write(self, place: str, *, for_spreadsheets: bool) -> None:
+        """Write all objects. A file appears when it is complete.
+
+        `for_spreadsheets`: write a CSV file that Excel opens with the right letters, and without formulas.
+        """
+        writers: dict[str, Callable[[IO[bytes]], None]] = {
+            "csv": partial(self._write_csv, for_spreadsheets=for_spreadsheets),
+            "jsonl": self._write_json_lines,
+            "parquet": self._write_parquet,
+            "xlsx": self._write_sheet,
+        }
+        write = writers[file_format(place)]
+        for name, item in properties_by_name(self._definition).items():
+            if item["dataType"] == ["blobHash"]:
+                self._report.say(f"{name} has only the hashes of its blobs, which an import can't bring back")
+        if place == STANDARD_OUTPUT:
+            write(sys.stdout.buffer)
+            sys.stdout.buffer.flush()
+            return
+        part = Path(f"{place}.part")
+        try:
+            with part.open("wb") as file:
+                write(file)
+            part.replace(place)
+        finally:
+            part.unlink(missing_ok=True)
+        for change, count in self._changes.items():
+            if count > _SHOWN_CHANGES:
+                self._report.say(f"{count - _SHOWN_CHANGES:,} more objects: {change}")
+
+    def _changed(self, uuid: str, change: str) -> None:
+        self._changes[change] += 1
+        if self._changes[change] <= _SHOWN_CHANGES:
+            self._report.say(f"object {uuid}: {change}. A .jsonl file keeps every value")
+
+    def _rows(self) -> Iterator[JsonObject]:
+        for batch in self._export:
+            yield from (row_of(new_object(item, None)) for item in batch.to_dicts())
+            self._report.advance(self._definition["class"], len(batch))
+
+    def _cells(self) -> Iterator[list[Any]]:
+        for row in self._rows():
+            values = [row.get(name) for name in self._columns]
+            for name in self._columns if "" in values else ():
+                if row.get(name) == "":
+                    self._changed(row["id"], f"{name} is an empty string, which is read back as no value")
+            yield values
+
+    def _write_json_lines(self, file: IO[bytes]) -> None:
+        file.writelines(orjson.dumps(row) + b"\n" for row in self._rows())
+
+    def _write_csv(self, file: IO[bytes], *, for_spreadsheets: bool) -> None:
+        if for_spreadsheets:
+            file.write(BOM_UTF8)
+        with io.TextIOWrapper(file, "utf-8", newline="") as text:
+            # A spreadsheet that splits at semicolons would find a formula in a;=1+1 without quotes.
+            writer = csv.writer(text, quoting=csv.QUOTE_ALL if for_spreadsheets else csv.QUOTE_MINIMAL)
+            csv.writer(text).writerow(self._columns)
+            writer.writerows(map(_spreadsheet_cell if for_spreadsheets else _cell, values) for values in self._cells())
+
+    def _write_sheet(self, file: IO[bytes]) -> None:
+        """Write an Excel file. Its texts are never formulas."""
+        book = optional_package("openpyxl").Workbook(write_only=True)
+        sheet = book.create_sheet("Objects")
+        new_cell = partial(import_module("openpyxl.cell").WriteOnlyCell, sheet)
+        try:
+            sheet.append(list(self._columns))
+            for number, values in enumerate(self._cells(), 2):
+                _check_row(number, values[0])
+                pairs = zip(self._columns, values, strict=True)
+                sheet.append([_sheet_cell(new_cell, values[0], name, value) for name, value in pairs])
+        except BaseException:
+            sheet.close()  # or openpyxl prints a traceback when the program ends
+            raise
+        book.save(file)
+
+    def _write_parquet(self, file: IO[bytes]) -> None:
+        optional_package("pyarrow")
+        parquet: Any = import_module("pyarrow.parquet")
+        metadata = {METADATA_KEY: self.schema()}
+        dates = [item for item in properties_by_name(self._definition).values() if _has_dates(item)]
+        writer: Any = None
+        with ExitStack() as stack:
+            for batch in self._export:
+                table: Any = batch.to_arrow().replace_schema_metadata(metadata)
+                writer = writer or stack.enter_context(parquet.ParquetWriter(file, table.schema, compression="zstd"))
+                writer.write_table(table.cast(writer.schema))
+                for item in batch._objects if dates else ():  # pyright: ignore[reportPrivateUsage]
+                    self._check_dates(item, dates)
+                self._report.advance(self._definition["class"], len(batch))
+            if writer is None:
+                parquet.write_table(self._export.to_arrow().replace_schema_metadata(metadata), file)
+
+    def _check_dates(self, item: JsonObject, properties: Sequence[JsonObject]) -> None:
+        for each in properties:
+            if not _fits_parquet(each, section(item, "properties").get(each["name"])):
+                self._changed(item["id"], f"{each['name']} is written in UTC, with at most microseconds")
 
 
-def _write_json_lines(
-    file: IO[bytes], export: Export[JsonObject], _: Sequence[str], advance: Callable[[int], None]
-) -> None:
-    for batch in export:
-        file.writelines(orjson.dumps(row_of(new_object(item, None))) + b"\n" for item in batch.to_dicts())
-        advance(len(batch))
+def _has_dates(definition: JsonObject) -> bool:
+    return definition["dataType"][0] in {"date", "date[]"} or any(
+        map(_has_dates, properties_by_name(definition).values())
+    )
 
 
-def _write_csv(
-    file: IO[bytes],
-    export: Export[JsonObject],
-    columns: Sequence[str],
-    advance: Callable[[int], None],
-    *,
-    for_spreadsheets: bool,
-) -> None:
-    cell_of = _spreadsheet_cell if for_spreadsheets else _cell
-    lines = io.StringIO(newline="")
-    writer = csv.writer(lines)
-    writer.writerow(columns)
-    if for_spreadsheets:
-        file.write(BOM_UTF8)
-    for batch in export:
-        rows = (row_of(new_object(item, None)) for item in batch.to_dicts())
-        writer.writerows([cell_of(row.get(name)) for name in columns] for row in rows)
-        file.write(lines.getvalue().encode())
-        lines.seek(0)
-        lines.truncate()
-        advance(len(batch))
-    file.write(lines.getvalue().encode())
+def _fits_parquet(definition: JsonObject, value: Any) -> bool:
+    if is_list(value):
+        return all(_fits_parquet(definition, item) for item in value)
+    if is_object(value):
+        return all(_fits_parquet(field, value.get(name)) for name, field in properties_by_name(definition).items())
+    return value is None or not _has_dates(definition) or bool(_PARQUET_DATE.fullmatch(value))
 
 
 def _cell(value: Any) -> str:
@@ -122,45 +205,19 @@ def _spreadsheet_cell(value: Any) -> str:
     return f"'{value}" if isinstance(value, str) and value.startswith(_FORMULA_STARTS) else _cell(value)
 
 
-def _write_sheet(
-    file: IO[bytes], export: Export[JsonObject], columns: Sequence[str], advance: Callable[[int], None]
-) -> None:
-    """Write an Excel file. Its texts are never formulas."""
-    packages: Any = optional_package("openpyxl")
-    cells: Any = import_module("openpyxl.cell")
-    book = packages.Workbook(write_only=True)
-    sheet = book.create_sheet("Objects")
-
-    def cell_of(value: Any) -> Any:
-        if isinstance(value, (bool, float, NoneType)) or (isinstance(value, int) and abs(value) < _LONGEST_NUMBER):
-            return value
-        text = _CONTROLS.sub("", _cell(value))
-        if len(text) > _LONGEST_CELL:
-            raise ValueError(f"a cell of an Excel file has at most {_LONGEST_CELL} characters: export a .csv file")
-        cell = cells.WriteOnlyCell(sheet, text)
-        cell.data_type = "s"
-        return cell
-
-    sheet.append(list(columns))
-    for batch in export:
-        for item in batch.to_dicts():
-            row = row_of(new_object(item, None))
-            sheet.append([cell_of(row.get(name)) for name in columns])
-        advance(len(batch))
-    book.save(file)
+def _check_row(number: int, uuid: str) -> None:
+    if number > _MOST_ROWS:
+        raise ValueError(f"object {uuid}: an Excel sheet has only {_MOST_ROWS:,} rows. Export a .csv file")
 
 
-def _write_parquet(
-    file: IO[bytes], export: Export[JsonObject], _: Sequence[str], advance: Callable[[int], None]
-) -> None:
-    optional_package("pyarrow")
-    parquet: Any = import_module("pyarrow.parquet")
-    writer: Any = None
-    with ExitStack() as stack:
-        for batch in export:
-            table: Any = batch.to_arrow()
-            writer = writer or stack.enter_context(parquet.ParquetWriter(file, table.schema, compression="zstd"))
-            writer.write_table(table.cast(writer.schema))
-            advance(len(batch))
-        if writer is None:
-            parquet.write_table(export.to_arrow(), file)
+def _sheet_cell(new_cell: Callable[[str], Any], uuid: str, name: str, value: Any) -> Any:
+    if value is None or (isinstance(value, int) and abs(value) < _LONGEST_NUMBER):
+        return value
+    text = escape_cell(_cell(value))  # also for floats, of which openpyxl would write only 16 digits
+    if len(text.encode("utf-16-le")) > 2 * _LONGEST_CELL:
+        raise ValueError(
+            f"object {uuid}: {name} exceeds the {_LONGEST_CELL:,} characters of an Excel cell. Export a .csv file"
+        )
+    cell = new_cell(text)
+    cell.data_type = "n" if isinstance(value, float) else "s"
+    return cell

@@ -3,102 +3,104 @@
 from __future__ import annotations
 
 import sys
-from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from contextlib import nullcontext
+from functools import partial
+from typing import TYPE_CHECKING
 
-from weaviate.batch.import_rows import read_object, readable
-from weaviate.cli.object_rows import NewObject, row_of, vector_columns
+from weaviate.batch.bulk import BulkImport, import_objects
+from weaviate.batch.row_queue import refused_row
+from weaviate.batch.thread_engine import ThreadEngine
+from weaviate.cli.object_rows import NewObject, failed_row, new_object, row_of
 from weaviate.cli.run_report import json_line, printable
-from weaviate.files.file_survey import ABOUT
-from weaviate.files.identity import CONTENT
-from weaviate.files.import_file import BadRow, FileRow, ImportFile, StoredRow
-from weaviate.files.values import references
+from weaviate.files.tables import ColumnVector
 
 if TYPE_CHECKING:
-    from argparse import Namespace
-    from collections.abc import Iterator
+    from collections.abc import Callable, Iterator
+    from contextlib import AbstractContextManager
 
-    from weaviate.cli.object_writer import ObjectWriter
+    from weaviate.batch.results import FailedItem
     from weaviate.cli.run_report import RunReport
-    from weaviate.files.records import FileOptions
-    from weaviate.types import JsonObject
+    from weaviate.client import Client
+    from weaviate.files.import_plan import ImportRequest
+    from weaviate.files.notes import Note
+    from weaviate.files.row_import import ReadPart
 
 _SHOWN_ROWS = 5
+_WORKERS = 4
 
 
-@dataclass(frozen=True)
-class FileObjects:
-    """The objects of a file.
+class FileImport(BulkImport):
+    """The import of `client.batch.import_objects`, which reports to a terminal."""
 
-    `class_name`, `tenant`: used unless the row says them, as failed objects do.
-    `uuid`: "content" if uuids are derived from the objects.
-    """
+    def __init__(
+        self, client: Client, path: str, request: ImportRequest, report: RunReport, objects_per_minute: float | None
+    ) -> None:
+        batch = client.batch.configure(100, num_workers=_WORKERS, callback=None, objects_per_minute=objects_per_minute)
+        self._threads = ThreadEngine(client._connection, batch.settings)  # pyright: ignore[reportPrivateUsage]
+        self._report = report
+        self._has_ended_early = False
+        super().__init__(self._threads, path, request, on_failure=self._fail)
 
-    file: ImportFile
-    class_name: str | None
-    tenant: str | None
-    uuid: str | None
-    writer: ObjectWriter
+    def say(self, note: Note) -> None:
+        """Print a note with the options of the command."""
+        self._report.say(note.for_shell())
 
-    def read(self, report: RunReport) -> Iterator[NewObject]:
-        """Yield the objects, and report the rows that are none."""
-        for row in self.file.rows():
-            try:
-                yield self._object_of(row)
-            except (TypeError, ValueError) as error:
-                content: Any = row.properties if isinstance(row, FileRow) else row.content
-                if isinstance(content, dict):
-                    content = {**readable(content), ABOUT: {"error": str(error)}}
-                report.advance(self.class_name or "import")
-                report.fail(content, f"line {row.line}: {error}")
+    def progress_bar(self) -> AbstractContextManager[Callable[[int], None]]:
+        """Show the number of rows."""
+        return nullcontext(partial(self._report.advance, self.rows.request.class_name or "import"))
 
-    def _object_of(self, row: FileRow | BadRow | StoredRow) -> NewObject:
-        """Return a row as an object. Raises `ValueError` or `TypeError` if that is not possible."""
-        if isinstance(row, BadRow):
-            raise ValueError(row.reason)  # noqa: TRY004
-        if isinstance(row, StoredRow):
-            return self._stored_object(dict(row.content))
-        if self.class_name is None:
-            raise ValueError("the class is unknown: give --class")
-        return NewObject(self.class_name, self.tenant, row.uuid, row.properties, row.vector)
+    def queue_rest(self, error: BaseException) -> None:
+        """Remember that objects without a response are not refused from now on."""
+        self._has_ended_early = True
+        super().queue_rest(error)
 
-    def _stored_object(self, row: JsonObject) -> NewObject:
-        """Return an object from a list of failed ones. Its columns are those of `row_of`."""
-        about: JsonObject = row.pop(ABOUT)
-        class_name, tenant = about["class"], about.get("tenant") or self.tenant
-        source = vector_columns(row, self.writer.definition(class_name))
-        properties, uuid, vector = read_object(row, class_name, tenant, None, source)
-        if self.uuid == CONTENT:  # the content may have been corrected
-            uuid = read_object(properties, class_name, tenant, CONTENT, None)[1]
-        for reference in self.writer.references(class_name):
-            if reference["name"] in properties:
-                properties[reference["name"]] = references(properties[reference["name"]], reference["dataType"])
-        return NewObject(class_name, tenant, uuid, properties, vector)
+    def _fail(self, failed: FailedItem) -> None:
+        was_sent = "id" in failed.item
+        row = failed_row(new_object(failed.item, failed.tenant), failed.reason) if was_sent else failed.object
+        if was_sent and self._has_ended_early and failed.status is None:
+            self._report.leave(row)
+        else:
+            self._report.fail(row, f"line {failed.line}: {failed.reason}")
 
+    def store(self) -> None:
+        """Store all objects."""
+        try:
+            import_objects(self._threads, self)
+        finally:
+            self._report.account(self.rows.tally)
 
-def open_file(
-    args: Namespace, class_name: str | None, writer: ObjectWriter, options: FileOptions, report: RunReport
-) -> ImportFile:
-    """Read the file once, and say what the user must know about it."""
-    definition = writer.definition(class_name) if class_name else None
-    if class_name and definition is None:
-        report.say(f"{class_name} does not exist, so the server creates it from the data")
-    file = ImportFile(
-        args.file, class_name, definition, uuid=args.uuid, vector=args.vector, tenant=args.tenant, options=options
-    )
-    for note in file.plan.notes() if class_name else ():
-        report.say(note.for_shell())
-    return file
+    def check(self) -> None:
+        """Print where each column goes with its data type, and the first objects. Check all others."""
+        shown = 0
+        for read in self._read_all():
+            name, tenant = read.destination.class_name, read.destination.tenant
+            for position, (values, uuid, vector) in enumerate(read.entries):
+                if isinstance(values, Exception):
+                    self._fail(refused_row(read, position, values, 0, is_command=True))
+                    self.rows.count_failures([(name, tenant, uuid)])
+                elif (shown := shown + 1) <= _SHOWN_ROWS:
+                    row = row_of(NewObject(name, tenant, uuid, values, vector))
+                    plain = {key: it.tolist() if isinstance(it, ColumnVector) else it for key, it in row.items()}
+                    _print(json_line(plain).decode().rstrip("\n"))
+            self._report.advance("check", len(read.entries))
+        self.report()
+        self._report.account(self.rows.tally)
 
-
-def show_objects(objects: Iterator[NewObject], file: ImportFile, report: RunReport) -> None:
-    """Print where each column goes with its data type, and the first objects. Check all others."""
-    for line in file.plan.described():
-        _print(line)
-    for number, item in enumerate(objects):
-        if number < _SHOWN_ROWS:
-            _print(json_line(readable(row_of(item))).decode().rstrip("\n"))
-        report.advance("check")
+    def _read_all(self) -> Iterator[ReadPart]:
+        rows, ask = self.rows, self._threads.connection.run
+        rows.is_dry = True
+        ask(rows.find_class())
+        rows.survey()
+        ask(rows.start())
+        for line in rows.main.plan.described():
+            _print(line)
+        for part in rows.parts():
+            if rows.feed(part):
+                ask(rows.settle())
+            while rows.ready:
+                yield rows.ready.popleft()
+        ask(rows.settle(is_last=True))
+        yield from rows.ready
 
 
 def _print(line: str) -> None:

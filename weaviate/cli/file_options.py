@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
+import argparse
 from typing import TYPE_CHECKING
 
 from weaviate.cli.connection_options import UsageError
 
 if TYPE_CHECKING:
-    import argparse
-
     from weaviate.files.records import FileOptions
 
 
@@ -37,6 +36,15 @@ def add_file_options(parser: argparse.ArgumentParser) -> None:
     group.add_argument(
         "--skip-lines", metavar="NUMBER", type=int, help="the number of lines before the names of the columns"
     )
+    group.add_argument("--date-order", choices=["dmy", "mdy"], help="the order of day and month in 03/04/2024")
+    group.add_argument(
+        "--quoting", action=argparse.BooleanOptionalAction, help="quotes in a CSV file enclose cells, or are characters"
+    )
+    group.add_argument("--sheet", metavar="NAME", help="the name or number of an Excel sheet; default: the first")
+    group.add_argument("--rows-key", metavar="KEY", help="the key under which a JSON file has its rows, such as data")
+    group.add_argument(
+        "--schema", metavar="FILE", help="the definition for a missing class; default: the one that came with an export"
+    )
 
 
 def file_options(args: argparse.Namespace) -> FileOptions:
@@ -61,4 +69,9 @@ def file_options(args: argparse.Namespace) -> FileOptions:
         "decimal": args.decimal,
         "null": args.null,
         "skip_lines": args.skip_lines,
+        "date_order": args.date_order,
+        "quoting": args.quoting,
+        "sheet": args.sheet,
+        "rows_key": args.rows_key,
+        "schema": args.schema,
     }

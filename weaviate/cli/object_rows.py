@@ -5,13 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
-from weaviate.class_parts import UNNAMED
-from weaviate.files.column_names import NAMED_VECTOR
-from weaviate.files.file_survey import ABOUT
+from weaviate.class_parts import ABOUT, NAMED_VECTOR, UNNAMED
 
 if TYPE_CHECKING:
-    from collections.abc import Collection
-
     from weaviate.types import JsonObject, VectorInput
 
 Row: TypeAlias = dict[str, Any]
@@ -56,15 +52,6 @@ def columns_of(definition: JsonObject, *, vectors: bool) -> list[str]:
     if vectors:
         columns += [NAMED_VECTOR + name for name in definition.get("vectorConfig") or ()]
     return columns
-
-
-def vector_columns(columns: Collection[str], definition: JsonObject | None) -> str | dict[str, str] | None:
-    """Return which of the columns has the vector, or the column of each vector if there are named ones."""
-    found = {column.removeprefix(NAMED_VECTOR): column for column in columns if column.startswith(NAMED_VECTOR)}
-    properties: list[JsonObject] = (definition or {}).get("properties") or []
-    if VECTOR in columns and not any(item["name"] == VECTOR for item in properties):
-        found[UNNAMED] = VECTOR
-    return VECTOR if list(found) == [UNNAMED] else found or None
 
 
 def failed_row(item: NewObject, error: str) -> Row:

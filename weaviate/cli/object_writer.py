@@ -15,7 +15,6 @@ if TYPE_CHECKING:
 
     from weaviate.cli.run_report import RunReport
     from weaviate.client import Client
-    from weaviate.files.import_file import ImportFile
     from weaviate.types import JsonObject
 
 Key: TypeAlias = tuple[str, str | None, str]
@@ -44,17 +43,6 @@ class ObjectWriter:
         self._report = report
         self.definition: Callable[[str], JsonObject | None] = cache(self._read_definition)
         self.references: Callable[[str], list[JsonObject]] = cache(self._read_references)
-
-    def create_types(self, file: ImportFile) -> None:
-        """Create the class or its missing properties, if their data types were found in a table."""
-        definition = file.missing_types()
-        if definition is None:
-            return
-        if file.plan.names.has_class:
-            for item in definition["properties"]:
-                self._schema.property.create(definition["class"], item)
-        else:
-            self._schema.create_class(definition)
 
     def write(self, objects: Iterable[NewObject], activity: str) -> None:
         """Store objects and report the failed ones. Raises errors after which it makes no sense to go on."""

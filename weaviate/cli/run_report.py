@@ -16,6 +16,8 @@ from weaviate.types import is_list, is_object
 if TYPE_CHECKING:
     from types import TracebackType
 
+    from weaviate.files.tally import Tally
+
 _SHOWN_FAILURES = 5
 """The number of failures that are shown with their reasons."""
 
@@ -53,7 +55,7 @@ class RunReport:
         self._verb = verb
         self._read = 0
         self._failures = 0
-        self._unconfirmed = 0
+        self._unconfirmed = self._skipped = self._replaced = 0
         self._is_complete = True
         self._path = None if failed is None else Path(failed)
         self._file: IO[bytes] | None = None
@@ -75,6 +77,10 @@ class RunReport:
             rate = self._read / max(seconds, 0.001)
             sys.stderr.write(f"\r\x1b[K{activity}: {count_text(self._read)}, {rate:,.0f} per second")
             sys.stderr.flush()
+
+    def account(self, tally: Tally) -> None:
+        """Take the final counts of an import."""
+        self._read, self._skipped, self._replaced = tally.read, tally.skipped, tally.replaced
 
     def fail(self, line: Any, reason: str) -> None:
         """Report that an object was not stored. `line` is what the file of failed objects gets."""
@@ -115,10 +121,14 @@ class RunReport:
         if error is not None and not self._read:
             return
         seconds = time.monotonic() - self._started
-        done = self._read - self._failures - self._unconfirmed
+        done = self._read - self._failures - self._unconfirmed - self._skipped - self._replaced
         parts = [f"{self._verb} {count_text(done)} in {seconds:.1f} s"]
         if self.unchanged:
             parts.append(f"{self.unchanged:,} were there already")
+        if self._replaced:
+            parts.append(f"{self._replaced:,} replaced by later rows")
+        if self._skipped:
+            parts.append(f"{self._skipped:,} skipped")
         if self._unconfirmed:
             parts.append(f"{self._unconfirmed:,} more were not confirmed")
         if self._failures:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from array import array
-from datetime import datetime
+from datetime import UTC, datetime, timedelta
 from itertools import accumulate
 from typing import TYPE_CHECKING, Any, TypeAlias
 
@@ -32,11 +32,17 @@ class ArrowColumns:
     Vectors are lists of fixed size, if `learn_dimensions` found a vector. Servers don't tell the number of dimensions.
     """
 
-    def __init__(self, properties: Sequence[JsonObject], vectors: Sequence[str]) -> None:
+    def __init__(
+        self, properties: Sequence[JsonObject], vectors: Sequence[str], definition: JsonObject | None = None
+    ) -> None:
         self.properties = properties
         self.vectors = vectors
         self._dimensions: dict[str, int] = {}
-        self._multi: set[str] = set()
+        self._multi = {
+            name
+            for name, vector in section(definition or {}, "vectorConfig").items()
+            if section(section(vector, "vectorIndexConfig"), "multivector").get("enabled")
+        }
         self._is_fixed = False
 
     def learn_dimensions(self, objects: Iterable[JsonObject]) -> None:
@@ -53,7 +59,17 @@ class ArrowColumns:
                 self._dimensions[name] = len(vector) // 4
 
     def table(self, objects: Sequence[JsonObject]) -> ArrowTable:
-        """Return the objects as a `pyarrow.Table`."""
+        """Return the objects as a `pyarrow.Table`. Raises `ValueError` with the id of one that doesn't fit."""
+        try:
+            return self._table(objects)
+        except (TypeError, ValueError, OverflowError) as error:
+            if len(objects) == 1:
+                raise ValueError(f"object {objects[0]['id']} does not fit an Arrow table: {error}") from error
+            for item in objects:
+                self.table([item])
+            raise
+
+    def _table(self, objects: Sequence[JsonObject]) -> ArrowTable:
         pa = optional_package("pyarrow")
         columns = {"id": pa.array([item["id"] for item in objects], pa.string())}
         for definition in self.properties:
@@ -149,7 +165,7 @@ def _converted(definition: JsonObject, value: Any) -> Any:
         return None
     kind = _data_type(definition).removesuffix("[]")
     if kind == "date":
-        return datetime.fromisoformat(_TOO_PRECISE.sub(r"\1", value))
+        return _microseconds(value)
     if kind == "number":
         return float(value)
     if kind == "geoCoordinates":
@@ -158,6 +174,14 @@ def _converted(definition: JsonObject, value: Any) -> Any:
         nested: list[JsonObject] = definition.get("nestedProperties") or []
         return {field["name"]: _converted(field, value.get(field["name"])) for field in nested}
     return value
+
+
+def _microseconds(date: str) -> int:
+    """Return the time since 1970. `datetime` has no year 0, but the calendar repeats after 400 years."""
+    if date.startswith("0000"):
+        return _microseconds(f"0400{date[4:]}") - timedelta(days=146_097) // timedelta(microseconds=1)
+    moment = datetime.fromisoformat(_TOO_PRECISE.sub(r"\1", date))
+    return (moment - datetime(1970, 1, 1, tzinfo=UTC)) // timedelta(microseconds=1)
 
 
 def _type(pa: Any, definition: JsonObject, date: Any) -> Any:

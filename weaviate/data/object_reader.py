@@ -144,7 +144,7 @@ class ObjectReader:
         if not isinstance(self._vectors, bool):
             self._check_known(self._vectors, vectors, "vector")
             vectors = self._vectors
-        return ArrowColumns(list(properties.values()), vectors if self._vectors else [])
+        return ArrowColumns(list(properties.values()), vectors if self._vectors else [], definition)
 
     def _check_known(self, names: Sequence[str], known: Collection[str], kind: str) -> None:
         for name in names:

@@ -65,6 +65,8 @@ def object_row(item: JsonObject) -> JsonObject:
 def import_html(result: ImportResult) -> str:
     """Return the counts of an import, and a table of what failed."""
     title = f"Stored {result.stored:,} of {count_text(result.read)} in {result.seconds:.1f} s"
+    counts = {"skipped": result.skipped, "replaced": result.replaced}
+    title += "".join(f", {count:,} {name}" for name, count in counts.items() if count)
     failed = [{"index": item.index, "uuid": item.uuid, "reason": item.reason} for item in result.failed[:MOST_ROWS]]
     return rows_html(f"{title}, {len(result.failed):,} failed", failed, len(result.failed))
 

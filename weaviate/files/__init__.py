@@ -1,1 +1,1 @@
-"""Reads the files that `weaviate import` and `client.batch.import_objects` take."""
+"""Turns files, tables and dicts into objects. `row_import` is the start: sources yield rows, and a plan maps them."""

@@ -1,4 +1,4 @@
-"""Decides which property, uuid or vector each column of a file holds, from its name."""
+"""Decides which property, uuid or vector each column holds, from its name."""
 
 from __future__ import annotations
 
@@ -9,16 +9,15 @@ from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
 from weaviate.arguments import PROPERTY_NAME
+from weaviate.class_parts import ABOUT, NAMED_VECTOR
 from weaviate.files.notes import FileError, Note
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Mapping
+    from collections.abc import Collection, Mapping
 
     from weaviate.types import JsonObject
 
 UUID_COLUMN = "id"
-NAMED_VECTOR = "vectors."
-"""The start of columns with named vectors. The one without a name is `vectors.` alone inside this package."""
 
 KEPT_ID = "sourceId"
 """The property that keeps the column `id` if it has no uuids."""
@@ -49,17 +48,17 @@ def property_name(name: str) -> str | None:
     return found if PROPERTY_NAME.fullmatch(found) else None
 
 
-def _key(name: str) -> str:
+def name_key(name: str) -> str:
     """Return what two spellings of a name have in common: spaces and case don't matter."""
     return (property_name(name) or name).casefold()
 
 
 @dataclass(frozen=True, slots=True)
 class ColumnRoles:
-    """Options of the user for the columns of a file.
+    """Options of the user for the columns of a source.
 
-    `uuid`: the column with the uuids, or None for `id`. `vectors`: the column of each vector, or None for `vector` and
-    `vectors.NAME`. `renamed`: the new names of columns.
+    `uuid`: the column with the uuids, None for `id`, or "" for none. `vectors`: the column of each vector, or None for
+    `vector` and `vectors.NAME`. `renamed`: the new names of columns.
     """
 
     uuid: str | None
@@ -84,46 +83,56 @@ class ColumnRoles:
 def _existing(names: Collection[str], wanted: str, option: str) -> str:
     if wanted in names or not names:
         return wanted
-    found = [name for name in names if _key(name) == _key(wanted)]
+    found = [name for name in names if name_key(name) == name_key(wanted)]
     if len(found) != 1:
         raise FileError(f"{option}: the file has no column {wanted!r}, it has {', '.join(names)}")
     return found[0]
 
 
 class ColumnNames:
-    """Maps names of columns to `id`, `vectors.NAME`, or the name of a property."""
+    """Maps names of columns to the uuid, a vector, or a property.
 
-    def __init__(self, names: Collection[str], definition: JsonObject | None, roles: ColumnRoles) -> None:
-        self._roles = roles.resolved(names)
-        self.properties: dict[str, JsonObject] = {
-            item["name"]: item for item in (definition or {}).get("properties") or ()
-        }
-        self._known = {_key(name): name for name in reversed(self.properties)}
-        self.has_class = definition is not None
-        self.uuid = self._roles.uuid or next((name for name in UUID_NAMES if name in names), None)
-        self.uuid = self.uuid or next((name for name in names if self._is_called(name, UUID_NAMES)), None)
-        self.vectors = self._vector_columns(names)
+    In files, `ID` and `Vector` count like `id` and `vector`. Programs have always stored them as properties.
+    """
 
-    def _is_called(self, name: str, wanted: Iterable[str]) -> bool:
-        """Return True if a column has one of these names in another case, and is no property that exists."""
-        return name.strip().lower() in wanted and property_name(name) not in self.properties
+    def __init__(
+        self, names: Collection[str], properties: Mapping[str, JsonObject], roles: ColumnRoles, *, is_file: bool
+    ) -> None:
+        self._roles = roles.resolved(names if is_file else ())
+        self._names, self._is_file = names, is_file
+        self.properties = properties
+        self._known = {name_key(name): name for name in reversed(list(properties))}
+        candidates = [*UUID_NAMES, *(name for name in names if self._is_called(name, UUID_NAMES)), f"{ABOUT}.id"]
+        self._id = next((name for name in candidates if name in names), None)
+        self.uuid = self._id if self._roles.uuid is None else self._roles.uuid or None
 
-    def _vector_columns(self, names: Collection[str]) -> dict[str, str]:
-        """Return the target of each column with vectors."""
+    def _is_called(self, name: str, wanted: Collection[str]) -> bool:
+        """Return True if a column has one of these names, and is no property that exists."""
+        spelling = name.strip().lower() if self._is_file else name
+        return spelling in wanted and property_name(name) not in self.properties
+
+    def may_be_uuid(self, name: str) -> bool:
+        """Return True for columns with keys, whose values stay as they are written."""
+        return name == self.uuid or self._is_called(name, UUID_NAMES)
+
+    def named_columns(self) -> list[tuple[str, str]]:
+        """Return the columns that the user has named, each after its argument."""
+        vectors = [("vector", column) for column in (self._roles.vectors or {}).values()]
+        return [*vectors, ("uuid", self._roles.uuid)] if self._roles.uuid else vectors
+
+    def vectors_of(self, name: str) -> list[str]:
+        """Return the names of the vectors that a column holds. The one without a name is ""."""
         if self._roles.vectors is not None:
-            return {column: NAMED_VECTOR + name for name, column in self._roles.vectors.items()}
-        found = {name: name for name in names if name.startswith(NAMED_VECTOR) and name != NAMED_VECTOR}
-        plain = _VECTOR if _VECTOR in names else next((name for name in names if name.lower() == _VECTOR), None)
-        if plain is not None and _VECTOR not in self.properties:
-            found[plain] = NAMED_VECTOR
-        return found
-
-    def kept_id(self) -> str | None:
-        """Return the property for the column of the uuid if it has none."""
-        if self.uuid is None:
-            return None
-        is_id = self.uuid.lower() in UUID_NAMES and not self.is_renamed(self.uuid)
-        return KEPT_ID if is_id else self.property_of(self.uuid)
+            return [vector for vector, column in self._roles.vectors.items() if column == name]
+        plain = name.removeprefix(f"{ABOUT}.")
+        if self.is_renamed(name):
+            return []
+        if plain.startswith(NAMED_VECTOR) and plain != NAMED_VECTOR:
+            return [plain.removeprefix(NAMED_VECTOR)]
+        if _VECTOR in self._names and _VECTOR not in self.properties:
+            return [""] * (name == _VECTOR)
+        is_vector = _VECTOR not in self.properties and self._is_called(name, [_VECTOR])
+        return [""] * (is_vector or name == f"{ABOUT}.{_VECTOR}")
 
     def is_renamed(self, name: str) -> bool:
         return name in self._roles.renamed
@@ -133,8 +142,10 @@ class ColumnNames:
         if name in self._roles.renamed:
             return self._roles.renamed[name]
         found = property_name(name)
+        if found in UUID_NAMES or (name == (self.uuid or self._id) and name.strip().lower() in UUID_NAMES):
+            return KEPT_ID
         if found not in self.properties:
-            found = self._known.get(_key(name), found)
+            found = self._known.get(name_key(name), found)
         return None if found in _RESERVED else found
 
     def resembling(self, name: str) -> str | None:
@@ -154,13 +165,13 @@ def is_pandas_index(name: str) -> bool:
     return bool(_PANDAS_INDEX.fullmatch(name))
 
 
-def check_names(targets: Mapping[str, str | None], *, is_table: bool) -> list[Note]:
-    """Raise `FileError` for columns that can't be properties, and return notes on those with another name.
+def check_names(targets: Mapping[str, str | None], *, is_table: bool) -> None:
+    """Raise `FileError` for columns that can't be properties.
 
     `targets`: the property of each column. `is_table`: all of them are in each row.
     """
     bad = [name for name, target in targets.items() if target is None][:_SHOWN_NAMES]
-    if bad and is_table and any(name[0].isdigit() for name in bad):
+    if bad and is_table and any(name[:1].isdigit() for name in bad):
         raise FileError(
             f"{bad[0]!r} can't be the name of a property: rename it. If it is a value, because the file has no header, "
             "give the names of all columns",
@@ -183,5 +194,13 @@ def check_names(targets: Mapping[str, str | None], *, is_table: bool) -> list[No
                 {name: f"{target}2"},
             )
         columns[target] = name
-    changed = [f"{name!r} as {target}" for name, target in targets.items() if target and target.lower() != name.lower()]
+
+
+def renaming_notes(targets: Mapping[str, str | None]) -> list[Note]:
+    """Return a note on the columns whose property has a name that users don't expect, such as dESCRIPTION."""
+    changed = [
+        f"{name!r} as {target}"
+        for name, target in targets.items()
+        if target and (target.lower() != name.lower() or (target != name and target[1:2].isupper()))
+    ]
     return [Note(f"columns are stored under other names: {', '.join(changed)}")] if changed else []

@@ -1,98 +1,193 @@
-"""Looks at all cells of a column before the first row is stored: its data type, and its decimal mark."""
+"""Looks at all values of a column before the first row is stored: its data type, and its decimal mark."""
 
 from __future__ import annotations
 
 import re
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from weaviate.files.dates import read_date
-from weaviate.files.notes import FileError
-from weaviate.files.numbers import decimal_mark, is_number
-from weaviate.files.values import NULLS, read_structure
+from weaviate.files.column_names import is_pandas_index
+from weaviate.files.dates import needs_order, read_date
+from weaviate.files.identity import is_uuid
+from weaviate.files.notes import FileError, Note
+from weaviate.files.numbers import LARGEST_INT, decimal_mark, is_number, read_float
+from weaviate.files.spreadsheet import TypedCell
+from weaviate.files.values import DATABASE_NULL, NULLS, read_structure
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Sequence
+    from collections.abc import Callable, Sequence
+
+    from weaviate.files.records import FileOptions
+    from weaviate.files.sources import Source
+    from weaviate.files.value_types import ValueType
 
 _CODES = re.compile(
-    r"zip|postal|postcode|plz|phone|mobile|fax|isbn|iban|\bean|sku|barcode|\btel(?![a-z])|telefon|\bssn", re.IGNORECASE
+    r"zip|postal|postcode|plz|phone|(?-i:(?<![A-Za-z])mobile|Mobile|(?<![A-Z])MOBILE)|fax|isbn|iban|\bean|sku|barcode"
+    r"|\btel(?![a-z])|telefon|\bssn",
+    re.IGNORECASE,
 )
 """Columns with such names stay texts: their numbers are not counted or measured."""
 
 _NUMBER_TYPES = frozenset({"int", "number"})
-_NULL = "NULL"
+_LIKE_NO_LIST = re.compile(r"^[+-]?0,|,0|,\d0$|\.\d{3},")
+_WHOLE = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
 
 
 class ColumnSurvey:
-    """Facts about all cells of a column.
+    """Facts about a column. `values` and `cells` are set if the plan needs more than its first value.
 
-    `data_type`: the type of the property, or None to find it out.
+    `drops_uuids`: the column is no property if it has uuids.
     """
 
-    def __init__(self, name: str, data_type: str | None) -> None:
-        self.name = name
-        self.first = ""
-        """The first cell with a value."""
+    def __init__(self, *, is_key: bool, drops_uuids: bool) -> None:
+        self.is_key = is_key
+        self._drops_uuids = drops_uuids
+        self.first: Any = None
         self.first_line = 0
-        self.null_line = 0
-        """The first line with NULL in a column of texts."""
-        self._data_type = data_type
-        self._types = [] if data_type or _CODES.search(name) else list(_TESTS)
+        self.values: ValueType | None = None
+        self.cells: CellSurvey | None = None
+
+    @property
+    def is_open(self) -> bool:
+        """Return True if more values can tell more."""
+        return self.first is None or self.values is not None
+
+    @property
+    def is_decided(self) -> bool:
+        """Return True if more values of the same types can't."""
+        return self.first is not None and (self.values is None or self.values.is_decided)
+
+    def add(self, values: Sequence[Any]) -> None:
+        """Look at some values."""
+        if self.first is None:
+            self._start(next((value for value in values if value is not None), None))
+        if self.values is not None:
+            self.values.add(values)
+
+    def add_cells(self, lines: Sequence[int], cells: Sequence[str]) -> None:
+        """Look at some cells of a CSV or Excel file."""
+        if self.first is None:
+            pairs = zip(lines, cells, strict=True)
+            filled = ((line, cell) for line, cell in pairs if cell.strip())
+            self.first_line, first = next(filled, (0, None))
+            self._start(first)
+        if self.values is not None and not self.values.is_decided:
+            self.values.add([cell for cell in cells if cell and cell != DATABASE_NULL])
+        if self.cells is not None:
+            self.cells.add(lines, cells)
+
+    def _start(self, first: Any) -> None:
+        self.first = first
+        if self._drops_uuids and is_uuid(first):
+            self.values = None
+
+
+class CellSurvey:
+    """What the strings of a column can be read as. `data_type`: that of its property, or None for a new one."""
+
+    def __init__(self, name: str, data_type: str | None, source: Source, options: FileOptions, *, is_key: bool) -> None:
+        self.name = name
+        self.is_new = data_type is None
+        self.null_lines: dict[str, int] = {}
         self.marks: dict[str, tuple[int, str]] = {}
         """The first number with a decimal point, with a decimal comma, and with what can be either."""
-        self._numbers = {".", ","} if self._types else set[str]()
+        self._data_type, self._is_key, self._is_sheet = data_type, is_key, source.is_sheet
+        self._reads_strings = bool(options.get("detect_types"))
+        wanted = self._reads_strings or source.is_sheet or is_pandas_index(name)
+        detects = self.is_new and wanted and not _CODES.search(name)
+        tests: dict[str, Callable[[str], bool]] = {**_TESTS, "date": partial(_is_date, options.get("date_order"))}
+        self._tests = tests if detects and (source.is_sheet or not is_key) else {}
+        self._numbers = ({"."} if source.is_sheet else {".", ","}) if detects else set[str]()
         self._has_fraction = {".": False, ",": False}
+        self._has_values = self._needs_decimal = self._is_like_no_list = False
+        self._surplus_of_commas = 0
 
     @property
     def is_number(self) -> bool:
         """Return True if the column is read as numbers."""
         return self._data_type in _NUMBER_TYPES or bool(self._numbers)
 
-    @property
-    def is_counted(self) -> bool:
-        """Return True if all cells are whole numbers."""
-        return self.data_type(".") == "int"
-
     def add(self, lines: Sequence[int], cells: Sequence[str]) -> None:
         """Look at some cells."""
-        if not self.first:
-            self.first_line, self.first = next(
-                ((line, cell) for line, cell in zip(lines, cells, strict=True) if cell.strip()), (0, "")
-            )
-        if not self.null_line and self._data_type in {None, "text"} and _NULL in cells:
-            self.null_line = lines[cells.index(_NULL)]
-        if self._data_type in _NUMBER_TYPES or self._numbers:
+        for null in ("NULL", DATABASE_NULL):
+            if null not in self.null_lines and null in cells:
+                self.null_lines[null] = lines[cells.index(null)]
+        if self.is_number:
             self._find_marks(lines, cells)
-        if self._types or self._numbers:
-            filled = [text for cell in cells if (text := cell.strip()) and text.lower() not in NULLS]
-            self._types = [name for name in self._types if all(map(_TESTS[name], filled))]
-            self._numbers = {mark for mark in self._numbers if all(is_number(cell, mark) for cell in filled)}
+        if self._tests or self._numbers:
+            filled = [cell for cell in cells if (text := cell.strip()) and text.lower() not in NULLS]
+            self._has_values |= bool(filled)
+            if self._is_sheet and not all(type(cell) is TypedCell for cell in filled):
+                self._numbers.clear()
+                self._tests = self._tests if self._reads_strings and not self._is_key else {}
+            self._narrow([cell.strip() for cell in filled])
+
+    def _narrow(self, cells: list[str]) -> None:
+        """Rule out the types that these cells don't have."""
+        self._tests = {name: test for name, test in self._tests.items() if all(map(test, cells))}
+        if "," in self._numbers:
+            with_commas = [cell for cell in cells if "," in cell]
+            self._surplus_of_commas += 2 * len(with_commas) - len(cells)
+            self._is_like_no_list = self._is_like_no_list or any(map(_LIKE_NO_LIST.search, with_commas))
+        if not self._numbers or all(map(_WHOLE.fullmatch, cells)):
+            return
+        if self._is_sheet and all(map(_is_float, cells)):
+            self._has_fraction["."] |= any(abs(float(cell)) > LARGEST_INT for cell in cells)
+        elif self._is_sheet or self._is_key:
+            self._numbers.clear()
+        else:
+            self._numbers = {mark for mark in self._numbers if all(is_number(cell, mark) for cell in cells)}
+        for mark in self._numbers:
+            self._has_fraction[mark] |= any(mark in cell or "e" in cell or "E" in cell for cell in cells)
 
     def _find_marks(self, lines: Sequence[int], cells: Sequence[str]) -> None:
         """Keep the first number with each decimal mark."""
         for line, cell in zip(lines, cells, strict=True):
             is_new = ("." in cell and "." not in self.marks) or ("," in cell and "," not in self.marks)
-            if is_new and (mark := decimal_mark(cell)):
+            if is_new and type(cell) is not TypedCell and (mark := decimal_mark(cell)):
                 self.marks.setdefault(mark, (line, cell.strip()))
-        for mark in self._numbers:
-            self._has_fraction[mark] |= any(mark in cell or "e" in cell or "E" in cell for cell in cells)
+
+    @property
+    def may_be_lists(self) -> bool:
+        """Return True for cells such as 2,4, unless most have a comma and some are like 0,5 or 12,50."""
+        return self._surplus_of_commas <= 0 or not self._is_like_no_list
 
     def keep_text(self) -> None:
-        """Don't read a new column as numbers."""
+        """Don't read a new column as numbers with decimal commas."""
+        self._needs_decimal = bool(self._numbers)
         self._numbers.clear()
 
     def data_type(self, decimal: str) -> str:
         """Return the type that all cells have. Columns without values have texts."""
-        if not self.first:
+        mark = "." if self._is_sheet else decimal
+        if not self._has_values:
             return "text"
-        if decimal in self._numbers:
-            return "number" if self._has_fraction[decimal] else "int"
-        return next(iter(self._types), "text")
+        if mark in self._numbers:
+            return "number" if self._has_fraction[mark] else "int"
+        return next(iter(self._tests), "text")
+
+    def advice(self, first: str | None) -> Note | None:
+        """Return the option that gives another type to a column that stays a text."""
+        if self._needs_decimal:
+            line, cell = self.marks[","]
+            return Note(f"{self.name} is a text. If {cell} in line {line} is a number", "decimal", ",")
+        if first and needs_order(first):
+            return Note(f"{self.name} is a text. If {first} is a date, give its order, dmy or", "date_order", "mdy")
+        return None
 
 
-def _is_date(cell: str) -> bool:
+def _is_float(cell: str) -> bool:
     try:
-        return not cell.isdigit() and bool(read_date(cell))
+        read_float(cell)
+    except ValueError:
+        return False
+    return True
+
+
+def _is_date(order: str | None, cell: str) -> bool:
+    try:
+        return not cell.isdigit() and bool(read_date(cell, order))
     except ValueError:
         return False
 
@@ -107,52 +202,50 @@ def _is_list(kinds: tuple[type, ...]) -> Callable[[str], bool]:
             items: Any = read_structure(cell)
         except (ValueError, SyntaxError, RecursionError, MemoryError):
             return False
-        return is_list(items) and all(type(item) in kinds for item in items)
+        return is_list(items) and all(type(item) in kinds and not _is_long(item) for item in items)
 
     return check
 
 
+def _is_long(item: Any) -> bool:
+    return type(item) is int and abs(item) > LARGEST_INT
+
+
 _TESTS: dict[str, Callable[[str], bool]] = {
     "boolean": lambda cell: cell in {"t", "f"} or cell.lower() in {"true", "false"},
-    "date": _is_date,
     "text[]": _is_list((str,)),
     "number[]": _is_list((int, float)),
 }
 
 
-def _settle_new_columns(columns: Iterable[ColumnSurvey]) -> None:
-    """Read new columns with commas as texts if others have decimal points: "3,3" may be a list."""
-    if any("." in column.marks and column.is_number for column in columns):
-        for column in columns:
-            if "," in column.marks:
-                column.keep_text()
+def decimal_marks(columns: Sequence[CellSurvey], decimal: str | None, separator: str) -> dict[str, str]:
+    """Return the decimal mark of each column: the one of the user, or the one that its own cells show.
 
-
-def decimal_marks(columns: Iterable[ColumnSurvey], *, is_excel: bool) -> dict[str, str]:
-    """Return the decimal mark of each column: its own, or else that of the other columns.
-
-    `is_excel`: the file has the separator of countries with decimal commas, so 1.200 can be a thousand.
+    1.200 alone is read with a decimal point. That raises `FileError` if the file has signs of decimal commas.
     """
-    surveys = [column for column in columns if column.marks]
-    _settle_new_columns(surveys)
-    surveys = [column for column in surveys if column.is_number]
-    marks = {column.name: _own_mark(column, is_excel=is_excel) for column in surveys}
-    others = set(filter(None, marks.values()))
-    for column in surveys:
+    if decimal:
+        return {column.name: decimal for column in columns}
+    has_points = any("." in column.marks and column.is_number for column in columns)
+    for column in columns:
+        if column.is_new and "," in column.marks and (has_points or (separator == "," and column.may_be_lists)):
+            column.keep_text()
+    numbers = [column for column in columns if column.marks and column.is_number]
+    marks = {column.name: _own_mark(column, is_excel=separator == ";") for column in numbers}
+    has_commas = "," in marks.values() or (separator == ";" and not has_points)
+    for column in numbers:
         if marks[column.name] is None:
             line, cell = column.marks["?"]
-            if len(others) != 1 and (is_excel or "," in cell):
+            if has_commas or "," in cell:
                 raise FileError(
                     f"{column.name} is {cell} in line {line}: is the {cell[-4]} a decimal mark, or is this more than "
                     "thousand? Give the decimal mark of the file",
                     "decimal",
-                    ",",
+                    "," if has_commas else ".",
                 )
-            marks[column.name] = next(iter(others)) if len(others) == 1 else "."
     return {name: mark or "." for name, mark in marks.items()}
 
 
-def _own_mark(column: ColumnSurvey, *, is_excel: bool) -> str | None:
+def _own_mark(column: CellSurvey, *, is_excel: bool) -> str | None:
     found = column.marks.keys() - {"?"}
     if len(found) == 2 and is_excel:
         (line, cell), (other_line, other) = column.marks["."], column.marks[","]

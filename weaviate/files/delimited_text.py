@@ -2,25 +2,31 @@
 
 from __future__ import annotations
 
-import csv
 import re
+from contextlib import suppress
+from functools import cache
+from importlib.util import find_spec, module_from_spec
 from itertools import islice
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from weaviate.files.notes import FileError, RecordError
+from weaviate.arguments import PROPERTY_NAME
+from weaviate.files.column_names import name_key
+from weaviate.files.input_bytes import LONGEST_LINE
+from weaviate.files.notes import FileError, Note, RecordError
+from weaviate.files.numbers import is_number
 from weaviate.files.table_header import Header, find_header
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator, Sequence
 
     from weaviate.files.input_bytes import InputText
+    from weaviate.files.records import FileOptions
     from weaviate.files.table_header import Line
 
 _SEPARATORS = ",;\t|"
 _SEPARATOR_LINE = re.compile(r'"?sep=(.)"?\s*', re.IGNORECASE)
 _SAMPLED_LINES = 200
-_LARGEST_CELL = 2**27
-"""The most characters of a cell, so that a missing quote does not read the whole file."""
+_SAMPLED_CHARACTERS = 2**22
 
 
 class Layout(NamedTuple):
@@ -28,37 +34,120 @@ class Layout(NamedTuple):
 
     skipped: int
     separator: str
-    has_spaces: bool
+    header: Header
+    has_quotes: bool
+    has_spaces: bool = False
     """True if a space follows each separator."""
 
-    header: Header
+    notes: Sequence[Note] = ()
 
 
-def find_layout(
-    text: InputText,
-    separator: str | None,
-    skip_lines: int | None,
-    renamed: Collection[str],
-    columns: Sequence[str] | None,
-) -> Layout:
-    """Look at the first lines of a file. `columns`: the names of the columns, if the file does not have them."""
+def find_layout(text: InputText, options: FileOptions, properties: Collection[str]) -> Layout:
+    """Look at the first lines of a file. `properties`: those of the class, which tell a header from a title."""
+    separator, skip_lines, columns = options.get("separator"), options.get("skip_lines"), options.get("columns")
     if separator is not None and (len(separator) != 1 or separator in '"\r\n'):
         raise FileError(f"the separator must be one character, {separator!r} was given. Example", "separator", ";")
-    sample = list(islice(text, (skip_lines or 0) + _SAMPLED_LINES))
-    skipped = skip_lines or 0
-    if not skipped and sample and (match := _SEPARATOR_LINE.fullmatch(sample[0].removeprefix("\ufeff"))):
-        skipped, separator = 1, separator or match[1]
-    lines = sample[skipped:]
-    separator = separator or _separator(lines)
+    skipped, has_quotes = skip_lines or 0, options.get("quoting") is not False
+    lines = _sample(text, skipped)
+    if not skipped and lines and (match := _SEPARATOR_LINE.fullmatch(lines[0].removeprefix("\ufeff"))):
+        skipped, separator, lines = 1, separator or match[1], lines[1:]
     if columns:
-        return Layout(skipped, separator, False, Header(0, list(columns)))
-    rows = _sampled_rows(lines, separator)
-    header = find_header(rows, renamed, is_given=skip_lines is not None)
+        separator = separator or (_separator(lines) if len(columns) > 1 else ",")
+        return Layout(skipped, separator, Header(0, list(columns)), has_quotes)
+    is_given, notes = skip_lines is not None, list[Note]()
+    if separator is None:
+        separator = _separator(lines)
+        if _has_one_column(lines, separator, properties, is_given=is_given):
+            doubt = f"the file is read as one column. If it has a title above columns with {separator!r} between them"
+            notes = [] if is_given else [Note(doubt, "skip_lines", 1)]
+            separator, is_given = ",", True
+    rows = _sampled_rows(lines, separator, has_quotes=has_quotes)
+    header = find_header(rows, options.get("rename") or {}, is_given=is_given)
     if header is None:
-        return Layout(skipped, separator, False, Header(skipped + 1, []))
+        return Layout(skipped, separator, Header(skipped + 1, []), has_quotes)
     cells = next(cells for line, cells in rows if line == header.line)
     has_spaces = len(cells) > 1 and all(cell.startswith(" ") for cell in cells[1:])
-    return Layout(skipped + header.line - 1, separator, has_spaces, header._replace(line=skipped + header.line))
+    header = Header(skipped + header.line, header.names, [skipped + line for line in header.titles])
+    return Layout(header.line - 1, separator, header, has_quotes, has_spaces, notes)
+
+
+def _sample(text: InputText, skipped: int) -> list[str]:
+    lines: list[str] = []
+    for line in islice(text, skipped, skipped + _SAMPLED_LINES):
+        lines.append(line)
+        if text.characters > _SAMPLED_CHARACTERS and len(lines) > 1:
+            break
+    return lines
+
+
+def _has_one_column(lines: list[str], separator: str, properties: Collection[str], *, is_given: bool) -> bool:
+    """Return True if a first line of one cell is the header, although later lines have a separator.
+
+    Raises `FileError` if it can as well be a title.
+    """
+    rows = [row for row in _sampled_rows(lines, separator) if any(row[1])]
+    wide = [row for row in rows if len(row[1]) > 1]
+    if not wide or len(rows[0][1]) > 1:
+        return False
+    (first, (name,)), (second, names) = rows[0], wide[0]
+    known = set(map(name_key, properties))
+    if is_given or name_key(name) in known or len(wide) * 2 < len(rows) - 1 > 3:
+        return True
+    if _is_title(name, lines[first : second - 1], wide) or known.issuperset(map(name_key, names)):
+        return False
+    is_even = all(len(cells) == len(names) for line, cells in rows if line > second)
+    if not is_even or (separator != "," and PROPERTY_NAME.fullmatch(name)):
+        return True
+    raise FileError(
+        f"line {first} has 1 cell and line {second} has {len(names)}: is line {first} a title, or the header of the "
+        f"only column? Give the number of lines before the header, {first - 1} or",
+        "skip_lines",
+        second - 1,
+    )
+
+
+def _is_title(text: str, between: Sequence[str], table: Sequence[Line]) -> bool:
+    """Return True for a comment, a line above an empty one, and a line above a name with numbers below it."""
+    if text.startswith("#") or any(not line.strip() for line in between):
+        return True
+    names = table[0][1]
+    for name, *cells in zip(*(cells for _, cells in table if len(cells) == len(names)), strict=True):
+        numbers = [any(is_number(cell.strip(), mark) for mark in ".,") for cell in (name, *filter(None, cells))]
+        if name and numbers[1:] and all(numbers[1:]) and not numbers[0]:
+            return True
+    return False
+
+
+def settle_quoting(text: InputText, layout: Layout) -> Layout:
+    """Find out if quotes in a file with tabs are characters: each line is a whole row, and as CSV some are broken.
+
+    Raises `FileError` if both readings are possible and give other rows.
+    """
+    tabs = len(layout.header.names) - 1
+    opened = broken = 0
+    is_open = False
+    for line in islice(text, layout.skipped, None):
+        if line.count("\t") != tabs and (is_open or line.strip()):
+            return layout
+        if '"' in line and not broken:
+            try:
+                list(_reader(['"' * is_open + line], "\t", is_strict=True))
+                is_open = False
+            except _csv().Error as error:
+                is_open = "unexpected end" in str(error)
+                opened, broken = opened or text.line, 0 if is_open else text.line
+            if text.line == layout.header.line and line.startswith('"'):
+                return layout
+    if broken or is_open:
+        note = Note(f"quotes are read as characters, as line {opened} needs it. To read them as in CSV", "quoting")
+        return layout._replace(has_quotes=False, notes=[*layout.notes, note])
+    if opened and tabs:
+        raise FileError(
+            f"a quote in line {opened} would join lines that are whole rows. Turn quoting on if that is right, or off",
+            "quoting",
+            False,
+        )
+    return layout
 
 
 def _separator(lines: list[str]) -> str:
@@ -78,20 +167,33 @@ def _evenness(rows: list[Line], is_first: bool) -> tuple[int, bool, int]:
     return widths.count(common), is_first, common
 
 
-def _reader(lines: Iterable[str], separator: str, *, has_spaces: bool = False, is_strict: bool = False) -> Any:
-    csv.field_size_limit(_LARGEST_CELL)
-    return csv.reader(lines, delimiter=separator, skipinitialspace=has_spaces, strict=is_strict)
+@cache
+def _csv() -> Any:
+    """Return a separate instance of the module behind `csv`, whose `field_size_limit` is one for the whole program."""
+    spec: Any = find_spec("_csv")
+    module: Any = module_from_spec(spec)
+    spec.loader.exec_module(module)
+    module.field_size_limit(LONGEST_LINE)
+    return module
 
 
-def _sampled_rows(lines: list[str], separator: str) -> list[Line]:
+def _reader(
+    lines: Iterable[str], separator: str, *, has_quotes: bool = True, has_spaces: bool = False, is_strict: bool = False
+) -> Any:
+    quoting = _csv().QUOTE_MINIMAL if has_quotes else _csv().QUOTE_NONE
+    return _csv().reader(lines, delimiter=separator, quoting=quoting, skipinitialspace=has_spaces, strict=is_strict)
+
+
+def _sampled_rows(lines: list[str], separator: str, *, has_quotes: bool = True) -> list[Line]:
     """Return the rows of a few lines. The last one may be cut."""
-    reader = _reader(lines, separator)
+    reader = _reader(lines, separator, has_quotes=has_quotes)
     rows: list[Line] = []
     line = 1
-    for cells in reader:
-        if cells:
-            rows.append((line, cells))
-        line = reader.line_num + 1
+    with suppress(_csv().Error):  # reported when the rows are read
+        for cells in reader:
+            if cells:
+                rows.append((line, cells))
+            line = reader.line_num + 1
     return rows[:-1] if len(lines) >= _SAMPLED_LINES - 1 and len(rows) > 1 else rows
 
 
@@ -100,7 +202,7 @@ def delimited_rows(lines: Iterable[str], layout: Layout) -> Iterator[tuple[int, 
     text = iter(lines)
     for _ in islice(text, layout.skipped):
         pass
-    reader = _reader(text, layout.separator, has_spaces=layout.has_spaces, is_strict=True)
+    reader = _reader(text, layout.separator, has_quotes=layout.has_quotes, has_spaces=layout.has_spaces, is_strict=True)
     is_header = layout.header.line > 0
     while True:
         line = layout.skipped + reader.line_num + 1
@@ -108,7 +210,7 @@ def delimited_rows(lines: Iterable[str], layout: Layout) -> Iterator[tuple[int, 
             cells = next(reader)
         except StopIteration:
             return
-        except csv.Error as error:
+        except _csv().Error as error:
             yield line, _broken(error, line, layout.skipped + reader.line_num)
         else:
             if cells and not is_header:
@@ -116,8 +218,18 @@ def delimited_rows(lines: Iterable[str], layout: Layout) -> Iterator[tuple[int, 
             is_header = False
 
 
-def _broken(error: csv.Error, first: int, last: int) -> RecordError:
+def _broken(error: Exception, first: int, last: int) -> RecordError:
     reason = str(error)
-    if last > first and ("unexpected end" in reason or "field limit" in reason):
-        reason = f"the quote that opens in line {first} is not closed, so lines {first} to {last} were not read"
+    if "field limit" in reason:
+        raise FileError(
+            f"the cell that starts in line {first} has more than {LONGEST_LINE:,} characters, which is the limit. "
+            "If its quote is a character",
+            "quoting",
+            False,
+        )
+    if last > first:
+        reason = (
+            f"the quote that opens in line {first} is not closed, so lines {first} to {last} were not read. "
+            "If quotes are characters: quoting=False (--no-quoting)"
+        )
     return RecordError(f"not CSV: {reason}", reason)

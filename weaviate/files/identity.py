@@ -3,17 +3,24 @@
 from __future__ import annotations
 
 import os
+from hashlib import sha1
 from typing import TYPE_CHECKING, Any
-from uuid import UUID
+from uuid import NAMESPACE_DNS, UUID
 
 from weaviate.arguments import get_valid_uuid
 from weaviate.connect.encoding import encode_json
-from weaviate.util import generate_uuid5
 
 if TYPE_CHECKING:
+    from collections.abc import Iterator
+
     from weaviate.types import JsonObject
 
 _VARIANTS = dict(zip("0123456789abcdef", "89ab" * 4, strict=True))
+_VERSION_BITS = bytes(0x40 | byte & 0x0F for byte in range(256))
+_VARIANT_BITS = bytes(0x80 | byte & 0x3F for byte in range(256))
+_DIGIT_PLACES = tuple(place for place in range(36) if place not in {8, 13, 18, 23})
+_NAMESPACE = NAMESPACE_DNS.bytes
+_AT_ONCE = 256
 
 CONTENT = "content"
 """The value of `uuid` that derives uuids from the objects."""
@@ -21,17 +28,29 @@ CONTENT = "content"
 
 def random_uuid() -> str:
     """Return a random version 4 uuid, in half the time of `str(uuid.uuid4())`."""
-    return _uuid4(os.urandom(16).hex())
+    return _formatted(os.urandom(16).hex(), "4")
 
 
-def random_uuids(number: int) -> list[str]:
-    """Return several random uuids."""
-    digits = os.urandom(16 * number).hex()
-    return [_uuid4(digits[start : start + 32]) for start in range(0, len(digits), 32)]
+def random_uuid_stream() -> Iterator[str]:
+    """Yield random uuids. Writing each digit for many of them at once takes a fraction of the time."""
+    text = bytearray((b"-" * 36 + b" ") * _AT_ONCE)
+    while True:
+        content = bytearray(os.urandom(16 * _AT_ONCE))
+        content[6::16] = content[6::16].translate(_VERSION_BITS)
+        content[8::16] = content[8::16].translate(_VARIANT_BITS)
+        digits = content.hex().encode()
+        for number, place in enumerate(_DIGIT_PLACES):
+            text[place::37] = digits[number::32]
+        yield from text.decode().split()
 
 
-def _uuid4(digits: str) -> str:
-    return f"{digits[:8]}-{digits[8:12]}-4{digits[13:16]}-{_VARIANTS[digits[16]]}{digits[17:20]}-{digits[20:]}"
+def derived_uuid(value: Any, namespace: str) -> str:
+    """Return what `generate_uuid5` does, in less time."""
+    return _formatted(sha1(_NAMESPACE + (namespace + str(value)).encode(), usedforsecurity=False).hexdigest(), "5")
+
+
+def _formatted(text: str, version: str) -> str:
+    return f"{text[:8]}-{text[8:12]}-{version}{text[13:16]}-{_VARIANTS[text[16]]}{text[17:20]}-{text[20:32]}"
 
 
 def content_uuid(properties: JsonObject, class_name: str, tenant: str | None) -> str:
@@ -41,7 +60,7 @@ def content_uuid(properties: JsonObject, class_name: str, tenant: str | None) ->
     except (TypeError, ValueError):
         encode_json(properties, "properties")  # raises the same error with the name of the property
         raise
-    return generate_uuid5(content, f"{class_name}/{tenant or ''}/")
+    return derived_uuid(content, f"{class_name}/{tenant or ''}/")
 
 
 def is_uuid(value: Any) -> bool:
@@ -49,13 +68,14 @@ def is_uuid(value: Any) -> bool:
     if isinstance(value, UUID):
         return True
     try:
-        return isinstance(value, str) and bool(get_valid_uuid(value.strip()))
+        return isinstance(value, str) and len(value) >= 32 and bool(get_valid_uuid(value.strip()))
     except ValueError:
         return False
 
 
 def read_uuid(value: Any) -> str:
     """Return a value from a column of uuids. Raises `ValueError` if it is not a uuid."""
-    if not is_uuid(value):
-        raise ValueError("a uuid, as in the first row")
-    return get_valid_uuid(value.strip() if isinstance(value, str) else value)
+    try:
+        return get_valid_uuid(value.strip() if isinstance(value, str) else value)
+    except (TypeError, ValueError):
+        raise ValueError("a uuid, as in the first row") from None

@@ -1,230 +1,346 @@
-"""Decides what happens with each column of a file, and what the user must know about it."""
+"""Decides what happens with each column of a source, and what the user must know about it."""
 
 from __future__ import annotations
 
-from functools import cache
+from collections.abc import Mapping
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from weaviate.files.column_names import NAMED_VECTOR, UUID_COLUMN, ColumnNames, check_names, is_pandas_index, is_unnamed
-from weaviate.files.file_survey import survey_cells, survey_values
-from weaviate.files.identity import is_uuid, read_uuid
+from weaviate.class_parts import ABOUT, NAMED_VECTOR, properties_by_name
+from weaviate.files.column_names import (
+    UUID_COLUMN,
+    ColumnNames,
+    ColumnRoles,
+    check_names,
+    is_pandas_index,
+    is_unnamed,
+    renaming_notes,
+)
+from weaviate.files.column_survey import CellSurvey, ColumnSurvey, decimal_marks
+from weaviate.files.exported_schema import adapted
+from weaviate.files.identity import CONTENT, is_uuid
 from weaviate.files.notes import FileError, Note
-from weaviate.files.records import CellRecords
-from weaviate.files.values import VECTOR, cell_reader, fit_type, value_reader, without_nan
-from weaviate.util import generate_uuid5
+from weaviate.files.records import FileOptions
+from weaviate.files.sources import ASSIGNED_ID
+from weaviate.files.value_types import ValueType
+from weaviate.files.values import DATABASE_NULL, TEXT_TYPES, VECTOR
+from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Collection
 
-    from weaviate.files.column_names import ColumnRoles
-    from weaviate.files.column_survey import ColumnSurvey
-    from weaviate.files.records import FileOptions, Records
-    from weaviate.files.values import Reader
-    from weaviate.types import JsonObject
+    from weaviate.files.sources import Source, UuidSource, VectorSource
+    from weaviate.types import ClassName, JsonObject
+
+ASSIGNED = f"{ABOUT}.{ASSIGNED_ID}"
+
+MIXED = "Strings and other values, imported as text."
+"""The description of such a property. Only for these, a program's number among strings is no mistake."""
+
+_MAY_HOLD_STRINGS = frozenset({"text", "string", "text[]", "string[]", "object", "object[]"})
+
+
+@dataclass(frozen=True, slots=True)
+class ImportRequest:
+    """The arguments of an import. `class_name` is empty if the rows have to name their classes."""
+
+    class_name: str
+    uuid: UuidSource = None
+    vector: VectorSource = None
+    tenant: str | None = None
+    options: FileOptions = field(default_factory=FileOptions)
+    given_class: ClassName | None = None
+    """The class as the user gave it. A typed class knows the properties for the fields of pydantic models."""
+
+    def __post_init__(self) -> None:
+        for name, source in dict[str, object](uuid=self.uuid, vector=self.vector).items():
+            if not (source is None or callable(source) or isinstance(source, (str, Mapping))):
+                raise TypeError(
+                    f"{name} must be the name of a key or column, or a function that takes an object, "
+                    f"{type(source).__name__} was given: put each {name} into its object"
+                )
+
+    @property
+    def has_functions(self) -> bool:
+        """True if functions of the user compute uuids or vectors."""
+        return callable(self.uuid) or callable(self.vector)
+
+    @property
+    def roles(self) -> ColumnRoles:
+        """The columns that the user has named."""
+        uuid, vector = self.uuid, self.vector
+        column = "" if uuid == CONTENT or callable(uuid) else uuid
+        vectors = dict[str, str]() if callable(vector) else {"": vector} if isinstance(vector, str) else vector
+        return ColumnRoles(column, vectors, self.options.get("rename") or {})
 
 
 class Target(NamedTuple):
     """The place for the values of a column: a property, `id`, or `vectors.` and the name of a vector.
 
-    `data_type`: None if the server chooses it. `read`: None if values are stored as they are.
+    `name`: None if no property can have the column's name. `data_type`: None if the values don't tell it.
+    `definition`: that of the property, as it is or will be.
     """
 
-    name: str
+    name: str | None
     data_type: str | None
-    read: Reader | None
-
-    def read_all(self, values: list[Any]) -> list[Any]:
-        """Read the values of a table that has types."""
-        read = self.read
-        if read is None or fit_type(values, self.data_type):
-            return values
-        return [None if value is None else read(value) for value in values]
+    definition: JsonObject | None = None
 
 
 class ImportPlan:
-    """The targets of each column. Reads the file once.
+    """The targets of each column, for one class and tenant. Show rows to `column`, then call `decide`."""
 
-    `takes_uuids`: False if the uuids don't come from a column.
-    """
+    def __init__(self, source: Source, request: ImportRequest, definition: JsonObject | None) -> None:
+        self.source, self.request = source, request
+        self.columns: dict[str, ColumnSurvey] = {}
+        self.targets: dict[str, list[Target]] = {}
+        self.decimals: dict[str, str] = {}
+        self.refused_index: set[str] = set()
+        """Levels of an index that the class can't take."""
+        self.derives_uuids = self.drops_database_null = False
+        self.detects = source.is_sheet or (source.has_cells and bool(request.options.get("detect_types")))
+        renamed = request.roles.renamed
+        self.classes = adapted(source.classes, request.class_name, request.tenant, renamed) if source.classes else []
+        self.use_class(definition)
+        for name in self._names():
+            self.column(name)
 
-    def __init__(
-        self,
-        records: Records,
-        class_name: str | None,
-        definition: JsonObject | None,
-        roles: ColumnRoles,
-        options: FileOptions,
-        *,
-        takes_uuids: bool,
-    ) -> None:
-        self._class_name = class_name or ""
-        self._cells = records if isinstance(records, CellRecords) else None
-        self._detects = bool(options.get("detect_types")) or records.knows_types
-        if self._cells:
-            self.names = ColumnNames(self._cells.names, definition, roles)
-            types = {name: self._known_type(name) for name in self._cells.names}
-            self.survey = survey_cells(self._cells, types, options.get("decimal"))
-        else:
-            self.survey = survey_values(records)
-            self.names = ColumnNames(self.survey.first, definition, roles)
-        if roles.vectors is None:
-            self.names.vectors = {
-                name: target for name, target in self.names.vectors.items() if _is_vector(self.survey.first.get(name))
-            }
-        self.takes_uuids = takes_uuids and self.names.uuid is not None
-        first = self.survey.first.get(self.names.uuid or "")
-        self.derives_uuids = self.takes_uuids and first is not None and not is_uuid(first)
-        self.index = self._unnamed_columns()
-        self.targets: Callable[[str], list[Target]] = cache(self._find_targets)
-        """Returns where a column goes."""
-        self._notes = [*records.notes, *self._check_names()]
+    def use_class(self, definition: JsonObject | None) -> None:
+        """Take the class as the server has it. The definition of an export stands in for what that lacks."""
+        self.definition = definition
+        self.properties = properties_by_name(self.classes[0] if self.classes else {})
+        self.properties |= properties_by_name(definition or {})
+        self.names = self._column_names()
 
-    def _known_type(self, name: str) -> str | None:
-        """Return the data type of a column, or None if its cells must tell it."""
-        target = self.names.kept_id() if name == self.names.uuid else self.names.property_of(name)
-        if target in self.names.properties:
-            data_type: str = self.names.properties[target]["dataType"][0]
-            return data_type
-        return None if self._detects or is_pandas_index(name) else "text"
+    def _names(self) -> Collection[str]:
+        names: Collection[object] = self.columns or self.source.names
+        return [name for name in names if isinstance(name, str)]
 
-    def _unnamed_columns(self) -> set[str]:
-        """Return the columns that are left out: those without a name that are empty, or the index of pandas."""
-        left_out: set[str] = set()
-        unnamed: list[ColumnSurvey] = []
-        for name, first in self.survey.first.items():
-            if self.names.is_renamed(name) or not (is_unnamed(name) or is_pandas_index(name)):
-                continue
-            column = self.survey.columns.get(name)
-            is_index = is_pandas_index(name) and (column.is_counted if column else isinstance(first, int))
-            if first is None or is_index:
-                left_out.add(name)
-            elif is_unnamed(name) and column:
-                unnamed.append(column)
-        if unnamed:
-            name, line = unnamed[0].name, unnamed[0].first_line
-            text = f"{name} has no name in the header, but {unnamed[0].first!r} in line {line}"
-            if len(unnamed) > 1:
-                raise FileError(
-                    f"{text}. If line {line} is the header, skip the lines before it", "skip_lines", line - 1
-                )
-            raise FileError(f"{text}. Name the column", "rename", {name: "name"})
-        return left_out
+    def _column_names(self) -> ColumnNames:
+        names = [name for name in self._names() if name not in self.refused_index]
+        return ColumnNames(names, self.properties, self.request.roles, is_file=self.source.is_file)
 
-    def _check_names(self) -> list[Note]:
-        """Raise `FileError` for columns that can't be properties, and return notes on those with another name."""
-        targets: dict[str, str | None] = {}
-        for name in self.survey.first:
-            if name not in self.names.vectors and name not in self.index and name != self.names.uuid:
-                targets[name] = self.names.property_of(name)
-        return check_names(targets, is_table=self._cells is not None)
+    def column(self, name: str) -> ColumnSurvey:
+        """Return the survey of a column. It looks only for what the class does not tell."""
+        if name not in self.columns:
+            known = self.properties.get(self.names.property_of(name) or "")
+            data_type: str | None = known["dataType"][0] if known else None
+            is_key = self.names.may_be_uuid(name)
+            is_chosen = name == self.names.uuid or (name == UUID_COLUMN and self.request.uuid is None)
+            drops_uuids = is_chosen and not self.names.is_renamed(name)
+            self.columns[name] = column = ColumnSurvey(is_key=is_key, drops_uuids=drops_uuids)
+            if self.names.vectors_of(name) or name.startswith(ABOUT):
+                return column
+            if self.source.has_cells:
+                column.cells = CellSurvey(name, data_type, self.source, self.request.options, is_key=is_key)
+            is_open = data_type in _MAY_HOLD_STRINGS and self.source.is_file and not self.source.has_cells
+            if data_type is None or is_open or name in self.source.index:
+                column.values = ValueType(keeps_digits=self.source.is_file or is_key)
+        return self.columns[name]
 
-    def new_properties(self) -> dict[str, str]:
-        """Return the properties that the class lacks, with the data types that the cells show."""
-        found = {target.name: target for name in self.survey.first for target in self.targets(name)}
-        return {
-            name: target.data_type or ""
-            for name, target in found.items()
-            if name != UUID_COLUMN and "." not in name and name not in self.names.properties
-        }
+    def decide(self) -> None:
+        """Find the targets of all columns that were surveyed. Raises `FileError` if a file is unclear."""
+        self.refused_index |= {name for name in self.source.index if not self._index_fits(name)}
+        self.names = self._column_names()
+        key = self.columns.get(self.names.uuid or "")
+        self.derives_uuids = key is not None and key.first is not None and not is_uuid(key.first)
+        cells = [column.cells for column in self.columns.values() if column.cells]
+        self.decimals = decimal_marks(cells, self.request.options.get("decimal"), self.source.separator)
+        self.drops_database_null = self._has_database_nulls(cells)
+        self.targets = {name: self._find_targets(name) for name in self.columns}
 
-    def typed_properties(self) -> list[JsonObject]:
-        """Return the definitions of new properties, if their types were found in a table."""
-        if not (self._cells and self._detects):
-            return []
-        return [{"name": name, "dataType": [data_type]} for name, data_type in self.new_properties().items()]
+    def check(self) -> None:
+        """Raise `FileError` for columns that would fail every row."""
+        kept = {name: target.name for name, target in self.property_targets().items()}
+        if self.source.is_file:
+            self._check_unnamed()
+            check_names(kept, is_table=bool(self.source.names))
+        elif self.source.names and (key := kept.get(self.names.uuid or "")):
+            check_names({name: target for name, target in kept.items() if target == key}, is_table=True)
+
+    def property_targets(self) -> dict[str, Target]:
+        """Return the property of each column that has one."""
+        pairs = ((name, target) for name, targets in self.targets.items() for target in targets)
+        return {name: to for name, to in pairs if to.name not in {UUID_COLUMN, ASSIGNED} and to.data_type != VECTOR}
+
+    def vector_columns(self) -> dict[str, str]:
+        """Return the column of each vector."""
+        pairs = ((name, target) for name, targets in self.targets.items() for target in targets)
+        return {(to.name or "").removeprefix(NAMED_VECTOR): name for name, to in pairs if to.data_type == VECTOR}
+
+    def new_properties(self) -> dict[str, Target]:
+        """Return the columns whose property the class lacks."""
+        existing = properties_by_name(self.definition or {})
+        return {name: to for name, to in self.property_targets().items() if to.name and to.name not in existing}
+
+    def needs_definition(self, name: str) -> bool:
+        """Return True if the property of a column can't be left to auto-schema."""
+        values = self.columns[name].values
+        if self.detects or self.classes or (name in self.source.index and self.definition is not None):
+            return True
+        return values is not None and values.misleads
 
     def _find_targets(self, name: str) -> list[Target]:
-        if name in self.index:
-            return []
-        if name in self.names.vectors:
-            read = cell_reader(VECTOR) if self._cells else value_reader(VECTOR)
-            return [Target(self.names.vectors[name], VECTOR, read)]
-        if name != self.names.uuid:
-            return [self._property(name, self.names.property_of(name))]
-        found: list[Target] = []
-        if self.takes_uuids:
-            found.append(Target(UUID_COLUMN, "uuid", self._derive_uuid if self.derives_uuids else read_uuid))
-        if self.derives_uuids or not self.takes_uuids or self.names.is_renamed(name):
-            found.append(self._property(name, self.names.kept_id()))
+        column, names = self.columns[name], self.names
+        vectors = names.vectors_of(name)
+        if vectors and (self.request.vector is not None or _is_vector(column.first)):
+            return [Target(NAMED_VECTOR + vector, VECTOR) for vector in vectors]
+        if name == ASSIGNED:
+            return [Target(name, "uuid")]
+        found = [Target(UUID_COLUMN, "uuid")] if name == names.uuid else []
+        if name.partition(".")[0] == ABOUT or name in self.refused_index or self._is_left_out(name):
+            return found
+        if not found or self.derives_uuids or names.is_renamed(name):
+            found.append(self._property(name))
         return found
 
-    def _derive_uuid(self, value: Any) -> str:
-        return generate_uuid5(value.strip() if isinstance(value, str) else value, self._class_name)
+    def _property(self, name: str) -> Target:
+        target, column = self.names.property_of(name), self.columns[name]
+        definition = self.properties.get(target or "")
+        if definition is None:
+            definition = column.values.definition() if column.values else None
+            if definition and column.values and column.values.needs_strings:
+                definition["description"] = MIXED
+            if column.cells and self.detects:
+                detected = column.cells.data_type(self.decimals.get(name, "."))
+                is_instants = detected == "text" and definition == {"dataType": ["date"]}
+                definition = definition if is_instants else {"dataType": [detected]}
+        if definition is None:
+            return Target(target, "text" if self.source.has_cells else None)
+        return Target(target, definition["dataType"][0], {"name": target, **definition})
 
-    def _property(self, name: str, target: str | None) -> Target:
-        if target is None:
-            return Target(name, None, _refuse_name)
-        known = self.names.properties.get(target)
-        data_type: str | None = known["dataType"][0] if known else None
-        decimal = self.survey.decimals.get(name, ".")
-        if self._cells:
-            data_type = data_type or (self.survey.columns[name].data_type(decimal) if self._detects else "text")
-            return Target(target, data_type, cell_reader(data_type, decimal))
-        is_key = name in self.survey.long_keys or (name == self.names.uuid and data_type is not None)
-        if is_key and data_type in {None, "text"}:
-            return Target(target, "text", str)
-        return Target(target, data_type, value_reader(data_type) if data_type else without_nan)
+    def _is_left_out(self, name: str) -> bool:
+        """Return True for columns without a name that are empty, and for the index that pandas makes up."""
+        if self.names.is_renamed(name) or name in self.properties or not (is_unnamed(name) or is_pandas_index(name)):
+            return False
+        column = self.columns[name]
+        is_counted = column.cells.data_type(".") == "int" if column.cells else isinstance(column.first, int)
+        return column.first is None or (is_pandas_index(name) and is_counted)
+
+    def _index_fits(self, name: str) -> bool:
+        """Return True if a level of an index makes no row fail."""
+        target, values = self.names.property_of(name), self.columns[name].values
+        others = {self.names.property_of(other) for other in self._names() if other != name}
+        if name == self.request.roles.uuid or values is None:
+            return True
+        if target is None or target in others or (len(values.kinds) > 1 and values.kind != "text"):
+            return False
+        known = self.properties.get(target)
+        found = (values.definition() or {}).get("dataType")
+        if known is None or known["dataType"] in (["text"], found):
+            return True
+        return known["dataType"] == ["int"] and isinstance(self.columns[name].first, int) and found == ["number"]
+
+    def _check_unnamed(self) -> None:
+        unnamed = [
+            name
+            for name in self.property_targets()
+            if is_unnamed(name) and self.columns[name].cells and not self.names.is_renamed(name)
+        ]
+        if unnamed:
+            name, column = unnamed[0], self.columns[unnamed[0]]
+            line = column.first_line
+            text = f"{name} has no name in the header, but {column.first!r} in line {line}"
+            if len(unnamed) > 1:
+                advice = f"If line {line} is the header, skip the lines before it"
+                raise FileError(f"{text}. {advice}", "skip_lines", line - 1)
+            raise FileError(f"{text}. Name the column", "rename", {name: "name"})
+
+    def _has_database_nulls(self, cells: Collection[CellSurvey]) -> bool:
+        r"""Return True if \N is no value also for texts, as in dumps of databases. In exports it is a string."""
+        if not cells or self.source.is_sheet or self.request.options.get("null") == "":
+            return False
+        is_export = self.source.separator == "," and self.source.names[0] == UUID_COLUMN
+        if not (is_export and is_uuid(self.columns[UUID_COLUMN].first)):
+            return True
+        with_nulls = (each.name for each in cells if DATABASE_NULL in each.null_lines)
+        return any(self._property(name).data_type not in TEXT_TYPES for name in with_nulls)
+
+    # What the user must know
 
     def described(self) -> list[str]:
         """Return one line for each column: where it goes, and the data type."""
-        lines: list[str] = []
-        for name in self.survey.first:
-            places = [f"{_place(target)} ({target.data_type or 'as in the file'})" for target in self.targets(name)]
-            lines.append(f"{name} -> {', '.join(places) or 'left out'}")
-        return lines
+        return [f"{name} -> {', '.join(map(_place, targets)) or 'left out'}" for name, targets in self.targets.items()]
 
     def notes(self) -> list[Note]:
         """Return what the user must know before the first row is stored."""
-        notes = list(self._notes)
-        if index := next((name for name in self.index if self.survey.first[name] is not None), None):
-            notes.append(
-                Note(f"{index} is the index of pandas, which is left out. To keep it", "rename", {index: "name"})
-            )
-        if self.derives_uuids:
-            kept, uuid = self.names.kept_id(), self.names.uuid
-            text = f"{uuid} has no uuids: they are derived from its values, which are stored as {kept}"
-            notes.append(Note(f"{text}. Rows with the same {uuid} are one object"))
-        long_keys = [name for name in self.survey.long_keys if name != self.names.uuid]
-        if long_keys := [name for name in long_keys if self.names.property_of(name) not in self.names.properties]:
-            notes.append(
-                Note(f"{', '.join(sorted(long_keys))}: stored as text, because servers round numbers above 2^53")
-            )
-        for name, column in self.survey.columns.items():
-            if column.null_line and any(target.data_type == "text" for target in self.targets(name)):
-                text = f"{name} has NULL in line {column.null_line}, which is stored as a text. If it means no value"
-                notes.append(Note(text, "null", "NULL"))
-                break
-        return notes + self._notes_on_types()
-
-    def _notes_on_types(self) -> list[Note]:
+        kept = self.property_targets()
+        others = {name: target.name for name, target in kept.items() if name != self.names.uuid}
+        notes = [*self.source.notes, *renaming_notes(others)]
+        if self.derives_uuids and (key := self.names.uuid) in kept:
+            text = f"{key} has no uuids: they are derived from its values, which are stored as {kept[key].name}"
+            if self.request.uuid:
+                notes.append(Note(f"{text}. Rows with the same {key} are one object"))
+            else:
+                notes.append(Note(f"{text}. To make rows with the same {key} one object", "uuid", key))
+        for name, column in self.columns.items():
+            if name in self.refused_index:
+                notes.append(Note(f"the index {name!r} is left out. For another property", "rename", {name: "name"}))
+            elif self._is_left_out(name) and column.first is not None:
+                text = f"{name} is the index of pandas, which is left out. To keep it"
+                notes.append(Note(text, "rename", {name: "name"}))
         new = self.new_properties()
-        if self.derives_uuids:  # another note has it
-            new.pop(self.names.kept_id() or "", None)
-        if not new:
-            return []
+        notes += filter(None, (self._note_on_new(name, target) for name, target in new.items()))
+        return notes + self._notes_on_nulls(kept) + (self._notes_on_types(new) if self.source.is_file else [])
+
+    def _note_on_new(self, name: str, target: Target) -> Note | None:
+        column = self.columns[name]
+        if column.values and column.values.has_long_integers and name != self.names.uuid:
+            return Note(f"{name}: stored as text, because servers round numbers above 2^53")
+        if column.values and column.values.needs_strings and name != self.names.uuid:
+            return Note(f"{name} has values of several types, which are stored as text")
+        if target.name in self.properties:
+            return None
+        if target.data_type == "number" and self.source.separator == "," == self.decimals.get(name):
+            note = Note(f"{name} is read with decimal commas. If it has lists, keep it as a text", "decimal", ".")
+            return None if self.request.options.get("decimal") else note
+        is_like_vector = "embed" in name.lower() or name.lower() in {"values", "vec", "emb"}
+        has_vectors = self.request.vector is not None or self.vector_columns()
+        if is_like_vector and not has_vectors and column.first is not None and _is_vector(column.first):
+            return Note(f"{name} is stored as a property. If it is the vector", "vector", name)
+        return (
+            column.cells.advice(column.first) if column.cells and self.detects and target.data_type == "text" else None
+        )
+
+    def _notes_on_nulls(self, kept: Mapping[str, Target]) -> list[Note]:
+        notes: dict[str, Note] = {}
+        for name, target in kept.items():
+            cells = self.columns[name].cells
+            for null, line in cells.null_lines.items() if cells and target.data_type == "text" else ():
+                text = f"{name} has {null} in line {line}, which is"
+                if null == DATABASE_NULL and self.drops_database_null:
+                    notes.setdefault(null, Note(f"{text} read as no value. If it is a text", "null", ""))
+                else:
+                    notes.setdefault(null, Note(f"{text} stored as a text. If it means no value", "null", null))
+        return list(notes.values())
+
+    def _notes_on_types(self, columns: Mapping[str, Target]) -> list[Note]:
+        new = {to.name or "": to.data_type for to in columns.values() if to.name not in self.properties}
+        unexpected = [to.name or "" for name, to in columns.items() if name != self.names.uuid and to.name in new]
         missing = ""
-        if self.names.has_class:
-            similar = {name: self.names.resembling(name) for name in new}
+        if self.definition is not None and unexpected:
+            similar = {name: self.names.resembling(name) for name in unexpected}
             listed = [f"{name} (did you mean {known}?)" if known else name for name, known in similar.items()]
-            missing = f"{self._class_name} has no property {', '.join(listed)}. "
-        if self._cells and self._detects:
+            missing = f"{self.request.class_name} has no property {', '.join(listed)}. "
+        if new and self.detects:
             types = ", ".join(f"{name} {data_type}" for name, data_type in new.items())
             return [Note(f"{missing}Data types of new properties: {types}")]
-        if self._cells:
+        if unexpected and self.source.has_cells:
             return [Note(f"{missing}New properties are texts. To find numbers, dates and booleans", "detect_types")]
         return [Note(f"{missing}The server adds what is missing")] if missing else []
 
 
-def _refuse_name(_: object) -> None:
-    raise ValueError("a key with the name of a property: letters, digits and _")
-
-
 def _place(target: Target) -> str:
-    if target.name.startswith(NAMED_VECTOR):
-        return f"vector {target.name.removeprefix(NAMED_VECTOR)}".strip()
-    return target.name
+    name = target.name or ""
+    place = f"vector {name.removeprefix(NAMED_VECTOR)}".strip() if target.data_type == VECTOR else name
+    return f"{place} ({target.data_type or 'as in the file'})"
 
 
 def _is_vector(value: Any) -> bool:
     """Return True if the first value of a column called `vector` is one. It can also be a property."""
-    return value is None or not isinstance(value, str) or value.lstrip().startswith("[")
+    if isinstance(value, str):
+        return value.lstrip().startswith("[")
+    if is_mapping(value):
+        return all(map(_is_vector, value.values()))
+    if is_list_or_tuple(value):
+        return not (value and isinstance(value[0], (str, bool, dict)))
+    return value is None or (hasattr(value, "__len__") and not isinstance(value, bytes))

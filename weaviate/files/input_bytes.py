@@ -14,16 +14,16 @@ import zlib
 from functools import cached_property
 from pathlib import Path
 from queue import Empty, Queue
-from typing import TYPE_CHECKING, Any, Self, TypeAlias, cast
+from typing import Any, Self, TypeAlias, cast
 
 from weaviate.files.notes import FileError
-
-if TYPE_CHECKING:
-    from collections.abc import Callable
 
 Bytes: TypeAlias = "io.BufferedReader | gzip.GzipFile"
 
 STANDARD_INPUT = "-"
+
+LONGEST_LINE = 2**27
+"""The most characters of a line, a cell of a CSV file or an item of a JSON list."""
 
 _SURVEYED_LINES = 1000
 _SURVEY_SECONDS = 1.0
@@ -38,6 +38,7 @@ _MARKS = (
     (codecs.BOM_UTF16_LE, "utf-16"),
     (codecs.BOM_UTF16_BE, "utf-16"),
 )
+_UNREADABLE = (EOFError, zlib.error, UnicodeDecodeError, MemoryError)
 _UNDECODED = re.compile("[\udc80-\udcff]")
 
 
@@ -89,7 +90,7 @@ class StandardInput(InputFile):
         if start.startswith(_GZIP):
             raise FileError("standard input is packed: use gunzip -c FILE | weaviate import -")
         whole = start.rfind(b"\n") + 1 if self.is_cut else len(start)
-        return io.BufferedReader(cast("io.RawIOBase", io.BytesIO(start[:whole])))
+        return io.BufferedReader(cast("io.RawIOBase", io.BytesIO(start[: whole or None])))
 
     def open(self) -> Bytes:
         """Return all of standard input."""
@@ -99,7 +100,7 @@ class StandardInput(InputFile):
     def _start(self) -> bytes:
         """Wait for the first lines, and for the very first one without a limit."""
         found, lines, end = bytearray(), 0, 0.0
-        while lines < _SURVEYED_LINES:
+        while lines < _SURVEYED_LINES and len(found) <= LONGEST_LINE:
             try:
                 chunk = self._chunks.get(timeout=max(0.0, end - time.monotonic()) if lines else None)
             except Empty:
@@ -117,7 +118,7 @@ class _Chunks(io.RawIOBase):
     """A stream of what a queue delivers, until it delivers nothing."""
 
     def __init__(self, start: bytes, chunks: Queue[bytes], *, is_complete: bool) -> None:
-        self._rest = start
+        self._rest = memoryview(start)
         self._chunks = chunks
         self._is_complete = is_complete
 
@@ -126,7 +127,7 @@ class _Chunks(io.RawIOBase):
 
     def readinto(self, buffer: Any, /) -> int:
         if not self._rest and not self._is_complete:
-            self._rest = self._chunks.get()
+            self._rest = memoryview(self._chunks.get())
             self._is_complete = not self._rest
         target = memoryview(buffer).cast("B")
         size = min(len(target), len(self._rest))
@@ -161,39 +162,57 @@ class InputText:
         self._encoding = name.upper().removesuffix("-SIG")
         self.line = 0
         """The number of line ends that were read."""
+        self.characters = 0
 
     def __enter__(self) -> Self:
         return self
 
-    def __exit__(self, *_: object) -> None:
+    def __exit__(self, kind: type[BaseException] | None, *_: object) -> None:
         self._text.close()
+        if kind is MemoryError:
+            raise FileError(f"not enough memory for what starts near line {max(self.line, 1)}") from None
 
     def __iter__(self) -> Self:
         return self
 
     def __next__(self) -> str:
         """Return the next line."""
-        if line := self._checked(self._text.readline):
-            self.line += 1
-            return line
-        raise StopIteration
+        try:
+            line = self._text.readline(LONGEST_LINE + 1)
+        except _UNREADABLE as error:
+            raise self._unreadable(error) from None
+        if not line:
+            raise StopIteration
+        if len(line) > LONGEST_LINE:
+            raise FileError(f"line {self.line + 1} has more than {LONGEST_LINE:,} characters, which is the limit")
+        if self._is_strict and not line.isascii():
+            self._check(line)
+        self.line += 1
+        self.characters += len(line)
+        return line
 
     def read(self, size: int) -> str:
         """Return up to `size` characters."""
-        part = self._checked(lambda: self._text.read(size))
+        try:
+            part = self._text.read(size)
+        except _UNREADABLE as error:
+            raise self._unreadable(error) from None
+        if self._is_strict and not part.isascii():
+            self._check(part)
         self.line += part.count("\n")
+        self.characters += len(part)
         return part
 
-    def _checked(self, read: Callable[[], str]) -> str:
-        try:
-            part = read()
-        except (EOFError, zlib.error) as error:
-            raise FileError(f"the packed file is damaged after line {self.line}: {error}") from None
-        except UnicodeDecodeError:
-            raise self._wrong_encoding(self.line + 1) from None
-        if self._is_strict and not part.isascii() and (found := _UNDECODED.search(part)):
+    def _check(self, part: str) -> None:
+        if found := _UNDECODED.search(part):
             raise self._wrong_encoding(self.line + 1 + part.count("\n", 0, found.start()))
-        return part
+
+    def _unreadable(self, error: Exception) -> FileError:
+        if isinstance(error, UnicodeDecodeError):
+            return self._wrong_encoding(self.line + 1)
+        if isinstance(error, MemoryError):
+            return FileError(f"not enough memory for line {self.line + 1}")
+        return FileError(f"the packed file is damaged after line {self.line}: {error}")
 
     def _wrong_encoding(self, line: int) -> FileError:
         if self._encoding != "UTF-8":

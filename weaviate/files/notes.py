@@ -24,13 +24,13 @@ class Note:
         """Return the note for people at a terminal."""
         if not self.option:
             return self.text
-        flag = f"--{self.option.replace('_', '-')}"
+        flag = f"--{'no-' if self.value is False else ''}{self.option.replace('_', '-')}"
         if is_mapping(self.value):
             pairs = self.value.items()
             flags = [f"{flag} {shlex.quote(f'{old}={new}')}" for old, new in pairs]
         else:
             value = _as_text(self.value)
-            flags = [flag if self.value is True else f"{flag} {shlex.quote(value)}"]
+            flags = [flag if isinstance(self.value, bool) else f"{flag} {shlex.quote(value)}"]
         return f"{self.text}: {' '.join(flags)}"
 
 

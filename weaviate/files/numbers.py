@@ -32,6 +32,7 @@ _SHORT = re.compile(r"-?\d{1,15}(?:\.\d+)?", re.ASCII)
 _SHORT_INT = re.compile(r"-?\d{1,15}", re.ASCII)
 """Most numbers, which take less time."""
 
+_UNDERSCORE = re.compile(r"(?<=\d)_(?=\d)")
 _DIGIT = re.compile(r"\d")
 _CODE = re.compile(r"\+|-?0\d|-?\d{16}")
 _TWO_MEANINGS = re.compile(r"[+-]?[1-9]\d{0,2}[.,]\d{3}")
@@ -49,7 +50,7 @@ def is_number(cell: str, decimal: str) -> bool:
 
 def plain_number(cell: str, decimal: str) -> str:
     """Return a number with a decimal point and nothing between thousands. Raises `ValueError` if it is none."""
-    text = cell.strip()
+    text = _UNDERSCORE.sub("", cell.strip())
     if not _FORMS[decimal].fullmatch(text):
         raise ValueError(cell)
     return text.translate(_PLAIN[decimal])
@@ -72,10 +73,13 @@ def read_int(cell: str, decimal: str = ".") -> int:
     if _SHORT_INT.fullmatch(cell):
         return int(cell)
     text = plain_number(cell, decimal).lower()
-    number = float(text) if "." in text or "e" in text else int(text)
-    if number != int(number) or ("e" in text and abs(number) >= _ROUNDED_BY_EXCEL):
+    number = Decimal(text) if math.isfinite(float(text)) else None
+    if number is None or (number != int(number) and not float(text).is_integer()):
         raise ValueError(cell)
-    return exact_int(int(number))
+    is_exported = "e" in cell and abs(number) > LARGEST_INT  # the float that a server keeps for a large int
+    if "e" in text and abs(number) >= _ROUNDED_BY_EXCEL and not is_exported:
+        raise ValueError(cell)
+    return exact_int(round(number))
 
 
 def exact_int(number: int) -> int:

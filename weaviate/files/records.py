@@ -1,30 +1,33 @@
-"""Yields the records of a file: dicts of texts from tables of cells, dicts of values from JSON and Parquet."""
+"""The rows of files: dicts of strings from CSV and Excel, dicts of values from JSON and Parquet."""
 
 from __future__ import annotations
 
-from abc import ABC, abstractmethod
-from functools import cached_property
-from itertools import chain
+from abc import abstractmethod
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeAlias, TypedDict
+from typing import TYPE_CHECKING, Any, Literal, TypedDict
 
-from weaviate.files.delimited_text import delimited_rows, find_layout
+from weaviate.class_parts import ABOUT
+from weaviate.files.column_names import name_key
+from weaviate.files.delimited_text import delimited_rows, find_layout, settle_quoting
+from weaviate.files.exported_schema import read_classes, schema_path
 from weaviate.files.input_bytes import STANDARD_INPUT, InputFile, InputText, StandardInput
-from weaviate.files.json_records import json_records
+from weaviate.files.json_records import check_single_object, json_records
 from weaviate.files.notes import FileError, Note, RecordError
+from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows, with_additional
 from weaviate.files.spreadsheet import find_sheet_header, sheet_names, sheet_rows
-from weaviate.files.tables import open_parquet, record_batches, table_parts
+from weaviate.files.table_sources import ParquetSource
+from weaviate.files.tally import SkippedRow
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+    from collections.abc import Collection, Iterator, Mapping, Sequence
+    from os import PathLike
 
-    from weaviate.files.delimited_text import Layout
+    from weaviate.files.sources import Columns
     from weaviate.files.table_header import Header
-    from weaviate.files.tables import TablePart
-    from weaviate.types import JsonObject
 
-Record: TypeAlias = "tuple[int, JsonObject | RecordError]"
-"""The number of a line, and its values by the names of the columns."""
+_PART_CHARACTERS = 2**20
+"""Long rows are read in smaller parts."""
 
 _ENDINGS = {
     **dict.fromkeys([".csv", ".tsv", ".tab"], "csv"),
@@ -60,7 +63,7 @@ class FileOptions(TypedDict, total=False):
     """What is between the cells of a CSV file. Default: comma, semicolon, tab or |, as the lines show."""
 
     decimal: str | None
-    """The decimal mark of a CSV file: "." or ",". Default: as the columns show."""
+    """The decimal mark of a CSV file: "." or ",". Default: as each column shows."""
 
     null: str | None
     """A text that stands for no value, such as "NULL". Columns that are no texts know the common ones."""
@@ -77,149 +80,233 @@ class FileOptions(TypedDict, total=False):
     detect_types: bool
     """Find the data types of the columns of a CSV file that are no properties yet. By default they are texts."""
 
+    date_order: Literal["dmy", "mdy"] | None
+    """The order of day and month in dates such as 03/04/2024. Without it they are no dates."""
 
-class Records(ABC):
-    """A file that can be read twice."""
+    quoting: bool | None
+    """False if quotes in a CSV file are characters like others, True if they enclose cells."""
 
-    has_cells = False
-    """True if all values are texts, which get their types from the columns."""
+    sheet: str | int | None
+    """The name of a sheet of an Excel file, or its number from 1. Default: the first."""
 
-    knows_types = False
-    """True if the texts come from a file with types."""
+    rows_key: str | None
+    """The key under which a JSON file has its rows, such as "data" or "data.Get.Article". "." for none."""
 
-    notes: Sequence[Note] = ()
-    """What the user must know about the form of the file."""
-
-    is_excel = False
-    """True for the separators of countries with decimal commas."""
-
-    @abstractmethod
-    def read(self, *, in_advance: bool) -> Iterator[Record]:
-        """Yield all records, or those for the survey."""
+    schema: str | PathLike[str] | None
+    """A JSON file with the definition for a class that is missing. Default: the one that came with an export."""
 
 
-class CellRecords(Records):
-    """A table of texts below a header. Rows without a value are skipped."""
+def check_options(options: FileOptions) -> None:
+    """Raise `FileError` for values that options can't have."""
+    if (decimal := options.get("decimal")) not in {None, ".", ","}:
+        raise FileError(f"the decimal mark must be . or , and not {decimal!r}", "decimal", ",")
+    if (order := options.get("date_order")) not in {None, "dmy", "mdy"}:
+        raise FileError(f"the order of day and month must be dmy or mdy, and not {order!r}", "date_order", "dmy")
+    if (lines := options.get("skip_lines") or 0) < 0:
+        raise FileError(f"the number of lines before the header must be 0 or more, and not {lines}", "skip_lines", 0)
 
-    has_cells = True
 
-    def __init__(self, names: list[str], null: str | None) -> None:
-        self.names: list[str] = names
+class _TextFile:
+    """Opens a text, first for the survey and then for its rows."""
+
+    def __init__(self, path: str, encoding: str | None) -> None:
+        self.input = StandardInput() if path == STANDARD_INPUT else InputFile(path)
+        self._encoding = encoding
+
+    def open(self, *, in_advance: bool) -> InputText:
+        file = self.input.survey() if in_advance else self.input.open()
+        return InputText(file, self._encoding, is_strict=in_advance)
+
+    def part_size(self, size: int, *, in_advance: bool) -> int:
+        """Return the size of parts. Rows of a pipe don't wait for later ones."""
+        return 1 if self.input.is_cut and not in_advance else size
+
+
+class CellSource(Source):
+    """A table of strings below a header."""
+
+    is_file = has_cells = True
+
+    def __init__(self, header: Header, null: str | None) -> None:
+        self.names = header.names
+        self._header = header
         self._null = null
 
     @abstractmethod
-    def rows(self, *, in_advance: bool) -> Iterator[tuple[int, list[str] | RecordError]]:
-        """Yield the cells below the header."""
+    def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
+        """Yield some rows below the header with their lines: lists of cells, or a `RecordError`."""
 
-    def read(self, *, in_advance: bool) -> Iterator[Record]:
-        names, width = self.names, len(self.names)
-        for line, cells in self.rows(in_advance=in_advance):
-            if isinstance(cells, RecordError):
-                yield line, cells
-                continue
-            if self._null and self._null in cells:
-                cells[:] = ["" if cell == self._null else cell for cell in cells]
-            if len(cells) > width and not any(map(str.strip, cells[width:])):
-                del cells[width:]
-            if len(cells) == width:
-                if cells[0].strip() or any(map(str.strip, cells)):
-                    yield line, dict(zip(names, cells, strict=True))
-            elif any(map(str.strip, cells)):
-                yield line, RecordError(f"{len(cells)} cells in a file with {width} columns", cells)
+    def survey(self, columns: Columns) -> None:
+        self.count = len(self._header.titles)
+        for some in self.cells(SURVEYED_ROWS, in_advance=True):
+            self.count += len(some)
+            part = self._checked(some)
+            lines = [line for line, row in zip(part.lines, part.rows, strict=True) if row.__class__ is list]
+            rows = [row for row in part.rows if row.__class__ is list]
+            for name, cells in zip(self.names, zip(*rows, strict=True), strict=False):
+                columns(name).add_cells(lines, cells)
+
+    def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
+        del vectors
+        if self._header.titles:
+            reason = f"above the header in line {self._header.line}"
+            yield Part([], skipped=[SkippedRow(line, reason) for line in self._header.titles])
+        names = self.names
+        for part in map(self._checked, self.cells(size, in_advance=False)):
+            part.rows = [dict(zip(names, row)) if row.__class__ is list else row for row in part.rows]  # noqa: B905
+            yield part
+
+    def _checked(self, some: list[tuple[int, Any]]) -> Part:
+        """Return rows with one cell for each column. Rows without a value are skipped."""
+        width, null = len(self.names), self._null
+        rows, lines, skipped = list[Any](), list[int](), list[SkippedRow]()
+        for line, cells in some:
+            row = cells
+            if cells.__class__ is list:
+                if null and null in cells:
+                    cells[:] = ["" if cell == null else cell for cell in cells]
+                if not (cells and cells[0].strip()) and not any(map(str.strip, cells)):
+                    skipped.append(SkippedRow(line, "no values"))
+                    continue
+                if len(cells) > width and not any(map(str.strip, cells[width:])):
+                    del cells[width:]
+                if len(cells) != width:
+                    row = RecordError(f"{len(cells)} cells in a file with {width} columns", cells)
+            rows.append(row)
+            lines.append(line)
+        return Part(rows, lines, (), skipped)
 
 
-class DelimitedRecords(CellRecords):
+def _chunks(records: Iterator[tuple[int, Any]], size: int, text: InputText | None) -> Iterator[list[tuple[int, Any]]]:
+    some: list[tuple[int, Any]] = []
+    end = _PART_CHARACTERS
+    for record in records:
+        some.append(record)
+        if len(some) == size or (text is not None and text.characters > end):
+            yield some
+            some, end = [], _PART_CHARACTERS + (text.characters if text else 0)
+    if some:
+        yield some
+
+
+class DelimitedSource(CellSource):
     """A CSV file."""
 
-    def __init__(self, open_text: Callable[[bool], InputText], layout: Layout, null: str | None) -> None:
-        super().__init__(layout.header.names, null)
-        self._open_text = open_text
-        self._layout = layout
-        self.is_excel = layout.separator == ";"
+    def __init__(self, file: _TextFile, options: FileOptions, properties: Collection[str]) -> None:
+        with file.open(in_advance=True) as text:
+            layout = find_layout(text, options, properties)
+        if layout.separator == "\t" and options.get("quoting") is None:
+            with file.open(in_advance=True) as text:
+                layout = settle_quoting(text, layout)
+        super().__init__(layout.header, options.get("null"))
+        self._file, self._layout = file, layout
+        self.separator, self.notes = layout.separator, layout.notes
 
-    def rows(self, *, in_advance: bool) -> Iterator[tuple[int, list[str] | RecordError]]:
-        with self._open_text(in_advance) as text:
-            yield from delimited_rows(text, self._layout)
+    def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
+        with self._file.open(in_advance=in_advance) as text:
+            size = self._file.part_size(size, in_advance=in_advance)
+            yield from _chunks(delimited_rows(text, self._layout), size, text)
 
 
-class SheetRecords(CellRecords):
-    """The first sheet of an Excel file."""
+class SheetSource(CellSource):
+    """A sheet of an Excel file."""
 
-    knows_types = True
+    is_sheet = True
 
-    def __init__(self, path: str, header: Header, null: str | None) -> None:
-        super().__init__(header.names, null)
-        self._path = path
-        self._header = header
-        if len(sheets := sheet_names(path)) > 1:
-            self.notes = [Note(f"the file has {len(sheets)} sheets, and only the first is read: {sheets[0]}")]
+    def __init__(self, path: str, options: FileOptions) -> None:
+        sheets, wanted = sheet_names(path), options.get("sheet")
+        choices = {str(number): name for number, name in enumerate(sheets, 1)}
+        if isinstance(wanted, str):
+            choices |= {name.casefold(): name for name in sheets}
+        sheet = choices.get("1" if wanted is None else str(wanted).casefold())
+        if sheet is None:
+            raise FileError(f"the file has no sheet {wanted!r}, it has {', '.join(sheets)}")
+        renamed = options.get("rename") or {}
+        header = find_sheet_header(path, sheet, options.get("skip_lines"), renamed, options.get("columns"))
+        super().__init__(header, options.get("null"))
+        self._path, self._sheet = path, sheet
+        if len(sheets) > 1 and wanted is None:
+            text = f"the file has {len(sheets)} sheets, and only the first is read: {sheet}. For another"
+            self.notes = [Note(text, "sheet", sheets[1])]
 
-    def rows(self, *, in_advance: bool) -> Iterator[tuple[int, list[str] | RecordError]]:
+    def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
         del in_advance
-        width = len(self.names)
-        for line, cells in sheet_rows(self._path):
-            if line > self._header.line:
-                yield line, cells + [""] * (width - len(cells))
+        width, rows = len(self.names), sheet_rows(self._path, self._sheet)
+        below = ((line, cells + [""] * (width - len(cells))) for line, cells in rows if line > self._header.line)
+        return _chunks(below, size, None)
 
 
-class JsonRecords(Records):
-    """JSON lines, or a list of objects."""
+class JsonSource(Source):
+    """JSON lines, or lists of objects."""
 
-    def __init__(self, source: InputFile, open_text: Callable[[bool], InputText]) -> None:
-        self._source = source
-        self._open_text = open_text
+    is_file = True
 
-    def read(self, *, in_advance: bool) -> Iterator[Record]:
-        with self._open_text(in_advance) as text:
-            yield from json_records(text, is_cut=in_advance and self._source.is_cut)
+    def __init__(self, path: str, file: _TextFile, rows_key: str | None, properties: Collection[str]) -> None:
+        self._file, self._rows_key = file, rows_key
+        self._properties = set(map(name_key, properties))
+        self._has_lines = path.lower().removesuffix(".gz").endswith((".jsonl", ".ndjson", STANDARD_INPUT))
+
+    def survey(self, columns: Columns) -> None:
+        self.count, last = 0, None
+        for part in self._parts(SURVEYED_ROWS, in_advance=True):
+            self.count += len(part.rows)
+            if part.shard is None:
+                survey_rows(part.rows, columns)
+                last = part.rows[-1]
+        is_single = self.count == 1 and self._rows_key is None and _first_character(self._file) == "{"
+        if is_single and is_object(last) and self._properties.isdisjoint(map(name_key, last)):
+            try:
+                self.notes = check_single_object(last)
+            except FileError as error:
+                if not self._has_lines:  # there, a line is a row by definition
+                    raise
+                self.notes = [error.note]
+
+    def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
+        del vectors
+        return self._parts(size, in_advance=False)
+
+    def _parts(self, size: int, *, in_advance: bool) -> Iterator[Part]:
+        with self._file.open(in_advance=in_advance) as text:
+            records = json_records(text, self._rows_key, is_cut=in_advance and self._file.input.is_cut)
+            for some in _chunks(records, self._file.part_size(size, in_advance=in_advance), text):
+                if [row for _, row in some if row.__class__ is dict and ABOUT in row]:
+                    yield from (_described_row(line, row) for line, row in some)
+                else:
+                    yield Part([row for _, row in some], [line for line, _ in some])
 
 
-class ParquetRecords(Records):
-    """A Parquet file, or all files in a folder. The rows are numbered from 1."""
-
-    def __init__(self, path: str) -> None:
-        self._path = path
-        self.dataset = open_parquet(path)
-        self.vectors: Collection[str] = ()
-        """The columns that hold vectors."""
-
-    @cached_property
-    def names(self) -> list[str]:
-        schemas = [self.dataset.schema, *(part.physical_schema for part in self.dataset.get_fragments())]
-        return list(dict.fromkeys(chain.from_iterable(schema.names for schema in schemas)))
-
-    def parts(self) -> Iterator[TablePart]:
-        """Yield the rows as columns."""
-        return table_parts(record_batches(self._path), lambda _: self.vectors)
-
-    def read(self, *, in_advance: bool) -> Iterator[Record]:
-        del in_advance
-        return enumerate(chain.from_iterable(part.rows() for part in self.parts()), 1)
+def _described_row(line: int, row: Any) -> Part:
+    """Return a row that may have `_additional`. Objects that a server refused name their class and tenant there."""
+    about = row.get(ABOUT) if is_object(row) else None
+    if not is_object(about):
+        return Part([row], [line])
+    name, tenant = about.get("class"), about.get("tenant")
+    shard = (name, str(tenant) if tenant else None) if name and isinstance(name, str) else None
+    return Part([with_additional(row)], [line], shard=shard)
 
 
-def open_records(path: str, options: FileOptions) -> Records:
-    """Find out how a file is read."""
+def open_file(path: str, options: FileOptions, properties: Collection[str]) -> Source:
+    """Find out how a file is read. `properties`: the names of those that the class has."""
     kind = file_kind(path)
-    renamed, skip_lines, columns = options.get("rename") or {}, options.get("skip_lines"), options.get("columns")
     if kind == "parquet":
-        return ParquetRecords(path)
+        return ParquetSource(path)
+    source: Source
     if kind == "excel":
-        return SheetRecords(path, find_sheet_header(path, skip_lines, renamed, columns), options.get("null"))
-    source = StandardInput() if path == STANDARD_INPUT else InputFile(path)
-
-    def open_text(in_advance: bool) -> InputText:
-        file = source.survey() if in_advance else source.open()
-        return InputText(file, options.get("encoding"), is_strict=in_advance)
-
-    with open_text(True) as text:
-        is_json = kind == "json" or (kind == "text" and _is_json(text))
-    if is_json:
-        return JsonRecords(source, open_text)
-    with open_text(True) as text:
-        layout = find_layout(text, options.get("separator"), skip_lines, renamed, columns)
-    return DelimitedRecords(open_text, layout, options.get("null"))
+        source = SheetSource(path, options)
+    else:
+        file = _TextFile(path, options.get("encoding"))
+        if kind == "json" or (kind == "text" and _first_character(file) in "{["):
+            source = JsonSource(path, file, options.get("rows_key"), properties)
+        else:
+            source = DelimitedSource(file, options, properties)
+    if path != STANDARD_INPUT and not options.get("schema") and (beside := schema_path(path)).is_file():
+        source.classes = read_classes(beside.read_bytes(), str(beside))
+    return source
 
 
-def _is_json(text: InputText) -> bool:
-    start = next((line for line in text if line.strip()), "{")
-    return start.lstrip().startswith(("{", "["))
+def _first_character(file: _TextFile) -> str:
+    with file.open(in_advance=True) as text:
+        while (start := text.read(1)).isspace():
+            pass
+    return start

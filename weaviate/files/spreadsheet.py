@@ -1,11 +1,14 @@
-"""Reads the first sheet of an Excel file (.xlsx)."""
+"""Reads a sheet of an Excel file (.xlsx)."""
 
 from __future__ import annotations
 
 import datetime
+import re
+import zlib
+from contextlib import closing
 from itertools import islice
-from typing import TYPE_CHECKING, Any
-from zipfile import BadZipFile
+from typing import IO, TYPE_CHECKING, Any
+from zipfile import BadZipFile, ZipFile
 
 from weaviate.files.notes import FileError
 from weaviate.files.table_header import Header, find_header
@@ -16,40 +19,124 @@ if TYPE_CHECKING:
 
     from weaviate.files.table_header import Line
 
+LARGEST_SHEET = 2**32
+"""The most bytes of an unpacked sheet."""
+
+LARGEST_PART = 2**29
+"""The most bytes of each other unpacked part of a workbook, such as its strings. These are held in memory."""
+
+LARGEST_CELL = 2**24
+"""The most bytes of a cell. Excel allows 32,767 characters."""
+
+_MOST_ROWS = 2**24
 _SAMPLED_ROWS = 200
+_DAMAGED = (BadZipFile, zlib.error, EOFError, LookupError, ValueError, TypeError, SyntaxError)
+
+# The format writes what XML can't hold as _xHHHH_ (ST_Xstring of ECMA-376). openpyxl leaves that to its users.
+_ESCAPED = re.compile(r"_x(00[01][0-9A-F]|005F|FFF[EF])_", re.IGNORECASE)
+_NEEDS_ESCAPE = re.compile(r"[\x00-\x08\x0b-\x1f\ufffe\uffff]|_(?=[xX][0-9A-Fa-f]{4})")
 
 
-def sheet_rows(path: str) -> Iterator[Line]:
-    """Yield the rows that have values, as texts: numbers with a decimal point, dates as in ISO 8601."""
-    book: Any = _open_workbook(path)
-    try:
-        sheet = book.worksheets[0]
+class TypedCell(str):
+    """A number, date or boolean of a sheet, written in the one way that needs no guess. Text cells are plain `str`."""
+
+    __slots__ = ()
+
+
+class EscapedCell(str):  # noqa: SLOT000 - strings can't have slots
+    """A text cell with control characters. `written` is how the file has it, and how version 0.3.0 read it."""
+
+    written: str
+
+
+def escape_cell(text: str) -> str:
+    """Return a string as a workbook has to hold it."""
+    return _NEEDS_ESCAPE.sub(lambda found: f"_x{ord(found[0]):04X}_", text)
+
+
+def sheet_rows(path: str, name: str) -> Iterator[Line]:
+    """Yield the rows up to the last that has a value."""
+    last = 0
+    with closing(_open_workbook(path)) as book:
+        sheet = book[name]
         sheet.reset_dimensions()  # some programs write wrong ones
-        for number, cells in enumerate(sheet.iter_rows(values_only=True), 1):
-            if any(cell is not None for cell in cells):
-                yield number, [_text(cell) for cell in cells]
-    finally:
-        book.close()
+        rows = enumerate(sheet.iter_rows(values_only=True), 1)
+        try:
+            for number, cells in islice(rows, _MOST_ROWS):
+                if any(cell is not None for cell in cells):
+                    yield from ((empty, []) for empty in range(last + 1, number))
+                    yield number, [_text(cell) for cell in cells]
+                    last = number
+            has_more = next(rows, None)
+        except (*_DAMAGED, MemoryError) as error:
+            reason = str(error) or "not enough memory"
+            raise FileError(f"the sheet {name} can't be read after row {last}: {reason}") from None
+    if has_more:
+        raise FileError(f"the sheet {name} has more than {_MOST_ROWS:,} rows")
 
 
 def sheet_names(path: str) -> list[str]:
-    book: Any = _open_workbook(path)
+    """Return the names of the sheets. Raises `FileError` for a file beyond the limits."""
     try:
+        with ZipFile(path) as archive:
+            excess = next(_excesses(archive), None)
+    except _DAMAGED as error:
+        raise _no_workbook(path, error) from None
+    if excess:
+        raise FileError(f"{path}: {excess}. Save the data as CSV or Parquet")
+    with closing(_open_workbook(path)) as book:
         return [sheet.title for sheet in book.worksheets]
-    finally:
-        book.close()
+
+
+def _excesses(archive: ZipFile) -> Iterator[str]:
+    for part in archive.infolist():
+        if part.file_size > LARGEST_CELL and part.filename.endswith((".xml", ".rels")):
+            limit = LARGEST_SHEET if "worksheets/" in part.filename else LARGEST_PART
+            if part.file_size > limit:
+                yield f"{part.filename} has {part.file_size:,} bytes when unpacked, and the limit is {limit:,}"
+            with archive.open(part) as file:
+                if place := _huge_cell(file):
+                    yield f"{place} of {part.filename} has a cell of more than {LARGEST_CELL:,} bytes"
+
+
+def _huge_cell(file: IO[bytes]) -> str | None:
+    """Return the place of a string that the XML parser would read into memory whole."""
+    length = rows = 0
+    while chunk := file.read(2**20):
+        rows += chunk.count(b"<row")
+        length = 0 if b"<" in chunk else length + len(chunk)
+        if length >= LARGEST_CELL:
+            return f"row {rows}" if rows else "the content"
+    return None
 
 
 def _open_workbook(path: str) -> Any:
     try:
         return optional_package("openpyxl").load_workbook(path, read_only=True, data_only=True)
-    except (BadZipFile, KeyError, ValueError) as error:
-        raise FileError(f"{path} is not an Excel file (.xlsx): {error}. Save it again, or as CSV UTF-8") from None
+    except _DAMAGED as error:
+        raise _no_workbook(path, error) from None
+    except MemoryError:
+        pass  # leaving the block frees what was read
+    raise FileError(f"{path}: not enough memory for its strings. Save the data as CSV or Parquet")
+
+
+def _no_workbook(path: str, error: Exception) -> FileError:
+    return FileError(f"{path} is not an Excel file (.xlsx): {error}. Save it again, or as CSV UTF-8")
 
 
 def _text(cell: Any) -> str:
     if cell is None:
         return ""
+    if not isinstance(cell, str):
+        return TypedCell(_notation(cell))
+    if "_x" not in cell:
+        return cell
+    text = EscapedCell(_ESCAPED.sub(lambda found: chr(int(found[1], 16)), cell))
+    text.written = cell
+    return text
+
+
+def _notation(cell: Any) -> str:
     if isinstance(cell, bool):
         return str(cell).lower()
     if isinstance(cell, float) and cell.is_integer():  # Excel has no whole numbers
@@ -60,10 +147,10 @@ def _text(cell: Any) -> str:
 
 
 def find_sheet_header(
-    path: str, skip_lines: int | None, renamed: Collection[str], columns: Sequence[str] | None
+    path: str, name: str, skip_lines: int | None, renamed: Collection[str], columns: Sequence[str] | None
 ) -> Header:
     """Return the names of the columns. `columns`: the names, if the sheet does not have them."""
     if columns:
         return Header(skip_lines or 0, list(columns))
-    rows = [row for row in islice(sheet_rows(path), _SAMPLED_ROWS) if row[0] > (skip_lines or 0)]
-    return find_header(rows, renamed, is_given=skip_lines is not None) or Header(1, [])
+    rows = (row for row in sheet_rows(path, name) if row[1] and row[0] > (skip_lines or 0))
+    return find_header(list(islice(rows, _SAMPLED_ROWS)), renamed, is_given=skip_lines is not None) or Header(1, [])

@@ -25,6 +25,8 @@ class Header(NamedTuple):
 
     line: int
     names: list[str]
+    titles: Sequence[int] = ()
+    """The lines above it that were taken for a title."""
 
 
 def find_header(rows: Sequence[Line], renamed: Collection[str], *, is_given: bool) -> Header | None:
@@ -41,7 +43,7 @@ def find_header(rows: Sequence[Line], renamed: Collection[str], *, is_given: boo
         number = sum(1 for cell in cells if cell.strip())
         is_title = number == 1 and (len(cells) < width or width >= _TITLE_WIDTH)
         if is_given or (len(cells) >= width and not is_title):
-            return Header(line, _names(cells, line, renamed))
+            return Header(line, _names(cells, line, renamed), [above for above, _ in filled if above < line])
         if not is_title:
             other, wide = next((line, cells) for line, cells in filled if _used(cells) >= width)
             raise FileError(

@@ -1,4 +1,4 @@
-"""The rows of dataframes, of everything that can become an Arrow table, and of Parquet files. Memory is bounded."""
+"""The cells of dataframes and Arrow tables as values that the server takes."""
 
 from __future__ import annotations
 
@@ -6,8 +6,6 @@ from base64 import b64encode
 from datetime import UTC, datetime
 from decimal import Decimal
 from itertools import pairwise
-from os import fspath
-from pathlib import Path
 from types import NoneType
 from typing import TYPE_CHECKING, Any, cast
 from uuid import UUID
@@ -18,127 +16,64 @@ from weaviate.imports import optional_package
 from weaviate.version import install_command
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
-    from os import PathLike
-
     from weaviate.types import JsonObject
-
-ROWS_AT_ONCE = 1000
-"""The number of rows that are converted together."""
-
-PART_ROWS = 50
-"""The number of rows that an import encodes together."""
 
 PLAIN_TYPES = frozenset({str, int, float, bool, NoneType})
 """Values of these types are sent as they are."""
 
-_BUFFER_BYTES = 2**16
 _UUID_BYTES = 16
 _BEACON = "weaviate://"
 
 
-def record_batches(objects: Any) -> Iterable[Any]:
-    """Return the record batches of a table, a stream, a dataset, or the path of Parquet files."""
-    if hasattr(objects, "__arrow_c_stream__"):
-        return cast("Iterable[Any]", _import("pyarrow").RecordBatchReader.from_stream(objects))
-    if hasattr(objects, "to_batches"):
-        return cast("Iterable[Any]", objects.to_batches(batch_size=ROWS_AT_ONCE, batch_readahead=2))
-    return _parquet_batches(open_parquet(objects))
+class Base64(str):
+    """Binary data of a table. A new property for it is a `blob`."""
+
+    __slots__ = ()
 
 
-def open_parquet(path: str | PathLike[str]) -> Any:
-    """Return the dataset of a Parquet file, or of all files in a folder."""
-    name = fspath(path)
-    if not (name.endswith(".parquet") or "://" in name or Path(name).is_dir()):
-        raise ValueError(
-            f"{name!r} is not a .parquet file or a folder of them: "
-            "open other files with pyarrow.dataset.dataset(path, format='csv')"
-        )
-    found = _import("pyarrow.dataset").dataset(name, format="parquet", partitioning="hive")
-    if not found.files:
-        raise FileNotFoundError(f"the folder {name!r} has no .parquet files")
-    return found
+def telling_values(column: Any, *, only_first: bool) -> list[Any]:
+    """Return the first value of an Arrow array, and those that can change the data type of its property."""
+    types = arrow_module("pyarrow.types")
+    if len(column) == column.null_count:
+        return []
+    start = next(number for number, value in enumerate(column) if value.is_valid)
+    first = column_values(column[start : start + 1])
+    content = getattr(column.type, "value_type", column.type)
+    if only_first or types.is_floating(content):
+        return first
+    if types.is_integer(column.type):
+        limits = arrow_module("pyarrow.compute").min_max(column).as_py().values()
+        if all(abs(limit) <= 2**53 for limit in limits):
+            return first
+    return column_values(column)
 
 
-def _parquet_batches(dataset: Any) -> Iterator[Any]:
-    """Read one file after the other, in small parts. `Dataset.to_batches` would read whole row groups into memory."""
-    arrow, parquet, datasets = _import("pyarrow"), _import("pyarrow.parquet"), _import("pyarrow.dataset")
-    for fragment in dataset.get_fragments():
-        folders: JsonObject = datasets.get_partition_keys(fragment.partition_expression)  # such as year=2026
-        with fragment.open() as source:
-            file = parquet.ParquetFile(source, buffer_size=_BUFFER_BYTES, pre_buffer=False)
-            for batch in file.iter_batches(ROWS_AT_ONCE):
-                added = [arrow.repeat(value, batch.num_rows) for value in folders.values()]
-                yield arrow.RecordBatch.from_arrays([*batch.columns, *added], [*batch.schema.names, *folders])
+def example_of(kind: Any) -> Any:
+    """Return a value of an Arrow type, for lists and fields that have none. None where only values can tell."""
+    types = arrow_module("pyarrow.types")
+    if types.is_struct(kind):
+        return {field.name: example_of(field.type) for field in kind}
+    if types.is_list(kind) or types.is_large_list(kind) or types.is_fixed_size_list(kind):
+        return [example_of(kind.value_type)]
+    if types.is_timestamp(kind) or types.is_date(kind):
+        return datetime(2000, 1, 1, tzinfo=UTC)
+    if types.is_integer(kind) or types.is_floating(kind) or types.is_decimal(kind):
+        return 0.0
+    return False if types.is_boolean(kind) else None
 
 
-class TablePart:
-    """A few rows of a table, as columns of Python values."""
-
-    __slots__ = ("columns", "size")
-
-    def __init__(self, columns: dict[str, list[Any]], size: int) -> None:
-        self.columns = columns
-        self.size = size
-
-    def rows(self) -> Iterator[JsonObject]:
-        """Yield each row as a dict."""
-        names = list(self.columns)
-        for cells in zip(*self.columns.values(), strict=True):
-            yield dict(zip(names, cells, strict=True))
-
-
-def table_parts(batches: Iterable[Any], vectors: Callable[[Collection[str]], Collection[str]]) -> Iterator[TablePart]:
-    """Yield the rows of record batches. `vectors` returns which of the columns hold vectors."""
-    for batch in batches:
-        names: list[str] = batch.schema.names
-        _check_names(names)
-        vector_columns = vectors(names)
-        for start in range(0, batch.num_rows, ROWS_AT_ONCE):
-            rows = batch.slice(start, ROWS_AT_ONCE)
-            columns = [
-                _column_vectors(column) if name in vector_columns else _column_values(column)
-                for name, column in zip(names, rows.columns, strict=True)
-            ]
-            yield from _small_parts(names, columns, rows.num_rows)
-
-
-def pandas_parts(frame: Any) -> Iterator[TablePart]:
-    """Yield the rows of a dataframe of pandas. Its cells can be any Python objects. A named index is a column."""
-    index = [name for name in frame.index.names if name is not None]
-    names = [*index, *frame.columns]
-    _check_names(names)
-    for start in range(0, len(frame), ROWS_AT_ONCE):
-        rows = frame.iloc[start : start + ROWS_AT_ONCE]
-        rows = rows.reset_index(index) if index else rows
-        columns = [_pandas_values(rows.iloc[:, number]) for number in range(len(names))]
-        yield from _small_parts(names, columns, len(rows))
-
-
-def _check_names(names: Sequence[str]) -> None:
-    if len(set(names)) < len(names):
-        twice = next(name for index, name in enumerate(names) if name in names[:index])
-        raise ValueError(
-            f"two columns of the table are called {twice!r}: rename one, because an object can't have both"
-        )
-
-
-def _small_parts(names: Sequence[str], columns: Sequence[list[Any]], size: int) -> Iterator[TablePart]:
-    for start in range(0, size, PART_ROWS):
-        cells = [column[start : start + PART_ROWS] for column in columns]
-        yield TablePart(dict(zip(names, cells, strict=True)), min(PART_ROWS, size - start))
-
-
-def _pandas_values(column: Any) -> list[Any]:
+def pandas_values(column: Any) -> list[Any]:
     """Return the values of a series of pandas as the server takes them. NaN, NaT and NA are its empty cells."""
-    values = [plain_value(value) for value in column.tolist()]
+    values: list[Any] = column.tolist()
+    if not PLAIN_TYPES.issuperset(map(type, values)):
+        values = [plain_value(value) for value in values]
     missing = column.isna()
     return [None if gone else value for value, gone in zip(values, missing, strict=True)] if missing.any() else values
 
 
-def _column_values(column: Any) -> list[Any]:
+def column_values(column: Any) -> list[Any]:
     """Return the values of an Arrow array as the server takes them."""
-    types = _import("pyarrow.types")
+    types = arrow_module("pyarrow.types")
     kind = column.type
     content = kind.value_type if types.is_dictionary(kind) else kind
     is_text = str(content) in {"string", "large_string", "string_view"}
@@ -157,7 +92,7 @@ def _column_values(column: Any) -> list[Any]:
 
 def _in_microseconds(column: Any) -> Any:
     """Return nanoseconds as microseconds, which `datetime` has, unless that changes them."""
-    arrow = _import("pyarrow")
+    arrow = arrow_module("pyarrow")
     try:
         return column.cast(arrow.timestamp("us", column.type.tz))
     except arrow.ArrowInvalid:
@@ -186,7 +121,7 @@ class _UnreadableValue:
         raise TypeError(str(self._error))
 
 
-def _import(name: str) -> Any:
+def arrow_module(name: str) -> Any:
     """Import pyarrow or one of its modules. Raises `ImportError` if it is missing or too old."""
     module, version = optional_package(name, "a table or Parquet file"), optional_package("pyarrow").__version__
     if int(version.partition(".")[0]) < 20:
@@ -208,7 +143,7 @@ def plain_value(value: Any) -> Any:
     if isinstance(value, Decimal):
         return int(value) if value.as_tuple().exponent == 0 else float(value)
     if isinstance(value, bytes):
-        return b64encode(value).decode()
+        return Base64(b64encode(value).decode())
     if isinstance(value, dict):
         fields = cast("JsonObject", value).items()
         return {name: plain_value(item) for name, item in fields if item is not None}
@@ -253,11 +188,11 @@ class ColumnVector:
         return cast("list[float]", self._floats.tolist())
 
 
-def _column_vectors(column: Any) -> list[Any]:
+def column_vectors(column: Any) -> list[Any]:
     """Return the vectors of an Arrow array. Those that are not finite 32-bit floats are lists or None."""
     import numpy as np
 
-    types = _import("pyarrow.types")
+    types = arrow_module("pyarrow.types")
     column = getattr(column, "storage", column)  # of a tensor, or another extension type
     kind = column.type
     is_fixed = types.is_fixed_size_list(kind)

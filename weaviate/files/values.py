@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import ast
-import math
 import re
 from functools import partial
 from io import StringIO
@@ -13,7 +12,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, cast
 import orjson
 
 from weaviate.arguments import PRIMITIVE_TYPES, beacon_of
-from weaviate.files.dates import read_date
+from weaviate.files.dates import needs_order, read_date
 from weaviate.files.numbers import LARGEST_INT, TooLargeError, exact_int, read_float, read_int
 from weaviate.types import is_list
 
@@ -28,7 +27,9 @@ VECTOR = "vector"
 
 DATABASE_NULL = r"\N"
 NULLS = frozenset({"null", "na", "n/a", "#n/a", "nan", "nat", "none", "<na>", DATABASE_NULL.lower()})
-"""Texts that stand for no value, in lower case. In columns of texts only the one of databases does."""
+"""Texts that stand for no value, in lower case. They don't in columns of texts."""
+
+TEXT_TYPES = frozenset({"text", "string", "blob", "uuid", "blobHash"})
 
 _BOOLEANS = {
     **dict.fromkeys(["true", "t", "yes", "y", "1", "1.0"], True),
@@ -42,41 +43,23 @@ _EXPECTED = {
     VECTOR: "a vector such as [0.1, 0.9]",
 }
 _TOO_LARGE = "at most 9007199254740992 (2^53), because servers round larger numbers: use a property of type text"
+_ORDER = ", or the order of day and month: dmy or mdy as date_order (--date-order)"
 _LONGEST_KEY = 2**63
+_NUMPY_SCALAR = re.compile(r"np\.(?:float|u?int)\d+\(([^()]*)\)")
 _NUMBERS = re.compile(r"\[[-+.\deE\s]*\]", re.ASCII)
 
 
-def cell_reader(data_type: str, decimal: str = ".") -> Reader:
-    """Return the function that reads the texts of a column."""
-    if data_type in {"text", "string", "blob", "uuid", "blobHash"}:
-        return _read_text
-    return partial(_read_cell, _parser(data_type, decimal), data_type)
+def cell_reader(data_type: str, decimal: str = ".", date_order: str | None = None) -> Reader:
+    """Return the function that reads strings for a property that is not of `TEXT_TYPES`."""
+    return partial(_read_cell, _parser(data_type, decimal, date_order), data_type)
 
 
-def value_reader(data_type: str) -> Reader | None:
-    """Return the function that reads the values of JSON and Parquet, or None if they are stored as they are."""
-    if data_type in {"text", "string", "blob", "uuid", "blobHash", "text[]", "string[]", "uuid[]"}:
+def value_reader(data_type: str, decimal: str = ".", date_order: str | None = None) -> Reader | None:
+    """Return the function that reads values that have a type, or None if they are stored as they are."""
+    if data_type in TEXT_TYPES:
         return None
-    return partial(_read_value, cell_reader(data_type), data_type)
-
-
-def fit_type(values: list[Any], data_type: str | None) -> bool:
-    """Return True if no value of a column needs a `value_reader`. This takes less time than to read each of them."""
-    kinds: set[type] = set(map(type, values)) - {type(None)}
-    if kinds == {float}:
-        return data_type in {None, "number"} and math.isfinite(sum(value for value in values if value))
-    if kinds == {int}:
-        return data_type in {None, "int", "number"} and all(abs(value) <= LARGEST_INT for value in values if value)
-    return not kinds or (data_type is None and float not in kinds) or (kinds == {bool} and data_type == "boolean")
-
-
-def without_nan(value: Any) -> Any:
-    """Return None for NaN, which tables have in place of missing numbers."""
-    return None if type(value) is float and math.isnan(value) else value
-
-
-def _read_text(cell: str) -> str | None:
-    return None if cell == DATABASE_NULL else cell
+    read_item = value_reader(data_type[:-2], decimal, date_order) if data_type.endswith("[]") else None
+    return partial(_read_value, cell_reader(data_type, decimal, date_order), read_item, data_type)
 
 
 def _read_cell(parse: Reader, data_type: str, cell: str) -> Any:
@@ -84,11 +67,12 @@ def _read_cell(parse: Reader, data_type: str, cell: str) -> Any:
         return parse(cell)
     except TooLargeError:
         raise ValueError(_TOO_LARGE) from None
-    except (ValueError, KeyError, SyntaxError, TypeError, RecursionError, MemoryError):
+    except (ValueError, KeyError, SyntaxError, TypeError, ArithmeticError, RecursionError, MemoryError):
         text = cell.strip().lower()
         if not text or text in NULLS:
             return None
-        raise ValueError(_expected(data_type)) from None
+        hint = _ORDER if data_type == "date" and needs_order(cell) else ""
+        raise ValueError(_expected(data_type) + hint) from None
 
 
 def _expected(data_type: str) -> str:
@@ -99,16 +83,16 @@ def _expected(data_type: str) -> str:
     return f"{data_type} as JSON" if data_type in PRIMITIVE_TYPES else "a uuid, or a JSON list of beacons"
 
 
-def _parser(data_type: str, decimal: str) -> Reader:
+def _parser(data_type: str, decimal: str, date_order: str | None) -> Reader:
     if data_type.endswith("[]"):
-        return partial(_read_list, value_reader(data_type.removesuffix("[]")))
+        return partial(_read_list, value_reader(data_type.removesuffix("[]"), ".", date_order))
     if data_type == "phoneNumber":
         return lambda cell: {"input": cell.strip()} if cell.strip().startswith("+") else read_structure(cell)
     parsers: dict[str, Reader] = {
         "boolean": lambda cell: _BOOLEANS[cell.strip().lower()],
-        "date": read_date,
-        "int": partial(read_int, decimal=decimal),
-        "number": partial(read_float, decimal=decimal),
+        "date": partial(read_date, order=date_order) if date_order else read_date,
+        "int": read_int if decimal == "." else partial(read_int, decimal=decimal),
+        "number": read_float if decimal == "." else partial(read_float, decimal=decimal),
         VECTOR: partial(_read_list, None),
     }
     if data_type in parsers:
@@ -116,15 +100,13 @@ def _parser(data_type: str, decimal: str) -> Reader:
     return read_structure if data_type in PRIMITIVE_TYPES else _read_reference
 
 
-def _read_value(read_cell: Reader, data_type: str, value: Any) -> Any:
+def _read_value(read_cell: Reader, read_item: Reader | None, data_type: str, value: Any) -> Any:
     """Return a value that has a type already as the one of its property."""
     kind = cast("type[object]", type(value))
     if kind is str:
         return read_cell(value)
     if kind is float:
-        if data_type == "int" and value.is_integer() and abs(value) <= LARGEST_INT:
-            return int(value)
-        return without_nan(value)
+        return int(value) if data_type == "int" and value.is_integer() and abs(value) < _LONGEST_KEY else value
     if kind is int:
         if data_type == "boolean" and value in {0, 1}:
             return bool(value)
@@ -134,8 +116,8 @@ def _read_value(read_cell: Reader, data_type: str, value: Any) -> Any:
             return exact_int(value) if data_type != "number" or abs(value) <= LARGEST_INT else float(exact_int(value))
         except TooLargeError:
             raise ValueError(_TOO_LARGE) from None
-    if kind is list and data_type.endswith("[]") and (read := value_reader(data_type.removesuffix("[]"))):
-        return [read(item) for item in value]
+    if kind is list and read_item:
+        return [read_item(item) for item in value]
     return value
 
 
@@ -156,6 +138,8 @@ def read_structure(cell: str) -> Any:
         return orjson.loads(cell)
     except ValueError:
         text = cell.strip()
+        if text.lstrip("[").startswith("np."):
+            text = _NUMPY_SCALAR.sub(r"\1", text)
         if _NUMBERS.fullmatch(text):
             return [float(number) for number in text[1:-1].split()]
         if not text.startswith(("[", "{", "(")):

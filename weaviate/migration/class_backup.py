@@ -9,10 +9,8 @@ from typing import IO, TYPE_CHECKING
 import orjson
 
 from weaviate.alias_mark import under_alias
-from weaviate.class_parts import section
+from weaviate.class_parts import ABOUT, NAMED_VECTOR, section
 from weaviate.exceptions import MigrationError
-from weaviate.files.column_names import NAMED_VECTOR
-from weaviate.files.file_survey import ABOUT
 from weaviate.migration import schema_calls
 from weaviate.migration.migration_plan import LOG
 from weaviate.migration.object_access import ObjectAccess

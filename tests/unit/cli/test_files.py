@@ -132,7 +132,10 @@ def test_failed_objects_can_be_corrected_and_imported(
     file.write_text(corrected)
     second = command("import", file, *arguments)
 
-    assert (first.status, second.err.partition(" in ")[0]) == (1, "imported 2 objects")
+    summary = second.err.splitlines()[-1]
+    assert (first.status, second.status) == (1, 0)
+    assert summary.startswith("imported 1 object in" if given else "imported 2 objects in")  # both have one key
+    assert summary.endswith(", 1 replaced by later rows") == bool(given)
 
 
 def test_objects_refer_to_each_other(command: Command, library: Path, tmp_path: Path) -> None:
@@ -378,7 +381,7 @@ def test_an_excel_file_has_texts_and_no_formulas(command: Command, library: Path
     assert (exported.status, imported.status) == (0, 0), exported.err + imported.err
     assert {(row[1].value, row[1].data_type) for row in sheet.iter_rows(min_row=2)} == {
         ("=1+1", "s"),
-        ("Café", "s"),
+        ("Café_x0001_", "s"),
         ("+31", "s"),
     }
     assert [item["properties"]["rating"] for item in articles(library)] == [4.5] * 3

@@ -1,0 +1,224 @@
+"""Puts the rows of an import into the queue of an engine, and traces each failure back to its row."""
+
+from __future__ import annotations
+
+import pickle
+from array import array
+from dataclasses import replace
+from itertools import islice
+from tempfile import SpooledTemporaryFile
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from weaviate.arguments import beacon_of, target_of
+from weaviate.batch.item_encoding import encode_object, encode_reference, item_of
+from weaviate.batch.results import FailedItem
+from weaviate.class_parts import ABOUT, omit
+from weaviate.data.objects import mark_stored, warn_of_copy
+from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+
+    from weaviate.batch.engine import Engine
+    from weaviate.files.row_import import Destination, ReadPart, RowImport
+    from weaviate.types import JsonObject
+
+LINKED_ROWS = 2000
+"""The number of rows after which their references are sent."""
+
+_MOST_FAILURES = 1000
+_SPOOLED_BYTES = 2**24
+
+
+class LinkedRow(NamedTuple):
+    """A row whose references are sent after it, each as property, class and uuid."""
+
+    position: int
+    key: tuple[str, str | None, str]
+    payload: bytes
+    links: list[tuple[str, str | None, str]]
+
+
+class RowQueue:
+    """Queues rows in rounds: first their objects, then their references.
+
+    Servers refuse an object that refers to a later one, but take the same reference alone. With tenants its target
+    has to exist, so there is only one round.
+
+    `on_failure`: gets each failed row in place of `failed`, so that memory does not grow with their number.
+    """
+
+    def __init__(self, engine: Engine, rows: RowImport, on_failure: Callable[[FailedItem], None] | None) -> None:
+        self._engine, self._rows, self._on_failure = engine, rows, on_failure
+        self.failed: list[FailedItem] = []
+        self.accepted = 0
+        """The rows of ended rounds that the server stored, also those that were replaced."""
+        self._earlier = 0
+        self._start_round()
+
+    def _start_round(self) -> None:
+        self._size = self.linked = self._references = 0
+        self._linked_until = -1
+        self._has_tenants = False
+        self._lines = array("I")
+        self._latest: dict[tuple[str, str | None, str], int] = {}
+        self._spool: SpooledTemporaryFile[bytes] | None = None
+
+    @property
+    def is_full(self) -> bool:
+        """True if the round should end."""
+        has_failures = self._on_failure is not None and self._engine.queue.number_failed() >= _MOST_FAILURES
+        return (self.linked >= LINKED_ROWS or has_failures) and not self._has_tenants
+
+    def add(self, read: ReadPart) -> None:
+        """Queue the objects of a part. Those that can't be sent count as failed."""
+        destination, part = read.destination, read.part
+        name, tenant, as_message = destination.class_name, destination.tenant, self._engine.as_message
+        if part.lines:
+            self._lines.extend(part.lines)
+        later = self._sent_later(destination) if destination.reader.references else ()
+        queue, items = self._engine.queue, part.items
+        for position, (values, uuid, vector) in enumerate(read.entries):
+            if values.__class__ is not dict:
+                self._refuse(read, position, values)
+                continue
+            try:
+                links = _links(values, later) if later else None
+                own = omit(values, *(link[0] for link in links)) if links else values
+                payload, plain = encode_object(own, name, uuid, vector, tenant, "properties", as_message=as_message)
+            except ROW_ERRORS as error:
+                self._refuse(read, position, error)
+                continue
+            if later:
+                is_repeated = bool(read.repeats and read.repeats[position])
+                self._keep(LinkedRow(self._size, (name, tenant, uuid), payload, links or []), is_repeated=is_repeated)
+            if items and items[position].__class__ is not dict:
+                if not destination.reader.has_uuids:
+                    warn_of_copy(items[position], tenant)
+                mark_stored(items[position], uuid, tenant)
+            queue.add("object", name, uuid, tenant, payload, None, plain)
+            self._size += 1
+
+    def _sent_later(self, destination: Destination) -> list[str]:
+        """Return the cross-references whose targets may come later. Others stay in their objects."""
+        source, references = destination.plan.source, destination.reader.references
+        if self._rows.is_command or source.classes:
+            return list(references)
+        own = (destination.plan.definition or {}).get("class")
+        return [name for name, classes in references.items() if own in classes and not source.is_stream]
+
+    def _keep(self, row: LinkedRow, *, is_repeated: bool) -> None:
+        if is_repeated and self.linked:
+            self._latest[row.key] = row.position
+        if row.links:
+            self._spool = self._spool or SpooledTemporaryFile(_SPOOLED_BYTES)  # noqa: SIM115 - `end_round` closes it
+            self._spool.write(pickle.dumps(row))
+            self._has_tenants |= row.key[1] is not None
+            self.linked += 1
+
+    def _refuse(self, read: ReadPart, position: int, error: Exception) -> None:
+        failed = refused_row(read, position, error, self._earlier + self._size, is_command=self._rows.is_command)
+        self._engine.queue.add_failed(failed)
+        self._size += 1
+        if self._on_failure:
+            self._on_failure(failed)
+
+    def linked_rows(self) -> Iterator[list[LinkedRow]]:
+        """Yield the rows of this round that have references, a few at a time."""
+        spool = self._spool
+        if spool is not None:
+            spool.seek(0)
+            rows = (pickle.load(spool) for _ in range(self.linked))  # noqa: S301 - written by `_keep`
+            while some := list(islice(rows, 100)):
+                yield some
+
+    def add_references(self, rows: list[LinkedRow]) -> None:
+        """Queue the references of rows, unless a later row has replaced them."""
+        for row in rows:
+            if row.position > self._linked_until and self._is_latest(row):
+                name, tenant, uuid = row.key
+                for link in row.links:
+                    target = link[1], link[2]
+                    payload = encode_reference(uuid, name, link[0], target, tenant, as_message=self._engine.as_message)
+                    self._engine.queue.add("reference", name, uuid, tenant, payload, target)
+                    self._references += 1
+                self._linked_until = row.position
+
+    def _is_latest(self, row: LinkedRow) -> bool:
+        return self._latest.get(row.key, row.position) == row.position
+
+    def end_round(self) -> None:
+        """Count the rows of a round whose items all have a result. A row fails if one of its references did."""
+        queue = self._engine.queue
+        items, stored = queue.failed(), queue.snapshot().stored
+        queue.forget_finished()
+        refused = [item for item in items if isinstance(item.payload, dict)]
+        sent = {item.index: item for item in items if item.kind == "object" and isinstance(item.payload, bytes)}
+        references = [item for item in items if item.kind == "reference"]
+        self.accepted += stored - (self._references - len(references))
+        by_source = {(item.class_name, item.tenant, item.uuid): item for item in reversed(references)}
+        for rows in self.linked_rows():
+            for row in rows:
+                failure = sent.get(row.position) or self._lost_references(row, by_source.get(row.key))
+                if failure:
+                    self.accepted -= row.position not in sent
+                    sent[row.position] = replace(failure, kind="object", payload=_whole(row))
+        placed = [
+            replace(item, index=self._earlier + position, line=self._lines[position] if self._lines else None)
+            for position, item in sorted(sent.items())
+        ]
+        self._rows.count_failures([(item.class_name, item.tenant, item.uuid) for item in refused + placed])
+        self._earlier += self._size
+        if self._spool:
+            self._spool.close()
+        self._start_round()
+        if self._on_failure is None:
+            self.failed += sorted(refused + placed, key=lambda item: item.index)
+        else:
+            for item in placed:
+                self._on_failure(item)
+
+    def _lost_references(self, row: LinkedRow, failure: FailedItem | None) -> FailedItem | None:
+        if not self._is_latest(row):
+            return None
+        if failure:
+            return replace(failure, reason=f"stored without a reference: {failure.reason}", stored=None)
+        if row.position <= self._linked_until:
+            return None
+        name, tenant, uuid = row.key
+        reason = "stored without its references, because the import ended"
+        return FailedItem("object", name, uuid, tenant, row.payload, reason, None, 1, None, row.position)
+
+
+def refused_row(read: ReadPart, position: int, error: Exception, index: int, *, is_command: bool) -> FailedItem:
+    """Return the failure of a row that is not sent. It has the row as the source has it."""
+    destination, part, uuid = read.destination, read.part, read.entries[position][1]
+    line = part.lines[position] if part.lines else None
+    given = part.items[position] if part.items else destination.reader.readable(part.rows[position])
+    if not is_command:
+        kind = "ValueError" if isinstance(error, ValueError) else type(error).__name__
+        reason = f"objects[{index}] can't be sent: {kind}: {f'line {line}: ' if line else ''}{error}"
+    else:
+        reason = str(error)
+        if is_object(given):
+            about: JsonObject = given[ABOUT] if is_object(given.get(ABOUT)) else {}
+            assigned = {ASSIGNED_ID: uuid} if uuid and destination.renumbers else {}
+            given = given | {ABOUT: about | assigned | {"error": reason}}
+    name, payload = destination.class_name, {"class": destination.class_name, "properties": given}
+    return FailedItem("object", name, uuid, destination.tenant, payload, reason, None, 0, False, index, line)
+
+
+def _links(values: JsonObject, names: Any) -> list[tuple[str, str | None, str]]:
+    links = [(name, *target_of(each["beacon"])) for name in names for each in values.get(name, ())]
+    for _, class_name, uuid in links:
+        beacon_of(uuid, class_name)  # raises for an invalid class now, when it fails only this row
+    return links
+
+
+def _whole(row: LinkedRow) -> JsonObject:
+    """Return an object with its references."""
+    item = item_of(row.payload, "object")
+    for name, class_name, uuid in row.links:
+        item["properties"].setdefault(name, []).append({"beacon": beacon_of(uuid, class_name)})
+    return item

@@ -1,0 +1,161 @@
+"""Creates the class and the properties of an import, where auto-schema would get them wrong."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate.arguments import PRIMITIVE_TYPES
+from weaviate.class_parts import (
+    UNNAMED,
+    has_tenants,
+    properties_by_name,
+    replication_factor,
+    vectorizers,
+    without_named_vectors,
+)
+from weaviate.connect import operations
+from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.startup import META
+from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.files.notes import Note
+from weaviate.migration import schema_calls
+from weaviate.migration.portable_class import as_allowed, portable
+from weaviate.schema.definitions import references_of, without_references
+from weaviate.types import is_mapping, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Sequence
+
+    from weaviate.connect.flow import Flow
+    from weaviate.files.import_plan import ImportPlan
+    from weaviate.types import JsonObject
+
+_NOT_ALLOWED = frozenset({403, 404, 405})
+
+
+def find_class(class_name: str) -> Flow[tuple[JsonObject | None, bool]]:
+    """Return the definition of a class, and False if the user may only write objects and can't know it."""
+    response = yield operations.schema_objects_get.build(class_name)
+    if response.status_code in {*_NOT_ALLOWED, 422}:
+        return None, response.status_code == 404
+    return decode_object(response, f"Get class {class_name}"), True
+
+
+def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
+    """Create what a plan needs, and tell it the class as it is then."""
+    new = plan.new_properties()
+    definitions = {name: target.definition for name, target in new.items() if target.definition}
+    needed = {name: item for name, item in definitions.items() if plan.needs_definition(name)}
+    class_name, vectors = plan.request.class_name, _vector_settings(plan)
+    if not (needed or (plan.definition is None and (vectors or plan.classes))):
+        return
+    try:
+        if plan.definition is None:
+            inferred: JsonObject = {"class": class_name, "properties": _unique(list(definitions.values())), **vectors}
+            if plan.request.tenant:
+                inferred["multiTenancyConfig"] = {"enabled": True, "autoTenantCreation": True}
+            classes = (yield from _for_this_server(plan.classes, say)) if plan.classes else [inferred]
+            yield from _create_classes(classes, plan.request.tenant, say)
+        yield from _add_properties(class_name, _unique(list(needed.values())))
+    except UnexpectedStatusCodeException as error:
+        is_optional = error.status_code == 422 and not (plan.detects or (plan.classes and plan.definition is None))
+        if error.status_code not in _NOT_ALLOWED and not is_optional:
+            raise
+        if plan.definition is not None:
+            plan.refused_index |= needed.keys() & set(plan.source.index)
+        say(Note(f"the server chooses the data types of new properties from their first values, because: {error}"))
+    plan.use_class((yield from find_class(class_name))[0])
+    plan.decide()
+
+
+def _unique(properties: Sequence[JsonObject]) -> list[JsonObject]:
+    """Return one definition for keys that are spelled in several ways."""
+    found: dict[str, JsonObject] = {}
+    for item in properties:
+        found.setdefault(item["name"].lower(), item)
+    return list(found.values())
+
+
+def _vector_settings(plan: ImportPlan) -> JsonObject:
+    """Return the settings for named vectors, which auto-schema does not create."""
+    first = {vector: plan.columns[name].first for vector, name in plan.vector_columns().items()}
+    if is_mapping(first.get(UNNAMED)):
+        first |= first.pop(UNNAMED)
+    named = {name: _named_vector(value) for name, value in first.items() if name != UNNAMED}
+    unnamed = {"vectorIndexType": "hnsw", "vectorizer": "none"} if first.get(UNNAMED) is not None else {}
+    return {"vectorConfig": named, **unnamed} if named else {}
+
+
+def _named_vector(first: Any) -> JsonObject:
+    if isinstance(first, str):
+        is_multi = first.replace(" ", "").startswith("[[")
+    elif hasattr(first, "shape"):
+        is_multi = sum(size > 1 for size in first.shape) > 1
+    else:
+        is_multi = hasattr(first, "__getitem__") and any(hasattr(row, "__len__") for row in list(first)[:1])
+    settings = {"vectorIndexConfig": {"multivector": {"enabled": True}}} if is_multi else {}
+    return {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw", **settings}
+
+
+def _for_this_server(classes: Sequence[JsonObject], say: Callable[[Note], None]) -> Flow[list[JsonObject]]:
+    """Return those classes of an export that are missing, without the modules and replicas that the server lacks."""
+    modules: JsonObject = decode_object((yield META), "Get meta").get("modules") or {}
+    nodes = 1
+    if any(replication_factor(item) > 1 for item in classes):
+        response = yield operations.nodes_get.build(output="minimal")
+        is_known = response.status_code == 200
+        nodes = (
+            len(decode_object(response, "Get nodes")["nodes"]) if is_known else max(map(replication_factor, classes))
+        )
+    missing: list[JsonObject] = []
+    for item in classes:
+        if missing and (yield from find_class(item["class"])) != (None, True):
+            continue
+        if missing:
+            say(Note(f"{item['class']} is created too, without objects, because references lead to it"))
+        for module in vectorizers(item):
+            if module not in modules:
+                say(Note(f"{item['class']}: the server has no {module}, so new objects need to bring their vectors"))
+        if replication_factor(item) > nodes:
+            say(Note(f"{item['class']}: the replication factor is {nodes}, because the server has no more nodes"))
+        missing.append(portable(item, nodes, modules))
+    return missing
+
+
+def _create_classes(classes: Sequence[JsonObject], tenant: str | None, say: Callable[[Note], None]) -> Flow[None]:
+    """Create classes. References, and named vectors beside one without a name, can only be added afterwards."""
+    for item in classes:
+        yield from _create_class(without_references(item), say)
+    for item in classes:
+        name = item["class"]
+        if tenant and has_tenants(item):
+            response = yield operations.tenants_create.build(name, body=[{"name": tenant}])
+            if "exists" not in response.text:
+                expect(response, f"Add tenant {tenant} to class {name}", 200)
+        if without_named_vectors(item) != item:
+            yield from schema_calls.add_vectors(name, item)
+        yield from _add_properties(name, references_of(item))
+
+
+def _create_class(definition: JsonObject, say: Callable[[Note], None]) -> Flow[None]:
+    try:
+        yield from schema_calls.create_class(definition)
+    except UnexpectedStatusCodeException as error:
+        allowed = as_allowed(definition, error.json if is_object(error.json) else {})
+        if allowed != definition:
+            say(Note(f"{definition['class']}: the server allows no such vector index, and uses its default"))
+            yield from _create_class(allowed, say)
+        elif "already exists" not in str(error):  # another import was faster
+            raise
+
+
+def _add_properties(class_name: str, properties: Sequence[JsonObject]) -> Flow[None]:
+    """Add those properties that a class lacks. References come last, because their class may be missing."""
+    definition = (yield from find_class(class_name))[0] if properties else None
+    for item in sorted(properties, key=lambda item: item["dataType"][0] not in PRIMITIVE_TYPES):
+        if definition is not None and item["name"] not in properties_by_name(definition):
+            try:
+                yield from schema_calls.add_properties(definition["class"], [item])
+            except UnexpectedStatusCodeException:
+                if item["name"] not in properties_by_name((yield from find_class(class_name))[0] or {}):
+                    raise

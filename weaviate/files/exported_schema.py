@@ -1,0 +1,80 @@
+"""The class definitions that travel with an export: in the metadata of Parquet, or in a file beside other formats."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+import orjson
+
+from weaviate.class_parts import creatable, has_tenants, omit, properties_by_name, reference_targets
+from weaviate.files.notes import FileError
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping, Sequence
+
+    from weaviate.types import JsonObject
+
+METADATA_KEY = b"weaviate.schema"
+
+
+def schema_path(path: str) -> Path:
+    """Return the place of the definitions beside a file. It stays right if the file is packed with gzip."""
+    return Path(f"{path.removesuffix('.gz')}.schema.json")
+
+
+def encode_classes(definition: JsonObject, find: Callable[[str], JsonObject | None]) -> bytes:
+    """Return a class and all that it refers to, in the form that `schema.create` takes."""
+    classes, names = [definition], {definition["class"]}
+    for item in classes:
+        targets = {name for names in reference_targets(item).values() for name in names} - names
+        names |= targets
+        classes.extend(filter(None, map(find, sorted(targets))))  # they are visited too
+    return orjson.dumps({"classes": list(map(creatable, classes))}, None, orjson.OPT_INDENT_2)
+
+
+def read_classes(content: bytes, place: str) -> list[JsonObject]:
+    """Return the classes of a schema, or the one class that is given in its place."""
+    try:
+        found: Any = orjson.loads(content.decode("utf-8-sig"))
+        classes: Any = found.get("classes", [found])
+        if is_list(classes) and classes and all(map(_is_class, classes)):
+            return classes
+    except (ValueError, TypeError, LookupError, AttributeError):
+        pass
+    raise FileError(f'the schema in {place} must be JSON such as {{"classes": [{{"class": "Article"}}]}}')
+
+
+def _is_class(item: Any) -> bool:
+    return isinstance(item["class"], str) and all(is_list(names) for names in reference_targets(item).values())
+
+
+def adapted(
+    classes: Sequence[JsonObject], class_name: str, tenant: str | None, renamed: Mapping[str, str]
+) -> list[JsonObject]:
+    """Return the classes of an export for an import that may have another class name, tenant or property names."""
+    exported = classes[0]["class"]
+    found: list[JsonObject] = []
+    for item in [classes[0], *(other for other in classes[1:] if other["class"] != class_name)]:
+        properties = [
+            each
+            | {
+                "name": name if found else renamed.get(name, name),
+                "dataType": [class_name if kind == exported else kind for kind in each["dataType"]],
+            }
+            for name, each in properties_by_name(item).items()
+        ]
+        definition = item | {"class": item["class"] if found else class_name, "properties": properties}
+        if tenant is None and has_tenants(item):
+            definition = omit(definition, "multiTenancyConfig")
+        elif tenant is not None and not has_tenants(classes[0]):
+            definition["multiTenancyConfig"] = {"enabled": True}
+        found.append(definition)
+    return found
+
+
+def retargeted(references: list[Any], exported: str, class_name: str) -> list[Any]:
+    """Return references within an exported class as references within the class that it is imported into."""
+    old, new = f"/{exported}/", f"/{class_name}/"
+    return [{"beacon": item["beacon"].replace(old, new)} if is_object(item) else item for item in references]

@@ -1,0 +1,138 @@
+"""The rows of dicts, dataclasses, attrs objects, pydantic models and objects of typed classes."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sized
+from copy import deepcopy
+from dataclasses import asdict, fields, is_dataclass
+from datetime import datetime
+from typing import TYPE_CHECKING, Any, cast
+
+from weaviate.arguments import class_name_of
+from weaviate.class_parts import ABOUT
+from weaviate.data.objects import class_and_properties, typed_object
+from weaviate.data.user_models import is_pydantic, model_properties
+from weaviate.files.sources import ROW_ERRORS, SURVEYED_ROWS, Part, Source, survey_rows, with_additional
+from weaviate.files.tables import PLAIN_TYPES, plain_value, references
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterator
+
+    from weaviate.files.sources import Columns
+    from weaviate.types import ClassName, JsonObject
+
+
+class ObjectSource(Source):
+    """An iterable of objects. Only lists and tuples are read twice."""
+
+    had_nulls = True
+
+    def __init__(self, objects: Any, class_name: ClassName, tenant: str | None) -> None:
+        self._objects = objects
+        self._class_name, self._tenant = class_name, tenant
+        self.count = len(objects) if isinstance(objects, Sized) else None
+        self.is_stream = not isinstance(objects, (list, tuple))
+
+    def first_row(self) -> JsonObject:
+        row = None if self.is_stream or not self.count else self._row(self._objects[0])
+        return row if is_object(row) else {}
+
+    def survey(self, columns: Columns) -> None:
+        for start in () if self.is_stream else range(0, len(self._objects), SURVEYED_ROWS):
+            items = self._objects[start : start + SURVEYED_ROWS]
+            survey_rows([it if it.__class__ is dict and ABOUT not in it else self._row(it) for it in items], columns)
+
+    def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
+        del vectors
+        return map(self.part_of, self._objects) if self.is_stream else self._slices(size)
+
+    def _slices(self, size: int) -> Iterator[Part]:
+        for start in range(0, len(self._objects), size):
+            items = self._objects[start : start + size]
+            if typed_object(items[-1]):  # it may refer to an earlier one, which needs its uuid first
+                yield from map(self.part_of, items)
+            else:
+                yield Part(list(map(self._row, items)), (), items)
+
+    def part_of(self, item: Any) -> Part:
+        """Return the row of one object."""
+        return Part([self._row(item)], (), (item,))
+
+    def _row(self, item: Any) -> JsonObject | Exception:
+        if item.__class__ is dict and PLAIN_TYPES.issuperset(map(type, item.values())):
+            row: JsonObject = item
+            return row
+        try:
+            row = self._values(item)
+        except ROW_ERRORS as error:
+            return error
+        return with_additional(row) if ABOUT in row else row
+
+    def _values(self, item: Any) -> JsonObject:
+        if type(item) is dict or isinstance(item, Mapping):
+            return _from_mapping(cast("Mapping[str, Any]", item))
+        if typed_object(item):
+            return dict(
+                cast("JsonObject", class_and_properties(item, class_name_of(self._class_name), self._tenant)[1])
+            )
+        if is_dataclass(item) and not isinstance(item, type):
+            row = {field.name: getattr(item, field.name) for field in fields(item)}
+            return row if all(map(_is_flat, row.values())) else asdict(item)
+        return _from_other(item, self._class_name)
+
+
+def _is_flat(value: Any) -> bool:
+    """Return True if a value has no dataclass in it. `asdict` takes long to find that out."""
+    return type(value) in PLAIN_TYPES or (is_list(value) and PLAIN_TYPES.issuperset(map(type, value)))
+
+
+def _from_other(item: Any, class_name: ClassName) -> JsonObject:
+    if hasattr(item, "__attrs_attrs__"):
+        import attrs
+
+        return attrs.asdict(item)
+    if callable(getattr(item, "to_dict", None)):  # a row of a pandas dataframe
+        return {name: None if _is_missing(cell) else plain_value(cell) for name, cell in item.to_dict().items()}
+    if is_pydantic(item):
+        return _from_mapping(model_properties(item, class_name))
+    raise TypeError(
+        f"expected a dict, a dataclass, an attrs object or a pydantic model, {type(item).__name__} was given"
+    )
+
+
+def _from_mapping(item: Mapping[str, Any]) -> JsonObject:
+    """Return a copy of a dict. It may be a row of a dataframe, with datetimes of pandas and lists of beacons."""
+    row = dict(item)
+    for name, value in item.items():
+        if type(value) in PLAIN_TYPES:
+            continue
+        if isinstance(value, datetime) and type(value) is not datetime:
+            row[name] = None if _is_missing(value) else plain_value(value)
+        elif type(value) is list and (found := references(value)):
+            row[name] = found
+    return row
+
+
+def _is_missing(value: Any) -> bool:
+    """Return True for None, NaN, NaT and NA, which are the empty cells of pandas."""
+    if value is None or type(value).__name__ == "NAType":
+        return True
+    different = value != value  # noqa: PLR0124 - NaN and NaT don't equal themselves
+    return different is True or (type(different).__name__ == "bool" and bool(different))
+
+
+def detached(value: Any) -> Any:
+    """Return a copy of a value that has to wait. A generator may fill the same dict or array for its next row."""
+    if type(value) in PLAIN_TYPES or isinstance(value, Exception):
+        return value
+    try:
+        return _copy(value)
+    except (TypeError, RuntimeError):  # it contains itself, or is a tensor with gradients
+        return dict(value) if is_object(value) else value
+
+
+def _copy(value: Any) -> Any:
+    if _is_flat(value):
+        return list(value) if is_list(value) else value
+    return {name: _copy(item) for name, item in value.items()} if is_object(value) else deepcopy(value)

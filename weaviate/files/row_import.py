@@ -1,0 +1,327 @@
+"""The way from the rows of a source to objects that can be sent. It asks the server only where it has to."""
+
+from __future__ import annotations
+
+import os
+import time
+from collections import deque
+from collections.abc import Mapping
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from weaviate.arguments import class_name_of
+from weaviate.class_parts import omit, properties_by_name
+from weaviate.data.objects import typed_object
+from weaviate.files.class_setup import find_class, set_up
+from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, property_name
+from weaviate.files.exported_schema import read_classes
+from weaviate.files.identity import CONTENT, derived_uuid
+from weaviate.files.import_plan import ImportPlan, ImportRequest
+from weaviate.files.notes import Note
+from weaviate.files.object_source import ObjectSource, detached
+from weaviate.files.older_uuids import OlderUuids
+from weaviate.files.records import check_options, open_file
+from weaviate.files.row_reader import RowReader
+from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows
+from weaviate.files.table_sources import open_table
+from weaviate.files.tally import CompactCounter, Tally
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Sequence
+
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.files.row_reader import Entry
+    from weaviate.files.tally import UuidCounter
+    from weaviate.types import JsonObject
+
+_PART_ROWS = 50
+_WAITING_SECONDS = 1.0
+"""Rows of a slow source don't wait longer for later ones."""
+
+
+class Destination:
+    """A class and tenant, with the plan for its rows. Only lists of failed objects have more than one."""
+
+    def __init__(self, plan: ImportPlan, *, knows_class: bool, may_have_objects: bool) -> None:
+        self.plan = plan
+        self.class_name, self.tenant = plan.request.class_name, plan.request.tenant
+        self.knows_class, self.may_have_objects = knows_class, may_have_objects
+        self.reader = RowReader(plan)
+        self.planned: set[Any] = set()
+        """The columns whose targets are known. `seen` also has those without a value so far."""
+        self.seen: set[Any] = set()
+        self.renumbers = False
+        """True if rows whose key repeats get their own uuids, because the user has not said that it is one."""
+
+    def covers(self, part: Part) -> bool:
+        """Return True if the plan has a target for each value."""
+        planned = self.planned
+        for row in part.rows:
+            if row.__class__ is dict and not planned.issuperset(row):
+                for name in row.keys() - planned:
+                    if isinstance(name, str) and (row[name] is not None or name not in self.seen):
+                        return False
+        return True
+
+    def follow_plan(self) -> None:
+        """Read rows by the plan as it is now."""
+        plan = self.plan
+        self.reader = RowReader(plan)
+        self.reader.wants_older = self.may_have_objects
+        self.seen = set(plan.columns)
+        self.planned = {name for name, it in plan.columns.items() if it.first is not None or plan.source.has_cells}
+        self.renumbers = plan.derives_uuids and plan.request.uuid is None
+
+
+@dataclass(slots=True)
+class ReadPart:
+    """The rows of a part as objects. `repeats`: for each, the number of earlier rows with its uuid, if any has some."""
+
+    destination: Destination
+    part: Part
+    entries: list[Entry]
+    repeats: Sequence[int] = ()
+
+
+class RowImport:
+    """Takes the parts of a source with `feed`, and puts their objects into `ready` in the same order.
+
+    Before that come `open`, `find_class`, `survey` and `start`. The first and third read, the others are requests.
+    `is_command`: failed objects go to the class and tenant that they name.
+    """
+
+    source: Source
+    main: Destination
+
+    def __init__(
+        self,
+        objects: Any,
+        request: ImportRequest,
+        connection: BaseConnection,
+        say: Callable[[Note], None],
+        *,
+        is_command: bool = False,
+    ) -> None:
+        if isinstance(objects, Mapping):
+            raise TypeError("objects must be a list or another iterable of objects, one dict was given: use [object]")
+        check_options(request.options)
+        self.objects: Any = objects
+        self.request, self.is_command = request, is_command
+        self.is_file = isinstance(objects, (str, os.PathLike))
+        self.tally = Tally()
+        self.ready: deque[ReadPart] = deque()
+        self.is_dry = False
+        """True if nothing may be created."""
+        self._say, self._said = say, set[str]()
+        self._class: tuple[JsonObject | None, bool] | None = None
+        self._first_row: JsonObject = {}
+        self._others: dict[tuple[str, str | None], Destination] = {}
+        self._counter: UuidCounter = CompactCounter()
+        self._older = OlderUuids(connection, self.say)
+        self._unplanned: deque[Part] = deque()
+        self._unresolved: deque[tuple[ReadPart, dict[int, list[str]]]] = deque()
+        self._looks_ahead = False
+        self._waiting, self._deadline = 0, 0.0
+
+    def say(self, note: Note) -> None:
+        """Tell the user something, once."""
+        if note.text not in self._said:
+            self._said.add(note.text)
+            self._say(note)
+
+    def open(self) -> None:
+        """Open a table or an iterable. A file is opened when its class is known."""
+        if not self.is_file:
+            objects, request = self.objects, self.request
+            table = objects if isinstance(objects, Source) else open_table(objects)
+            self.source = table or ObjectSource(objects, request.given_class or request.class_name, request.tenant)
+            self._first_row = self.source.first_row()
+
+    def find_class(self) -> Flow[None]:
+        """Get the definition of the class, so that the survey can leave out what it tells."""
+        if not self.request.class_name:
+            self._class = None, True
+        elif self.is_file or self._needs_class(self._first_row):
+            self._class = yield from find_class(self.request.class_name)
+
+    def _needs_class(self, row: JsonObject) -> bool:
+        """Return False for whole numbers and the vectors that the user named. These are sent as they are."""
+        if self.request.uuid == CONTENT or self.request.options or self.source.index:
+            return True
+        vectors = self.request.roles.vectors or {}
+        return not all(
+            name == vectors.get("") or (type(value) is int and name == property_name(str(name)) not in UUID_NAMES)
+            for name, value in row.items()
+        )
+
+    def survey(self) -> None:
+        """Read the source once if that is possible, and make the plan. Raises `FileError` if a file is unclear."""
+        definition, is_visible = self._class or (None, True)
+        options = self.request.options
+        if self.is_file:
+            self.source = open_file(os.fspath(self.objects), options, properties_by_name(definition or {}))
+        if schema := options.get("schema"):
+            classes = read_classes(Path(schema).read_bytes(), os.fspath(schema))
+            self.source.classes = sorted(classes, key=lambda item: item["class"] != self.request.class_name)
+        plan = ImportPlan(self.source, self.request, definition)
+        self.source.survey(plan.column)
+        plan.decide()
+        plan.check()
+        may_have_objects = definition is not None or not is_visible
+        self.main = Destination(plan, knows_class=self._class is not None, may_have_objects=may_have_objects)
+        self._counter = self.source.counter or self._counter
+        self._looks_ahead = self.source.is_stream and not self.request.has_functions
+
+    def start(self) -> Flow[None]:
+        """Say what the user must know, and create what is missing."""
+        plan = self.main.plan
+        if self.is_command and self.request.class_name and not self.main.may_have_objects:
+            origin = "it is created from its schema" if plan.classes else "the server creates it from the data"
+            self.say(Note(f"{self.request.class_name} does not exist, so {origin}"))
+        first = {name: column.first for name, column in plan.columns.items()}
+        if self._needs_class(first) or any(map(plan.needs_definition, first)):
+            yield from self._learn_class(self.main)
+        yield from self._prepare(self.main)
+
+    def parts(self) -> Iterator[Part]:
+        """Yield the parts of the source. What a function returns is encoded before its next call."""
+        if self.request.has_functions:
+            return self.source.parts(1, ())
+        size = _PART_ROWS if self.source.counter is None else SURVEYED_ROWS  # a shared counter is a remote call
+        return self.source.parts(size, self.main.plan.vector_columns().values())
+
+    def feed(self, part: Part) -> bool:
+        """Take a part. Return True if `settle` has to run before the next one."""
+        self.tally.read += len(part.rows)
+        if part.skipped:
+            self.tally.skip(part.skipped)
+        destination = self.main if part.shard is None else self._destination_of(part, part.shard)
+        if self._unplanned or not destination.covers(part):
+            self._unplanned.append(self._kept(part))
+            return len(self._unplanned) == 1 or self._is_due(part)
+        self._read(destination, part)
+        return bool(self._unresolved) and self._is_due(part)
+
+    def _is_due(self, part: Part) -> bool:
+        """Count rows that wait, and return True if these are enough."""
+        if not self._waiting:
+            self._deadline = time.monotonic() + _WAITING_SECONDS
+        self._waiting += len(part.rows)
+        return self._waiting >= SURVEYED_ROWS or time.monotonic() > self._deadline or _is_typed(part)
+
+    def _kept(self, part: Part) -> Part:
+        return replace(part, rows=list(map(detached, part.rows))) if self.source.is_stream else part
+
+    def settle(self, *, is_last: bool = False) -> Flow[None]:
+        """Plan for new columns, and look for older uuids. The first rows of a new class wait for more."""
+        if self._unplanned:
+            first = self._unplanned[0]
+            destination = self.main if first.shard is None else self._destination_of(first, first.shard)
+            rows = [row for part in self._unplanned for row in part.rows if row.__class__ is dict]
+            if first.shard or any(map(self._needs_class, rows)):
+                yield from self._learn_class(destination)
+            is_new = destination.knows_class and not destination.may_have_objects
+            waits, self._looks_ahead = self._looks_ahead and is_new and not (is_last or _is_typed(first)), False
+            if waits:
+                return
+            survey_rows(rows, destination.plan.column)
+            yield from self._prepare(destination)
+            while self._unplanned:
+                self._read(destination, self._unplanned[0])
+                self._unplanned.popleft()
+        yield from self._older.restore(self._unresolved)
+        while self._unresolved:
+            self._count(self._unresolved.popleft()[0])
+        self._waiting = 0
+
+    def give_up(self, reason: str) -> None:
+        """Make the rows that still wait ready, as failures."""
+        for part in [*(read.part for read, _ in self._unresolved), *self._unplanned]:
+            self.ready.append(ReadPart(self.main, part, [(InterruptedError(reason), "", None)] * len(part.rows)))
+        self._unresolved.clear()
+        self._unplanned.clear()
+
+    def _learn_class(self, destination: Destination) -> Flow[None]:
+        if not destination.knows_class:
+            definition, is_visible = yield from find_class(destination.class_name)
+            destination.knows_class = True
+            destination.may_have_objects = definition is not None or not is_visible
+            destination.plan.use_class(definition)
+
+    def _prepare(self, destination: Destination) -> Flow[None]:
+        plan = destination.plan
+        plan.decide()
+        if destination.class_name:
+            for note in plan.notes():
+                self.say(note)
+            if not self.is_dry:
+                yield from set_up(plan, self.say)
+        destination.follow_plan()
+
+    def _destination_of(self, part: Part, shard: tuple[str, str | None]) -> Destination:
+        """Return the destination of a failed object. Its columns are those of an export, whatever the options say."""
+        request = self.request
+        if request.uuid == CONTENT:  # the content may have been corrected
+            part.rows = [omit(row, UUID_COLUMN) for row in part.rows]
+        key = (request.class_name, request.tenant)
+        if self.is_command:
+            key = (class_name_of(shard[0]), shard[1] or request.tenant)
+        if key not in self._others:
+            own = ImportRequest(key[0], CONTENT if request.uuid == CONTENT else None, None, key[1])
+            plan = ImportPlan(self.source, own, None)
+            self._others[key] = Destination(plan, knows_class=False, may_have_objects=False)
+        return self._others[key]
+
+    def _read(self, destination: Destination, part: Part) -> None:
+        reader = destination.reader
+        read = ReadPart(destination, part, reader.read(part))
+        if not destination.class_name:
+            unknown = ValueError("the class is unknown: give --class")
+            read.entries = [(row if isinstance(row, Exception) else unknown, "", None) for row in part.rows]
+        if reader.older or self._unresolved:
+            if self.source.is_stream or self.request.has_functions:
+                read.entries = [(detached(values), uuid, detached(vector)) for values, uuid, vector in read.entries]
+            self._unresolved.append((read, reader.older))
+            reader.older = {}
+        elif reader.has_uuids:
+            self._count(read)
+        else:
+            self.ready.append(read)
+
+    def _count(self, read: ReadPart) -> None:
+        """Find the rows whose uuid an earlier row has. They replace it, or get a uuid of their own."""
+        destination, entries = read.destination, read.entries
+        keys = [entry[1] for entry in entries]
+        if destination is not self.main:
+            keys = [self._key(destination.class_name, destination.tenant, uuid) for uuid in keys]
+        counts = self._counter.add(keys)
+        if any(counts):
+            counts = [count if entry[1] else 0 for count, entry in zip(counts, entries, strict=True)]
+            if destination.renumbers:
+                self.tally.renumbered += sum(map(bool, counts))
+                read.entries = [
+                    (values, derived_uuid(count + 1, f"{uuid}/") if count else uuid, vector)
+                    for count, (values, uuid, vector) in zip(counts, entries, strict=True)
+                ]
+            else:
+                self.tally.replaced += sum(map(bool, counts))
+                read.repeats = counts
+        self.ready.append(read)
+
+    def _key(self, class_name: str, tenant: str | None, uuid: str) -> str:
+        is_main = (class_name, tenant) == (self.main.class_name, self.main.tenant)
+        return uuid if is_main else f"{class_name}/{tenant}/{uuid}"
+
+    def count_failures(self, objects: Sequence[tuple[str, str | None, str]]) -> None:
+        """Count rows as failed, by class, tenant and uuid. Such a row replaces none, and is not replaced."""
+        self.tally.failed += len(objects)
+        if objects and not self.main.renumbers and (self.main.reader.has_uuids or self._others):
+            counts = self._counter.add([self._key(*each) for each in objects if each[2]], -1)
+            self.tally.replaced -= sum(count > 1 for count in counts)
+
+
+def _is_typed(part: Part) -> bool:
+    """Return True for an object of a typed class. It can't wait, because the next one may refer to it."""
+    return bool(part.items) and typed_object(part.items[0]) is not None

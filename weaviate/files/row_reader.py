@@ -1,0 +1,305 @@
+"""Carries out a plan: turns each row into the properties, the uuid and the vector of an object."""
+
+from __future__ import annotations
+
+from collections import Counter
+from contextlib import suppress
+from functools import partial
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from weaviate.arguments import PRIMITIVE_TYPES, PROPERTY_NAME, get_valid_uuid
+from weaviate.class_parts import ABOUT, NAMED_VECTOR
+from weaviate.files.column_names import UUID_COLUMN, is_pandas_index, property_name
+from weaviate.files.exported_schema import retargeted
+from weaviate.files.identity import CONTENT, content_uuid, derived_uuid, is_uuid, random_uuid_stream, read_uuid
+from weaviate.files.import_plan import ASSIGNED, MIXED
+from weaviate.files.sources import ROW_ERRORS
+from weaviate.files.spreadsheet import EscapedCell, TypedCell
+from weaviate.files.tables import ColumnVector
+from weaviate.files.value_types import with_strings
+from weaviate.files.values import DATABASE_NULL, TEXT_TYPES, VECTOR, cell_reader, references, value_reader
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from weaviate.files.import_plan import ImportPlan, Target
+    from weaviate.files.sources import Part
+    from weaviate.files.values import Reader
+    from weaviate.types import JsonObject
+
+Entry: TypeAlias = "tuple[Any, str, Any]"
+"""Properties, uuid and vector. A row that is no object has an exception as its properties, and may have no uuid."""
+
+_Steps: TypeAlias = "tuple[tuple[str, Reader | None], ...]"
+
+_SHOWN_LETTERS = 100
+
+
+class RowReader:
+    """Reads rows by a plan that is decided.
+
+    `references`: the classes that each cross-reference leads to.
+    `older`: for rows of the last part, by their position, the other uuids that released versions gave them.
+    """
+
+    def __init__(self, plan: ImportPlan) -> None:
+        self._plan, request = plan, plan.request
+        self._class_name, self._tenant = request.class_name, request.tenant
+        self._is_file, self._has_cells = plan.source.is_file, plan.source.has_cells
+        self._uuid_of = request.uuid if callable(request.uuid) else None
+        self._vector_of = request.vector if callable(request.vector) else None
+        self._has_content_uuids = request.uuid == CONTENT
+        self._required = [] if self._is_file else plan.names.named_columns()
+        self._kept = {name: target.name for name, target in plan.property_targets().items()}
+        self._shared = {name for name, count in Counter(self._kept.values()).items() if count > 1}
+        self._vectors = {name: NAMED_VECTOR + name for name in plan.vector_columns()}
+        self._has_one_vector = list(self._vectors) == [""]
+        self._unchanged: dict[str, type] = {}
+        self._steps: dict[tuple[str, type], _Steps] = {}
+        self._random = random_uuid_stream()
+        self._index = {
+            *plan.source.index,
+            *(name for name in plan.columns if name.startswith("__") and is_pandas_index(name)),
+        }
+        self._content_names = _content_names(self._kept, is_file=self._is_file)
+        self.references: dict[str, list[str]] = {
+            name: item["dataType"]
+            for name, item in plan.properties.items()
+            if item["dataType"][0] not in PRIMITIVE_TYPES
+        }
+        self.has_uuids = bool(request.uuid or plan.names.uuid)
+        self.older: dict[int, list[str]] = {}
+        self.wants_older = False
+
+    def read(self, part: Part) -> list[Entry]:
+        """Return an entry for each row."""
+        entries: list[Entry] = []
+        for row in part.rows:
+            if row.__class__ is not dict:
+                entries.append((row, "", None))
+                continue
+            try:
+                entries.append(self._entry(row, part, len(entries)))
+            except ROW_ERRORS as error:
+                entries.append((error, self._key_of(row), None))
+        return entries
+
+    def _entry(self, row: JsonObject, part: Part, position: int) -> Entry:
+        for argument, name in self._required:
+            if name not in row:
+                raise ValueError(f"{argument}={name!r} is not a key of the object, which has {', '.join(row)}")
+        values = self._values(row)
+        vector: Any = None
+        if self._has_one_vector:
+            vector = values.pop(NAMED_VECTOR, None)
+        elif self._vectors:
+            vectors = {name: values.pop(place) for name, place in self._vectors.items() if place in values}
+            vector = vectors[""] if vectors.keys() == {""} else vectors or None
+        elif self._vector_of:
+            vector = self._vector_of(part.items[position] if part.items else row)
+        uuid = self._uuid(row, values, part, position) if self.has_uuids else None
+        if self.references:
+            for name in self.references.keys() & values.keys():
+                values[name] = self._references(values[name], self.references[name])
+        return values, uuid or next(self._random), vector
+
+    def _values(self, row: JsonObject) -> JsonObject:
+        """Return the values of a row by their targets: properties, `id` and vectors."""
+        values: JsonObject = {}
+        errors: tuple[str, ...] = ()
+        unchanged = self._unchanged
+        for name, value in row.items():
+            kind = value.__class__
+            if unchanged.get(name) is kind:
+                values[name] = value
+            elif value is not None and (not self._has_cells or value):
+                try:
+                    for place, read in self._steps.get((name, kind)) or self._find_steps(name, kind):
+                        stored = value if read is None else read(value)
+                        if place in values:
+                            errors += (f"{name} and another key are both the property {place}",)
+                        elif stored is not None:
+                            values[place] = stored
+                except ValueError as error:
+                    if name == self._plan.names.uuid and not self._is_file:
+                        raise
+                    errors += (f"{name} is {_short(value)}, expected {error}",)
+        if errors:
+            raise ValueError("; ".join(errors))
+        return values
+
+    def _find_steps(self, name: str, kind: type) -> _Steps:
+        """Return the place and the reader for each target of a column's values of one Python type."""
+        targets = self._plan.targets.get(name)
+        if targets is None or any(target.name is None for target in targets):
+            raise ValueError("a key with the name of a property: letters, digits and _")
+        steps = tuple((target.name or "", self._reader(name, target, kind)) for target in targets)
+        if steps == ((name, None),) and not self._has_cells and name not in self._shared:
+            self._unchanged.setdefault(name, kind)
+        self._steps[name, kind] = steps
+        return steps
+
+    def _reader(self, name: str, target: Target, kind: type) -> Reader | None:
+        plan, data_type = self._plan, target.data_type
+        if target.name in {UUID_COLUMN, ASSIGNED}:
+            return self._key_reader(name)
+        decimal = "." if kind is TypedCell else plan.decimals.get(name) or plan.request.options.get("decimal") or "."
+        order = plan.request.options.get("date_order")
+        if issubclass(kind, str):
+            if data_type is None or data_type in TEXT_TYPES:
+                return _without_database_null if plan.drops_database_null else None
+            return cell_reader(data_type, decimal, order)
+        if target.definition is None or data_type in {None, VECTOR}:
+            return None
+        column = plan.columns[name]
+        is_label = data_type == "text" and (column.is_key or name in plan.source.index)
+        is_mixed = self._is_file and column.values and column.values.needs_strings
+        if is_label or is_mixed or target.definition.get("description") == MIXED:
+            return partial(with_strings, target.definition)
+        is_new = target.name not in plan.properties
+        if is_new or data_type is None or not _may_need_conversion(kind, data_type, is_file=self._is_file):
+            return None
+        return value_reader(data_type, decimal, order)
+
+    def _references(self, value: Any, classes: list[str]) -> list[Any]:
+        found, exported = references(value, classes), self._plan.source.classes
+        if exported and exported[0]["class"] not in classes and self._class_name in classes:
+            return retargeted(found, exported[0]["class"], self._class_name)
+        return found
+
+    # Uuids
+
+    def _key_reader(self, name: str) -> Reader:
+        plan = self._plan
+        if name == ASSIGNED or not plan.derives_uuids:
+            return read_uuid if self._is_file else self._any_key if name in plan.source.index else _given_uuid
+        if self._is_file:
+            return lambda value: derived_uuid(value.strip() if isinstance(value, str) else value, self._class_name)
+        is_column = plan.source.names and plan.request.uuid is None
+        return (lambda value: derived_uuid(value, self._class_name)) if is_column else self._any_key
+
+    def _any_key(self, value: Any) -> str:
+        return read_uuid(value) if is_uuid(value) else derived_uuid(value, self._class_name)
+
+    def _key_of(self, row: JsonObject) -> str:
+        """Return the uuid that the key of a failed row gives. It keeps its place among the rows with that key."""
+        with suppress(*ROW_ERRORS):
+            values = self._values({name: row.get(name) for name in (self._plan.names.uuid or "", ASSIGNED)})
+            return values.get(ASSIGNED) or values.get(UUID_COLUMN) or ""
+        return ""
+
+    def _uuid(self, row: JsonObject, values: JsonObject, part: Part, position: int) -> str | None:
+        key: str | None = values.pop(UUID_COLUMN, None)
+        key = values.pop(ASSIGNED, key)
+        if self._uuid_of:
+            given = self._uuid_of(part.items[position] if part.items else row)
+            return None if given is None else get_valid_uuid(given)
+        if self._has_content_uuids:
+            return self._content_uuid(row, values, position)
+        if self.wants_older and key and self._plan.derives_uuids:
+            given = row.get(self._plan.names.uuid or "")
+            if type(given) is int and not -(2**63) <= given < 2**64:  # 0.3.0 read it as a float from JSON lines
+                self.older[position] = [derived_uuid(float(given), self._class_name)]
+            elif is_uuid(given) and read_uuid(given) != key:  # 0.2.0 took the uuids among other keys
+                self.older[position] = [read_uuid(given)]
+        return key
+
+    def _content_uuid(self, row: JsonObject, values: JsonObject, position: int) -> str:
+        """Return the uuid of 0.3.0: from the values as they are read from a file, or as a program gave them."""
+        names, content = self._content_names, values
+        if self._steps_change_values() and not self._is_file:
+            content = {place: row[name] for name, place in self._kept.items() if place and row.get(name) is not None}
+        if names:
+            content = {names.get(place, place): value for place, value in content.items()}
+        uuid = content_uuid(content, self._class_name, self._tenant)
+        if self.wants_older:
+            for other in self._older_contents(row, values, content):
+                with suppress(*ROW_ERRORS):  # then no version stored it
+                    if (older := content_uuid(other, self._class_name, self._tenant)) != uuid:
+                        self.older.setdefault(position, []).append(older)
+        return uuid
+
+    def _steps_change_values(self) -> bool:
+        return len(self._steps) > len(self._unchanged)
+
+    def _older_contents(self, row: JsonObject, values: JsonObject, content: JsonObject) -> Iterator[JsonObject]:
+        """Yield what released versions took for the content of a row, where that may be something else."""
+        if self._index:  # 0.2.0 left out a named index, and 0.3.0 the unnamed one of a file
+            left_out = self._index | {self._kept.get(name) for name in self._index}
+            yield {name: value for name, value in content.items() if name not in left_out}
+            yield content | {name: row[name] for name in self._index if row.get(name) is not None}
+        if self._has_cells:
+            cells = row.values()
+            if EscapedCell in map(type, cells) if self._plan.source.is_sheet else DATABASE_NULL in cells:
+                yield content | self._cells_as_written(row)
+        elif self._is_file:  # 0.2.0 did not convert values that have a type
+            if self._steps_change_values():
+                for name, place in self._kept.items():
+                    if row.get(name) is not values.get(place or "") and name == self._content_names.get(
+                        place or "", place
+                    ):
+                        yield {name: row[name] for name in self._kept if row.get(name) is not None}
+                        break
+        elif len(content) < len(row) and self._plan.source.had_nulls:  # 0.1.0 counted None
+            nulls = {name: None for name, value in row.items() if value is None and name in self._kept}
+            if nulls:
+                yield content | nulls
+
+    def _cells_as_written(self, row: JsonObject) -> JsonObject:
+        cells = {
+            self._kept[name] or "": getattr(cell, "written", cell)
+            for name, cell in row.items()
+            if name in self._kept and (cell == DATABASE_NULL or isinstance(cell, EscapedCell))
+        }
+        return {self._content_names.get(place, place): cell for place, cell in cells.items()}
+
+    def readable(self, row: Any) -> Any:
+        """Return a failed row as users know it. Cells that can be read are values, so that it can be imported again."""
+        if not is_object(row):
+            return getattr(row, "content", row)
+        found = {
+            name: value.tolist() if isinstance(value, ColumnVector) else value
+            for name, value in row.items()
+            if not str(name).startswith(f"{ABOUT}.")
+        }
+        for name, cell in row.items() if self._has_cells else ():
+            found[name] = cell or None
+            if name != self._plan.names.uuid:
+                with suppress(*ROW_ERRORS):
+                    found[name] = next(iter(self._values({name: cell}).values()), None)
+        return found
+
+
+def _content_names(kept: dict[str, str | None], *, is_file: bool) -> dict[str, str]:
+    """Return the properties whose column is spelled in another way, which uuids of the content have always included."""
+    return {
+        place: name
+        for name, place in kept.items()
+        if place and place != name and PROPERTY_NAME.fullmatch(name) and (not is_file or property_name(name) == place)
+    }
+
+
+def _may_need_conversion(kind: type, data_type: str, *, is_file: bool) -> bool:
+    if kind is float:
+        return data_type == "int"
+    if kind is int:  # programs get a warning for integers that are rounded, as from all other calls
+        return is_file or data_type == "boolean"
+    return kind is list and data_type in {"int[]", "number[]", "boolean[]", "date[]"}
+
+
+def _given_uuid(value: Any) -> str:
+    try:
+        return get_valid_uuid(value)
+    except TypeError:
+        raise ValueError(f"the key of the first row is a uuid, but {value!r} is not one") from None
+
+
+def _without_database_null(cell: str) -> str | None:
+    return None if cell == DATABASE_NULL else cell
+
+
+def _short(value: Any) -> str:
+    """Return a value for an error message."""
+    text = repr(value)
+    return text if len(text) <= _SHOWN_LETTERS else f"{text[:_SHOWN_LETTERS]}..."

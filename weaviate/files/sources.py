@@ -1,0 +1,138 @@
+"""What all sources of an import have in common: they yield rows with their own types and their place."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from itertools import chain
+from typing import TYPE_CHECKING, Any, Protocol, TypeAlias
+
+from weaviate.class_parts import ABOUT
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import AsyncIterable, Collection, Iterable, Iterator, Sequence
+    from os import PathLike
+
+    from weaviate.files.column_survey import ColumnSurvey
+    from weaviate.files.notes import Note
+    from weaviate.files.tally import SkippedRow, UuidCounter
+    from weaviate.types import JsonObject
+
+
+class ArrowStream(Protocol):
+    """A table of pyarrow, polars, DuckDB or any other library that can hand it over to Arrow."""
+
+    def __arrow_c_stream__(self, requested_schema: object = None) -> object: ...
+
+
+class ArrowDataset(Protocol):
+    """A dataset of pyarrow."""
+
+    def to_batches(self) -> Iterator[Any]: ...
+
+
+Objects: TypeAlias = "Iterable[Any] | ArrowStream | ArrowDataset | PathLike[str]"
+"""What `client.batch.import_objects` takes."""
+
+AsyncObjects: TypeAlias = "Objects | AsyncIterable[Any]"
+"""`Objects` for asyncio."""
+
+UuidSource: TypeAlias = str | Callable[[Any], Any] | None
+"""Where the uuid of an object comes from: a key, or a function of the object."""
+
+VectorSource: TypeAlias = UuidSource | Mapping[str, str]
+"""Where the vector of an object comes from: a key, the key of each named vector, or a function of the object."""
+
+Columns: TypeAlias = "Callable[[str], ColumnSurvey]"
+"""Returns the survey of a column by its name."""
+
+ASSIGNED_ID = "assignedId"
+"""The field of `_additional` with the uuid of a failed row whose `id` is not unique."""
+
+SURVEYED_ROWS = 1000
+"""The number of rows that a survey looks at together, and all that it sees of a source that is read once."""
+
+ROW_ERRORS = (TypeError, ValueError, LookupError, AttributeError, OverflowError, RecursionError)
+"""Errors that fail one row and not the import."""
+
+
+@dataclass(slots=True)
+class Part:
+    """A few rows of a source. A row is a dict, or the exception that says why it is none.
+
+    `lines`: the line of each row of a file. `items`: the user's objects, if they are not the rows.
+    `shard`: the class and tenant of rows from a list of failed objects.
+    """
+
+    rows: list[Any]
+    lines: Sequence[int] = ()
+    items: Sequence[Any] = ()
+    skipped: Sequence[SkippedRow] = ()
+    shard: tuple[str, str | None] | None = None
+
+
+class Source(ABC):
+    """A file, a table or an iterable."""
+
+    is_file = False
+    """True for files. Names and values that a program hands over are taken more literally."""
+
+    is_stream = False
+    """True if a survey sees nothing, because rows can be read only once."""
+
+    has_cells = False
+    """True if all values are strings, which get their types from the columns."""
+
+    is_sheet = False
+    """True for Excel, whose numbers, dates and booleans are `TypedCell`s."""
+
+    had_nulls = False
+    """True for the sources whose None was part of the content in version 0.1.0: dicts and polars."""
+
+    separator = ""
+    names: Sequence[str] = ()
+    """The columns, if all rows have the same."""
+
+    index: Collection[str] = ()
+    """The columns that are the named index of a dataframe."""
+
+    count: int | None = None
+    notes: Sequence[Note] = ()
+    classes: Sequence[JsonObject] = ()
+    """The definitions that an export brought along: its class, then those that it refers to."""
+
+    counter: UuidCounter | None = None
+    """Counts uuids together with other imports of the same data."""
+
+    def first_row(self) -> JsonObject:
+        """Return the first row, if that is possible without using it up."""
+        return {}
+
+    @abstractmethod
+    def survey(self, columns: Columns) -> None:
+        """Show the values of each column to its survey, before the first row is stored."""
+
+    @abstractmethod
+    def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
+        """Yield all rows, at most `size` together. `vectors`: the columns that hold vectors."""
+
+
+def survey_rows(rows: Sequence[Any], columns: Columns) -> None:
+    """Show rows whose keys may differ to the surveys of their columns."""
+    rows = [row for row in rows if type(row) is dict]
+    for name in dict.fromkeys(chain.from_iterable(rows)):
+        if isinstance(name, str) and (column := columns(name)).is_open:
+            column.add([row.get(name) for row in rows])
+
+
+def with_additional(row: JsonObject) -> JsonObject:
+    """Return a row with the uuid and the vectors of its `_additional` as columns, such as `_additional.id`."""
+    about = row[ABOUT]
+    if not is_object(about):
+        return row
+    found = {name: about[name] for name in ("id", "vector", ASSIGNED_ID) if about.get(name)}
+    if is_object(vectors := about.get("vectors")):
+        found |= {f"vectors.{name}": vector for name, vector in vectors.items()}
+    return row | {f"{ABOUT}.{name}": value for name, value in found.items()}

@@ -1,0 +1,272 @@
+"""The rows of dataframes, of everything that can become an Arrow table, and of Parquet files. Memory is bounded."""
+
+from __future__ import annotations
+
+import math
+import re
+from abc import abstractmethod
+from collections.abc import Sized
+from datetime import date
+from importlib.util import find_spec
+from itertools import chain, islice, repeat
+from typing import TYPE_CHECKING, Any
+from uuid import UUID
+
+from weaviate.class_parts import ABOUT
+from weaviate.files.column_names import property_name
+from weaviate.files.exported_schema import METADATA_KEY, read_classes
+from weaviate.files.notes import Note
+from weaviate.files.sources import SURVEYED_ROWS, Part, Source, with_additional
+from weaviate.files.tables import (
+    arrow_module,
+    column_values,
+    column_vectors,
+    example_of,
+    pandas_values,
+    plain_value,
+    telling_values,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Iterable, Iterator, Sequence
+
+    from weaviate.files.sources import Columns
+    from weaviate.types import JsonObject
+
+_ROWS_AT_ONCE = 1000
+_BUFFER_BYTES = 2**16
+_ONLY_POLARS = re.compile("Object|Int128")
+
+
+def open_table(objects: Any) -> Source | None:
+    """Return the source of a dataframe or an Arrow table, or None for other objects."""
+    if hasattr(objects, "iter_rows") and not _fits_arrow(objects):
+        return PolarsSource(objects)
+    if hasattr(objects, "itertuples") and hasattr(objects, "columns"):
+        return PandasSource(objects)
+    return ArrowSource(objects) if is_arrow(objects) else None
+
+
+def is_arrow(objects: Any) -> bool:
+    """Return True for tables, streams and datasets."""
+    return hasattr(objects, "__arrow_c_stream__") or hasattr(objects, "to_batches")
+
+
+def _fits_arrow(frame: Any) -> bool:
+    """Return True if pyarrow can read a dataframe of polars. Polars before 1.3 can't pass it on."""
+    has_arrow = find_spec("pyarrow") and find_spec("numpy") and hasattr(frame, "__arrow_c_stream__")
+    return bool(has_arrow) and not _ONLY_POLARS.search(str(frame.dtypes))
+
+
+def _unique(names: Sequence[str]) -> list[str]:
+    if len(set(names)) < len(names):
+        twice = next(name for index, name in enumerate(names) if name in names[:index])
+        raise ValueError(
+            f"two columns of the table are called {twice!r}: rename one, because an object can't have both"
+        )
+    return list(names)
+
+
+class TableSource(Source):
+    """A source that is read by column."""
+
+    @abstractmethod
+    def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+        """Yield some rows as columns of Python values, with their number."""
+
+    def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
+        line = 1
+        for columns, count in self.slices(vectors):
+            cells = zip(*columns.values(), strict=True) if columns else repeat((), count)
+            rows: Iterator[Any] = map(dict, map(zip, repeat(list(columns)), cells))
+            rows = map(with_additional, rows) if ABOUT in columns else rows
+            while some := list(islice(rows, size)):
+                yield Part(some, range(line, line + len(some)) if self.is_file else ())
+                line += len(some)
+
+
+class PandasSource(TableSource):
+    """A dataframe of pandas. Its cells can be any Python objects. A named index is a column."""
+
+    def __init__(self, frame: Any) -> None:
+        self._frame = frame
+        self._levels: dict[str, int] = {}
+        columns = _unique(list(frame.columns))
+        taken = {property_name(str(name)) for name in columns}
+        for level, name in enumerate(frame.index.names):
+            if isinstance(name, str) and name not in columns and property_name(name) not in taken:
+                self._levels[name] = level
+                taken.add(property_name(name))
+            elif name is not None and not self._repeats_column(level, name):
+                self.notes = [*self.notes, Note(f"the index {name!r} is left out. To keep it, give it another name")]
+        self.index, self.names, self.count = list(self._levels), [*self._levels, *columns], len(frame)
+
+    def _repeats_column(self, level: int, name: Any) -> bool:
+        frame = self._frame
+        return name in frame.columns and bool(frame[name].array.equals(frame.index.get_level_values(level).array))
+
+    def first_row(self) -> JsonObject:
+        return {name: self._values(self._frame.iloc[:1], name)[0] for name in self.names} if self.count else {}
+
+    def survey(self, columns: Columns) -> None:
+        for name in self.names:
+            if not isinstance(name, str):  # pyright: ignore[reportUnnecessaryIsInstance]
+                continue
+            column = columns(name)
+            kind: Any = None if name in self._levels else self._frame[name].dtype
+            is_uniform = kind is not None and (kind.kind in "biufM" or kind.name in {"str", "string"})
+            for rows in self._frames():
+                column.add(self._values(rows, name))
+                if not column.is_open or (is_uniform and column.is_decided):
+                    break
+
+    def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+        del vectors
+        return (({name: self._values(rows, name) for name in self.names}, len(rows)) for rows in self._frames())
+
+    def _frames(self) -> Iterator[Any]:
+        return (self._frame.iloc[start : start + _ROWS_AT_ONCE] for start in range(0, len(self._frame), _ROWS_AT_ONCE))
+
+    def _values(self, rows: Any, name: str) -> list[Any]:
+        if name not in self._levels:
+            return pandas_values(rows[name])
+        return [_label(value) for value in pandas_values(rows.index.get_level_values(self._levels[name]))]
+
+
+def _label(value: Any) -> Any:
+    """Return a label of an index as something that can be sent. Periods and intervals become strings."""
+    if isinstance(value, float):
+        return value if math.isfinite(value) else str(value)
+    is_sendable = value is None or isinstance(value, (str, int, date, UUID, tuple))
+    return value if is_sendable else str(value)
+
+
+class PolarsSource(TableSource):
+    """A dataframe of polars that pyarrow can't read."""
+
+    had_nulls = True
+
+    def __init__(self, frame: Any) -> None:
+        self._frame = frame
+        self.names = list(self.first_row())
+        self.count = len(frame) if isinstance(frame, Sized) else None
+
+    def first_row(self) -> JsonObject:
+        return dict(next(iter(self._frame.iter_rows(named=True)), ()))
+
+    def survey(self, columns: Columns) -> None:
+        for values, _ in self.slices(()):
+            for name in self.names:
+                columns(name).add(values[name])
+            if not any(columns(name).is_open and not columns(name).is_decided for name in self.names):
+                return
+
+    def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+        del vectors
+        rows = iter(self._frame.iter_rows(named=True))
+        while some := list(islice(rows, _ROWS_AT_ONCE)):
+            yield {name: [plain_value(row[name]) for row in some] for name in self.names}, len(some)
+
+
+class ArrowSource(TableSource):
+    """A table, a dataset or a stream. The survey of a stream sees its schema and its first record batch."""
+
+    def __init__(self, table: Any) -> None:
+        self._table = table
+        self.had_nulls = hasattr(type(table), "iter_rows")
+        self._is_repeatable = any(hasattr(type(table), name) for name in ("num_rows", "iter_rows", "get_fragments"))
+        self._rest = filter(len, self._batches())
+        self._start = list(islice(self._rest, 1))
+        self.names = _unique(self._start[0].schema.names) if self._start else []
+        self.count = len(table) if self._is_repeatable and isinstance(table, Sized) else None
+
+    def _batches(self) -> Any:
+        if hasattr(self._table, "__arrow_c_stream__"):
+            return arrow_module("pyarrow").RecordBatchReader.from_stream(self._table)
+        return self._table.to_batches(batch_size=_ROWS_AT_ONCE, batch_readahead=2)
+
+    def first_row(self) -> JsonObject:
+        return {name: column_values(self._start[0][name][:1])[0] for name in self.names}
+
+    def survey(self, columns: Columns) -> None:
+        _survey_batches(self._batches() if self._is_repeatable else self._start, self.names, columns)
+
+    def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+        return _arrow_slices(chain(self._start, self._rest), vectors)
+
+
+class ParquetSource(TableSource):
+    """A Parquet file, or all files in a folder. The rows are numbered from 1, and NaN is an empty cell."""
+
+    is_file = True
+
+    def __init__(self, path: str) -> None:
+        dataset = arrow_module("pyarrow.dataset").dataset(path, format="parquet", partitioning="hive")
+        if not dataset.files:
+            raise FileNotFoundError(f"the folder {path!r} has no .parquet files")
+        self._files: list[Any] = list(dataset.get_fragments())
+        schemas = [dataset.schema, *(file.physical_schema for file in self._files)]
+        self.names = list(dict.fromkeys(chain.from_iterable(_unique(schema.names) for schema in schemas)))
+        self.count = dataset.count_rows()
+        metadata: dict[bytes, bytes] = schemas[1].metadata or {}
+        if METADATA_KEY in metadata:
+            self.classes = read_classes(metadata[METADATA_KEY], path)
+
+    def survey(self, columns: Columns) -> None:
+        for file in self._files:
+            for name, value in _folders(file).items():
+                columns(name).add([plain_value(value)])
+            for name in file.physical_schema.names:  # one by one, because most are decided after a few rows
+                if columns(name).is_open:
+                    _survey_batches(_file_batches(file, [name]), [name], columns)
+
+    def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+        for file in self._files:
+            folders = _folders(file)
+            for columns, count in _arrow_slices(map(_without_nan, _file_batches(file, None)), vectors):
+                yield columns | {name: [plain_value(value)] * count for name, value in folders.items()}, count
+
+
+def _folders(file: Any) -> JsonObject:
+    """Return the columns that are in the path of a file, such as year=2026."""
+    return dict(arrow_module("pyarrow.dataset").get_partition_keys(file.partition_expression))
+
+
+def _file_batches(file: Any, names: list[str] | None) -> Iterator[Any]:
+    """Read a file in small parts. `Dataset.to_batches` would read whole row groups into memory."""
+    with file.open() as source:
+        reader = arrow_module("pyarrow.parquet").ParquetFile(source, buffer_size=_BUFFER_BYTES, pre_buffer=False)
+        yield from reader.iter_batches(_ROWS_AT_ONCE, columns=names)
+
+
+def _without_nan(batch: Any) -> Any:
+    compute = arrow_module("pyarrow.compute")
+    for number, field in enumerate(batch.schema):
+        if str(field.type) in {"halffloat", "float", "double"}:
+            column = batch.column(number).cast("double")
+            if (missing := compute.is_nan(column)).true_count:
+                batch = batch.set_column(number, field.name, compute.if_else(missing, None, column))
+    return batch
+
+
+def _sliced(batches: Iterable[Any], size: int) -> Iterator[Any]:
+    return (batch.slice(start, size) for batch in batches for start in range(0, batch.num_rows, size))
+
+
+def _arrow_slices(batches: Iterable[Any], vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
+    for rows in _sliced(batches, _ROWS_AT_ONCE):
+        pairs = zip(rows.schema.names, rows.columns, strict=True)
+        yield {name: (column_vectors if name in vectors else column_values)(each) for name, each in pairs}, len(rows)
+
+
+def _survey_batches(batches: Iterable[Any], names: Sequence[str], columns: Columns) -> None:
+    """Survey columns until more values of their Arrow type can't change anything."""
+    for rows in _sliced(batches, SURVEYED_ROWS):
+        for name in names:
+            column = columns(name)
+            column.add(telling_values(rows[name], only_first=column.values is None))
+            if column.values is not None:
+                column.values.declare(example_of(rows[name].type))
+        names = [name for name in names if columns(name).is_open and not columns(name).is_decided]
+        if not names:
+            return

@@ -1,0 +1,89 @@
+"""Accounts for the rows of an import: each is stored, failed, skipped, or replaced by a later one."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass, field
+from functools import cached_property
+from hashlib import blake2s
+from typing import TYPE_CHECKING, NamedTuple, Protocol
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+LISTED_SKIPS = 1000
+"""The number of skipped rows that are listed. All are counted."""
+
+_DIGEST = 12
+_ONCE = (1).to_bytes(4)
+
+
+class SkippedRow(NamedTuple):
+    """A row of a file that is no object, such as a title or a row without values."""
+
+    line: int
+    reason: str
+
+
+class UuidCounter(Protocol):
+    """Counts how many rows have each uuid."""
+
+    def add(self, uuids: Sequence[str], step: int = 1) -> list[int]:
+        """Change the count of each uuid, and return the counts before that."""
+        ...
+
+
+class CompactCounter:
+    """A `UuidCounter` with 16 bytes for each uuid. A dict takes seven times as much."""
+
+    @cached_property
+    def _buckets(self) -> list[bytes]:
+        return [b""] * 2**16
+
+    def add(self, uuids: Sequence[str], step: int = 1) -> list[int]:
+        """Change the count of each uuid, and return the counts before that."""
+        counts: list[int] = []
+        buckets = self._buckets
+        for uuid in uuids:
+            digest = blake2s(uuid.encode()).digest()
+            number, key = digest[-1] << 8 | digest[-2], digest[:_DIGEST]
+            before, found, after = buckets[number].partition(key)
+            if found or step != 1:
+                counts.append(int.from_bytes(after[:4]))
+                buckets[number] = before + key + max(0, counts[-1] + step).to_bytes(4) + after[4:]
+            else:
+                counts.append(0)
+                buckets[number] = before + key + _ONCE
+        return counts
+
+
+@dataclass(slots=True)
+class Tally:
+    """The counts of an import. `renumbered`: the rows that got a uuid of their own because their `id` repeats."""
+
+    read: int = 0
+    failed: int = 0
+    skipped: int = 0
+    replaced: int = 0
+    renumbered: int = 0
+    skipped_rows: list[SkippedRow] = field(default_factory=list[SkippedRow])
+
+    def skip(self, rows: Sequence[SkippedRow]) -> None:
+        """Count rows as read and skipped."""
+        self.read += len(rows)
+        self.skipped += len(rows)
+        self.skipped_rows += rows[: LISTED_SKIPS - len(self.skipped_rows)]
+
+    def remarks(self) -> list[str]:
+        """Return a sentence for each way in which rows did not become the objects that users may expect."""
+        lines: dict[str, list[str]] = {}
+        for line, reason in self.skipped_rows:
+            lines.setdefault(reason, []).append(str(line))
+        remarks = [
+            f"skipped line{'s' * (len(some) > 1)} {', '.join(some[:5])}{' and more' * (len(some) > 5)}: {reason}"
+            for reason, some in lines.items()
+        ]
+        if self.renumbered:
+            remarks.append(f"rows that repeat the id of an earlier row, and got their own uuid: {self.renumbered:,}")
+        if self.replaced:
+            remarks.append(f"rows that were replaced by a later row with the same uuid: {self.replaced:,}")
+        return remarks
