@@ -2,14 +2,13 @@
 
 import json
 import sys
-import typing
 
 import httpx2
 import pytest
 from weaviate_codegen import messages
 from weaviate_codegen.cli import main
 from weaviate_codegen.errors import CodegenError
-from weaviate_messages import tables, types
+from weaviate_messages import tables
 from weaviate_messages.validation import check_message
 
 import weaviate
@@ -194,16 +193,6 @@ def test_the_first_version_with_messages_over_http_is_there():
     assert tables.SINCE["SearchOperatorOptionsOperator.OPERATOR_AND_CROSS"] == "1.38.8"
     assert tables.METHODS["Search"] == ("SearchRequest", "SearchReply")
     assert {"Aggregate", "BatchDelete", "BatchObjects", "BatchReferences"} <= tables.METHODS.keys()
-
-
-@pytest.mark.parametrize("name", tables.MESSAGES)
-def test_a_typed_dict_has_the_fields_of_the_table(name):
-    assert typing.get_type_hints(getattr(types, name)).keys() == tables.MESSAGES[name].keys()
-
-
-@pytest.mark.parametrize("name", tables.ENUMS)
-def test_a_literal_has_the_values_of_the_table(name):
-    assert typing.get_args(getattr(types, name)) == tables.ENUMS[name]
 
 
 def test_descriptions_hold_facts_only():

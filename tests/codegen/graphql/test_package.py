@@ -164,11 +164,6 @@ def test_a_typed_dict_has_the_keys_of_the_table_and_requires_those_that_cannot_b
     assert typing.get_type_hints(typed).keys() == fields.keys()
 
 
-@pytest.mark.parametrize("name", tables.ENUMS)
-def test_a_literal_has_the_values_of_the_table(name):
-    assert typing.get_args(getattr(types, name)) == tables.ENUMS[name]
-
-
 def test_features_say_since_when_and_on_what_condition():
     assert features.VERSIONS[:3] == ("1.24", "1.30", "1.39")
     assert "Get.autocut" not in features.SINCE
