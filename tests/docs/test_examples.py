@@ -18,6 +18,8 @@ import pytest
 
 import weaviate
 from tests import local_mode
+from weaviate.gql.aggregate import AggregateBuilder
+from weaviate.gql.get import GetBuilder
 
 ROOT = Path(__file__).parents[2]
 PAGES = [ROOT / "README.md", ROOT / "CONTRIBUTING.md", *sorted(ROOT.glob("docs/**/*.md"))]
@@ -118,6 +120,13 @@ def test_every_script_and_file_that_a_page_names_is_there(page):
     )
 
     assert [name for name in named if not (ROOT / name).exists()] == []
+
+
+def test_each_clause_of_the_query_builders_has_an_example_that_runs():
+    code = "\n".join(line for page in PAGES for _, lines in blocks(page) for line in lines)
+    clauses = {name for builder in (GetBuilder, AggregateBuilder) for name in dir(builder) if name.startswith("with_")}
+
+    assert {name for name in clauses if f".{name}(" not in code} == set()
 
 
 def test_blocks_and_their_output_are_found(tmp_path):
