@@ -9,7 +9,6 @@
 from __future__ import annotations
 
 from weaviate.gql.builder import Answer, QueryBuilder
-from weaviate.gql.execute import run_query
 
 
 class AsyncGraphQL(QueryBuilder[Answer]):
@@ -22,4 +21,4 @@ class AsyncGraphQL(QueryBuilder[Answer]):
         raised as `WeaviateGraphQLError` with `Config(raise_graphql_errors=True)`. With `Config(validation="schema")`, a
         query that does not fit the server's schema raises `QueryValueError`.
         """
-        return self._read(await self._connection.run(run_query(self, self._settings, raise_errors=self._raise_errors)))
+        return self._read(await self._connection.run(self._run()))

@@ -73,7 +73,7 @@ def _has_single_row(vectors: Mapping[str, Vector]) -> bool:
 
 def fit_single_rows(items: Sequence[Item]) -> Flow[None]:
     """Encode objects again whose named vectors of shape (1, n) are multi-vectors in their class."""
-    names: dict[str, set[str]] = {}
+    names: dict[str, set[str] | None] = {}
     for item in items:
         if item.class_name not in names:
             names[item.class_name] = yield from multi_vector_names(item.class_name)

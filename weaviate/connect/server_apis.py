@@ -40,6 +40,7 @@ class ServerApis:
         self.message_tables = INSTALLED
         self.prefers_messages = True
         self.uses_grpc_web = False
+        self.multi_vectors: dict[str, tuple[tuple[int, float], set[str]]] = {}  # by class: a stamp, and their names
         self._clock = clock
         self._doubts = 1  # messages in a row that did not arrive, and one more until the first did
         self._pauses = 0
@@ -124,7 +125,7 @@ class ServerApis:
 
     def __getstate__(self) -> dict[str, object]:
         """Leave out the times, which mean nothing on another machine."""
-        return {**vars(self), "_paused_until": -inf, "_graphql_off_until": -inf}
+        return {**vars(self), "multi_vectors": {}, "_paused_until": -inf, "_graphql_off_until": -inf}
 
     @staticmethod
     def lower_limit(refused: int, error: object) -> int | None:

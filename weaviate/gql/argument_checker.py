@@ -26,7 +26,7 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 import weaviate_graphql.tables
 
 from weaviate.advice import with_regeneration
-from weaviate.arguments import get_vector, rfc3339, type_name
+from weaviate.arguments import get_vector, is_single_row, rfc3339, type_name
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError, WeaviateQueryError
 from weaviate.gql.document import (
     VectorValueNode,
@@ -203,7 +203,7 @@ def vector_value(value: Any, path: str) -> ValueNode:
         raise QueryTypeError(f"{path}: {error}") from None
     if not vector or (isinstance(vector[0], list) and [] in vector):  # servers would return all objects as the nearest
         raise QueryValueError(f"{path} is an empty vector: a search needs its numbers. Did the embedding fail?")
-    return VectorValueNode(vector=vector)
+    return VectorValueNode(vector=vector, is_single_row=is_single_row(value))
 
 
 def json_value(value: Any, path: str) -> ValueNode:

@@ -15,6 +15,7 @@ from weaviate.gql import searches
 from weaviate.gql.document import argument_node, checked_name, print_node, print_short
 from weaviate.gql.execute import default_settings, run_query
 from weaviate.gql.selection import AdditionalSelection
+from weaviate.gql.single_rows import fitted_searches
 from weaviate.gql.where import where_node
 from weaviate.types import is_list, is_list_or_tuple
 from weaviate.warnings import Warnings
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
 
     from graphql.language import ArgumentNode, DocumentNode, ValueNode
 
+    from weaviate.connect.flow import Flow
     from weaviate.gql.argument_checker import NearObject, NearText, NearVector, Where
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.searches import Media, SearchOptions
@@ -89,6 +91,15 @@ class QueryBuilder(ABC, Generic[Answer]):
             """Raise `TypeError`. Python also calls this for `for`, `in` and `list`."""
             raise TypeError(f"this {type(self).__name__} has no results yet: call .do() to send the query")
 
+    def _run(self) -> Flow[JsonObject]:
+        query = yield from self._fitted()
+        return (yield from run_query(query, self._settings, raise_errors=self._raise_errors))
+
+    def _fitted(self) -> Flow[Self]:
+        """Return this query, or a copy whose vectors have the form that their class needs."""
+        yield from ()
+        return self
+
     def _read(self, answer: JsonObject) -> Answer:
         """Convert the server's answer to the result of `do`."""
         return cast("Answer", answer)
@@ -104,7 +115,7 @@ class GraphQL(QueryBuilder[Answer]):
         raised as `WeaviateGraphQLError` with `Config(raise_graphql_errors=True)`. With `Config(validation="schema")`, a
         query that does not fit the server's schema raises `QueryValueError`.
         """
-        return self._read(self._connection.run(run_query(self, self._settings, raise_errors=self._raise_errors)))
+        return self._read(self._connection.run(self._run()))
 
 
 class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
@@ -241,6 +252,14 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
     def _argument_nodes(self) -> list[ArgumentNode]:
         given = self._arguments
         return [argument_node(name, given[name]) for name in _in_order(self._argument_order, *given)]
+
+    def _fitted(self) -> Flow[Self]:
+        changed = yield from fitted_searches(self._arguments, self._class_name, self._connection)
+        if not changed:
+            return self
+        fork = self.copy()
+        fork._arguments |= changed
+        return fork
 
     def _set(self, name: str, value: Any) -> Self:
         self._arguments[name] = self._settings.checker.argument(self._argument_types(), name, value)

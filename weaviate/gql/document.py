@@ -190,16 +190,21 @@ class VectorValueNode(ListValueNode):
         loc: Location | None = None,
         values: tuple[ValueNode, ...] | None = None,
         vector: list[Any] | None = None,
+        is_single_row: bool = False,
     ) -> None:
         # graphql-core copies nodes with `loc` and `values`. Nodes of 3.3 are frozen.
         state = self.__dict__
         state["vector"] = vector
+        state["is_single_row"] = is_single_row
         if values is not None:
             state["values"] = values
         object.__setattr__(self, "loc", loc)
 
     vector: list[Any] | None
     """The numbers; None in a copy that graphql-core made."""
+
+    is_single_row = False
+    """True if the numbers came as an array of shape (1, n)."""
 
     @cached_property
     def values(self) -> tuple[ValueNode, ...]:  # pyright: ignore[reportIncompatibleVariableOverride]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar, Self
 
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import wrong_type
@@ -14,6 +14,7 @@ from weaviate.types import JsonObject, is_list_or_tuple
 if TYPE_CHECKING:
     from graphql.language import DocumentNode
 
+    from weaviate.connect.flow import Flow
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.get import GetQuery
 
@@ -30,6 +31,16 @@ class MultiGetQuery(QueryBuilder[Answer]):
     def ast(self) -> DocumentNode:
         """Return the queries as one graphql-core document."""
         return query_document(field_node("Get", [builder.field() for builder in self._builders]))
+
+    def _fitted(self) -> Flow[Self]:
+        builders: list[GetQuery[Any]] = []
+        for builder in self._builders:
+            builders += [(yield from builder._fitted())]
+        if builders == self._builders:
+            return self
+        fork = self.copy()
+        fork._builders = builders
+        return fork
 
 
 class MultiGetBuilder(MultiGetQuery[JsonObject], GraphQL[JsonObject]):
