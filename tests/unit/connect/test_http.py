@@ -81,7 +81,8 @@ def test_a_connection_is_reused(serve):
     assert [exchange.connection for exchange in server.exchanges] == [1, 1, 1]
 
 
-def test_a_connection_that_was_idle_for_too_long_is_replaced(serve):
+def test_a_connection_that_was_idle_for_too_long_is_replaced(serve, monkeypatch):
+    monkeypatch.setattr(time, "monotonic", time.perf_counter)  # on Windows, the first has steps of 16 ms
     transport, server = serve(keep_alive=1e-9)
 
     for _ in range(3):
