@@ -23,6 +23,7 @@ ADDITIONS = {
     "Boost.seed": "90 uint32",
     "Filters.ignoreCase": "90 bool",
     "FiltersOperator.OPERATOR_NOT_LIKE": "90",
+    "GenerativeAcme.baseUrl": "3 string?",
     "GenerativeAcme.model": "1 string?",
     "GenerativeAcme.stop": "2 TextArray",
     "GenerativeAcmeMetadata.usage": "1 GenerativeAcmeMetadataUsage",
@@ -138,7 +139,7 @@ class NewerServer(ThreadingHTTPServer):
 
 class _Handler(BaseHTTPRequestHandler):
     def do_GET(self):
-        meta = {"version": self.server.version, "modules": {"generative-ollama": {}, "reranker-cohere": {}}}
+        meta = {"version": self.server.version, "modules": {"generative-acme": {}, "reranker-cohere": {}}}
         pages = {"meta": meta, "search/bm25": meta, "swagger.json": swagger(), ".well-known/ready": {}}
         found = (pages | {"schema": {"classes": [ARTICLE]}, "schema/Article": ARTICLE}).get(self.path[4:])
         self.respond(404 if found is None else 200, "json", json.dumps(found or {}).encode())

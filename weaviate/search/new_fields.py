@@ -106,7 +106,8 @@ def _message(name: str, value: Any, path: str, tables: MessageTables) -> Any:
         return vector_message(value)
     if not kinds and type(value) is bool:
         return dict[str, Any]() if value else None
-    given = {key: item for key, item in _scalar("json", value, path).items() if item is not None}
+    entries = _scalar("json", value, path).items()
+    given = {"baseUrl" if key == "baseURL" else key: item for key, item in entries if item is not None}
     if unknown := given.keys() - kinds.keys():
         raise NewFieldError(f"{path} has no key {min(unknown)!r}: its keys are {', '.join(kinds)}")
     message = {key: _converted(kinds[key], item, f"{path}.{key}", tables) for key, item in given.items()}

@@ -112,7 +112,17 @@ def from_messages(description: Description, folder: Path) -> Document:
 def with_messages(document: Document, description: Description, folder: Path) -> tuple[Document, set[str]]:
     """Return a document with what the messages have gained, and the paths of the fields that they have lost."""
     found = _Additions(document.facts, _last_with_graphql(folder).facts, description.facts, _ROOTS + _MORE_ROOTS)
-    return replace(document, facts=dict(sorted(found.facts.items()))), found.lost
+    new = found.facts.keys() - read_all(folder)[-1].facts.keys()
+    facts = {_as_in_other_providers(path): found.facts[path] for path in new if "{" not in found.facts[path]}
+    return replace(document, facts=dict(sorted((facts | found.facts).items()))), found.lost
+
+
+def _as_in_other_providers(path: str) -> str:
+    """Return the second name that a field of a new provider gets: GraphQL has `baseURL` and `prompt_tokens`."""
+    above, _, name = path.rpartition(".")
+    if path.startswith(_CALL_RESULTS) and above.endswith(".usage"):
+        return f"{above}.{re.sub('(?=[A-Z])', '_', name).lower()}"
+    return f"{above}.baseURL" if path.startswith("_additional.generate(") and name == "baseUrl" else path
 
 
 def without(document: Document, paths: Collection[str]) -> Document:
@@ -206,10 +216,6 @@ class _Additions:
         else:
             type_ = JSON
         self.facts[path] = kind.replace(inner, type_)
-        above, _, name = path.rpartition(".")
-        if path.startswith(_CALL_RESULTS) and above.endswith(".usage") and inner in _LEAVES:
-            # The providers that GraphQL has count `prompt_tokens`.
-            self.facts[f"{above}.{re.sub('(?=[A-Z])', '_', name).lower()}"] = self.facts[path]
 
     def _spelled(self, enum: str, values: Sequence[str], *, like: str) -> list[str]:
         """Spell values of an enum as GraphQL does: OPERATOR_CONTAINS_NONE is ContainsNone, if another one is And."""
