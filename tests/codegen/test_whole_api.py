@@ -221,7 +221,8 @@ def test_a_new_provider_works_like_the_others(newer, query):
 
 
 @pytest.mark.parametrize(
-    ("provider", "options", "sent"), [("acme", {"baseURL": "u"}, {"baseUrl": "u"}), ("ollama", {"seeds": [1]}, {"seeds": ["1"]})]
+    ("provider", "options", "sent"),
+    [("acme", {"baseURL": "u"}, {"baseUrl": "u"}), ("ollama", {"seeds": [1]}, {"seeds": ["1"]})],
 )
 def test_with_generate_takes_new_providers_and_new_options(newer, query, provider, options, sent):
     query.with_generate(grouped_task="Sum up", provider=provider, model="m", options=options).do()

@@ -184,3 +184,11 @@ def test_an_incremental_backup_restores_users_roles_and_aliases(server, name):
         assert who_has(key, admin).name == name
         assert admin.roles.exists(name)
         assert admin.alias.get(f"Of{name}").class_name == name.capitalize()
+
+
+def test_a_server_without_rbac_names_its_setting(server):
+    with (
+        weaviate.Client(server("1.39").url) as client,
+        pytest.raises(UnexpectedStatusCodeException, match="RBAC_ENABLED"),
+    ):
+        client.roles.create("reader", Permissions.cluster())

@@ -1,7 +1,7 @@
 # Made by `scripts/codegen`. Not to be edited: change the source and run it again.
 # Source: batch/crud_batch.py
 # pyright: reportPrivateUsage=false
-"""`client.batch`: create many objects and references, and delete many objects."""
+"""`client.batch`: create many objects and references, and update and delete many objects."""
 
 from __future__ import annotations
 
@@ -39,12 +39,13 @@ from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
     from types import TracebackType
 
     from weaviate import responses
     from weaviate.batch.results import BatchSnapshot, FailedItem, ImportResult, Kind
     from weaviate.batch.settings import Callback
+    from weaviate.batch.updates import UpdateResult
     from weaviate.classes.expressions import Condition
     from weaviate.classes.record import A, Model
     from weaviate.classes.relations import ReferenceExpression
@@ -276,6 +277,40 @@ class AsyncBatch:
         engine.send_in_background()
         request = ImportRequest(name, uuid, vector, tenant, options, class_name)
         return await import_objects_async(engine, BulkImport(engine, objects, request, progress, total))
+
+    async def update_objects(
+        self,
+        class_name: str | type[A],
+        changes: AnyDict | A | AsyncObjects,
+        *,
+        where: Where | AnyDict | Condition[A] | None = None,
+        all_objects: bool = False,
+        uuid: str | Callable[[Any], UUID] | None = None,
+        upsert: bool = False,
+        tenant: str | None = None,
+        dry_run: bool = False,
+        parallel: int = 8,
+        progress: bool | None = None,
+    ) -> UpdateResult:
+        """Change some properties of any number of objects. Their other properties, references and own vectors stay.
+
+        A warning reports objects that were not updated, and `result.failed` lists them. With `raise_on_error`, a
+        `BatchError` is raised instead. An error that ends the update has the result so far as `error.result`.
+
+        `changes`: one dict of new values, for the matches of `where` or for `all_objects`. Or rows, each with a uuid
+        and its own values: dicts, a dataframe, or changed objects of a typed class. None removes a property, and a list
+        of beacons replaces its references.
+        `uuid`: the key of the uuid in a row, by default `id`, or a function of the row.
+        `upsert`: create the objects of rows that don't exist.
+        `dry_run`: change nothing, and return what would happen.
+        `parallel`: the number of requests at the same time. Each object takes one.
+        `progress`: show a progress bar. By default on terminals, if `rich` is installed (extra "progress").
+        """
+        from weaviate.batch.updates import UpdateArguments, update_objects_async
+
+        which = class_name, changes, where, all_objects, uuid, upsert, tenant
+        arguments = UpdateArguments(*which, dry_run, parallel, progress, self.consistency_level, self.settings)
+        return await update_objects_async(self._connection, arguments)
 
     async def delete_objects(
         self,

@@ -11,7 +11,7 @@ from weaviate.arguments import check_type
 from weaviate.connect import operations
 from weaviate.connect.operations import require_server, typed_or_none, typed_result
 from weaviate.rbac.permissions import permission_bodies
-from weaviate.rbac.roles import Role, RoleMember, T, _has_all, read_role
+from weaviate.rbac.roles import Role, RoleMember, T, _create, _has_all, read_role
 from weaviate.rbac.users import CurrentUser, T, User, _activate, _deactivate, _names, _type, _user
 from weaviate.types import resource
 
@@ -36,7 +36,7 @@ class AsyncRoles:
     async def create(self, role: str, permissions: PermissionList) -> None:
         """Create a role. Raises `UnexpectedStatusCodeException` with status 409 if it exists."""
         body = {"name": check_type(role, str, "role"), "permissions": self._bodies(permissions)}
-        await self._run(typed_result(operations.create_role.build(body=body), f"Create role {role}"))
+        await self._run(_create(body))
 
     async def get(self, role: str) -> Role | None:
         """Return a role, or None if it does not exist."""

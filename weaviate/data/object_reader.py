@@ -80,6 +80,7 @@ class ObjectReader:
         self._where = None if where is None else _checked(where)
         self._properties = None if properties is None else _names(properties, "properties")
         self._vectors = vectors if isinstance(vectors, bool) else _names(vectors, "vectors")
+        self._only_uuids = False
         self._tenant = tenant
         self._failed_message: Outcome | None = None
         self._batch_size = min(batch_size, _MOST_OBJECTS)
@@ -88,6 +89,10 @@ class ObjectReader:
         """Read all vectors, unless some were chosen or reading has begun."""
         if self.columns is None:
             self._vectors = self._vectors or True
+
+    def read_only_uuids(self) -> None:
+        """Read only `id`, which needs neither the definition of the class nor a second request for matches."""
+        self.columns, self._only_uuids = ArrowColumns([], []), True
 
     def read(self, part: UuidRange) -> Flow[Page]:
         """Return the first objects of a range, ordered by uuid."""
@@ -182,7 +187,9 @@ class ObjectReader:
                 half = (end - start) // 2
                 end = rounded(start + half, half)
         objects = [item for _, item in sorted(found.items()) if item is not None]
-        if len(objects) < len(found):
+        if self._only_uuids:
+            objects = [{"id": uuid} for uuid in sorted(found)]
+        elif len(objects) < len(found):
             include = self._include(columns)
             objects = yield from self._read_listed(sorted(found), include)
             objects = yield from self._complete(objects, columns, include)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, TypeVar
 
 from weaviate.arguments import check_type
 from weaviate.connect import operations
-from weaviate.connect.operations import require_server, typed_or_none, typed_result
+from weaviate.connect.operations import expect, require_server, typed_or_none, typed_result
 from weaviate.rbac.permissions import Permission, permission_bodies, read_permission
 
 if TYPE_CHECKING:
@@ -47,7 +47,7 @@ class Roles:
     def create(self, role: str, permissions: PermissionList) -> None:
         """Create a role. Raises `UnexpectedStatusCodeException` with status 409 if it exists."""
         body = {"name": check_type(role, str, "role"), "permissions": self._bodies(permissions)}
-        self._run(typed_result(operations.create_role.build(body=body), f"Create role {role}"))
+        self._run(_create(body))
 
     def get(self, role: str) -> Role | None:
         """Return a role, or None if it does not exist."""
@@ -99,6 +99,13 @@ class Roles:
     def _run(self, flow: Flow[T]) -> T:
         require_server("1.29", "client.roles", self._connection.server_version)
         return self._connection.run(flow)
+
+
+def _create(body: JsonObject) -> Flow[None]:
+    response = yield operations.create_role.build(body=body)
+    # Without RBAC, Weaviate 1.39 creates nothing, and responds with an empty 200.
+    hint = ", which needs a server with AUTHORIZATION_RBAC_ENABLED=true" if response.status_code == 200 else ""
+    expect(response, f"Create role {body['name']}{hint}", 201)
 
 
 def _has_all(role: str, permissions: list[JsonObject]) -> Flow[bool]:

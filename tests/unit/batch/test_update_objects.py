@@ -1,0 +1,245 @@
+"""`batch.update_objects`: kinds of rows, order, faults of the server, and interruptions."""
+
+import asyncio
+from dataclasses import dataclass
+from itertools import count
+from uuid import UUID
+
+import httpx
+import pandas as pd
+import polars as pl
+import pyarrow as pa
+import pydantic
+import pytest
+
+import weaviate
+from tests.typing.typed_library import Article
+from tests.unit.support import META, URL, answer
+from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateConnectionError
+from weaviate.local import LocalTransport
+
+A, B, C = (str(UUID(int=number)) for number in (1, 2, 3))
+ANY_TITLE = {"path": ["title"], "operator": "Like", "valueText": "*"}
+
+
+class Server(LocalTransport):
+    """Local mode. `fault` may answer a patch in its place."""
+
+    def __init__(self):
+        super().__init__()
+        self.patches, self.fault = [], lambda: None
+
+    def send(self, request, deadline):
+        if request.method == "PATCH":
+            self.patches.append(request)
+            if (response := self.fault()) is not None:
+                return response
+        return super().send(request, deadline)
+
+
+@pytest.fixture
+def server():
+    return Server()
+
+
+@pytest.fixture
+def client(server):
+    config = weaviate.Config(retry=weaviate.Retry(attempts=2, base=1e-6, cap=1e-6))
+    with weaviate.Client(URL, transport=server, additional_config=config) as client:
+        client.schema.create_class({"class": "Article", "properties": [{"name": "wordCount", "dataType": ["int"]}]})
+        client.data_object.create({"title": "a", "wordCount": 1}, "Article", A)
+        client.data_object.create({"title": "b", "wordCount": 2}, "Article", B)
+        yield client
+
+
+def values(client, name="title"):
+    return [each["properties"].get(name) for each in client.data_object.iterate("Article")]
+
+
+def endless_rows():
+    return ({"id": UUID(int=number), "title": "new"} for number in count(1))
+
+
+@pytest.mark.parametrize("table", [pd.DataFrame, pl.DataFrame, pa.table])
+def test_empty_cells_of_a_table_change_nothing(client, table):
+    rows = table({"id": [A, B], "title": ["new", None], "wordCount": [None, 20], "vector": [[1.0, 0.0], None]})
+
+    assert client.batch.update_objects("Article", rows).updated == 2
+
+    assert (values(client), values(client, "wordCount")) == (["new", "b"], [1, 20])
+    assert client.data_object.get_by_id(A, class_name="Article", with_vector=True)["vector"] == [1, 0]
+
+
+def test_the_uuid_comes_from_a_key_or_a_function(client):
+    @dataclass
+    class Row:
+        key: str
+        title: str
+
+    client.batch.update_objects("Article", [Row(A, "one")], uuid="key")
+    client.batch.update_objects(
+        "Article", [{"wordCount": 2, "title": "two"}], uuid=lambda row: UUID(int=row["wordCount"])
+    )
+
+    assert (values(client), values(client, "key")) == (["one", "two"], [None, None])
+
+
+def test_results_of_a_query_and_the_set_fields_of_models_are_rows(client):
+    class Row(pydantic.BaseModel):
+        id: UUID
+        title: str | None = None
+        wordCount: int = 0
+
+    rows = client.query.get("Article", ["title"]).with_additional("id").do()["data"]["Get"]["Article"]
+
+    client.batch.update_objects("Article", [row | {"title": row["title"].upper()} for row in rows])
+    client.batch.update_objects("Article", [Row(id=A, wordCount=5)])
+
+    assert (values(client), values(client, "wordCount")) == (["A", "B"], [5, 2])
+
+
+def test_typed_objects_send_only_their_changes(client, server):
+    articles = list(client.data_object.iterate(Article))
+    client.data_object.update({"wordCount": 10}, "Article", A)
+    articles[0].title = "new"
+
+    result = client.batch.update_objects(Article, articles)
+
+    assert (result.updated, result.unchanged) == (1, 1)
+    assert (values(client), values(client, "wordCount")) == (["new", "b"], [10, 2])
+    assert client.batch.update_objects(Article, articles).unchanged == 2
+
+
+def test_an_upsert_creates_a_typed_object_whole_and_never_from_a_part(client):
+    whole = client.data_object.get_by_id(A, class_name=Article)
+    (part,) = client.query.get(Article, [Article.title, Article.additional.id]).with_where(Article.title == "b").do()
+    whole.title = part.title = "new"
+    client.batch.delete_objects("Article", ANY_TITLE)
+
+    with pytest.warns(UserWarning, match=f"{B}.*only what a query selected"):
+        client.batch.update_objects(Article, [whole, part], upsert=True)
+
+    assert (values(client), values(client, "wordCount")) == (["new"], [1])
+
+
+def test_a_typed_class_takes_typed_values_and_conditions(client, capsys):
+    client.batch.update_objects(Article, Article(title="long"), where=Article.word_count > 1, progress=True)
+
+    assert (values(client), values(client, "wordCount")) == (["a", "long"], [1, 2])
+    assert "1/1" in capsys.readouterr().err
+
+
+def test_rows_for_one_object_apply_in_their_order_also_if_a_generator_reuses_them(client):
+    def rows():
+        row = {"tags": []}
+        for number in range(120):
+            row["id"], row["tags"][:] = [A, B, C][number % 3], [f"n{number}"]
+            yield row
+
+    result = client.batch.update_objects("Article", rows(), upsert=True)
+
+    assert (result.updated, result.created) == (119, 1)
+    assert values(client, "tags") == [["n117"], ["n118"], ["n119"]]
+
+
+def test_objects_that_match_through_a_changed_object_are_all_updated(client):
+    client.schema.property.create("Article", {"name": "parent", "dataType": ["Article"]})
+    row = {"title": "old", "parent": [{"beacon": f"weaviate://localhost/Article/{A}"}]}
+    client.batch.import_objects([{"id": UUID(int=1 + (number << 116)), **row} for number in range(2100)], "Article")
+    where = {"path": ["parent", "Article", "title"], "operator": "Equal", "valueText": "old"}
+
+    assert client.batch.update_objects("Article", {"title": "new"}, where=where).updated == 2100
+
+
+@pytest.mark.parametrize(
+    ("changes", "options", "message"),
+    [
+        ({"title": "new"}, {"where": None}, "say which objects"),
+        ({"title": "new"}, {"where": {}}, "operator"),
+        ({"title": "new"}, {"where": ANY_TITLE, "all_objects": True}, "together"),
+        ({"title": "new"}, {"where": ANY_TITLE, "upsert": True}, "are for rows"),
+        ({"title": "new"}, {"where": ANY_TITLE, "dry_run": "no"}, "dry_run"),
+        ([{"id": A, "title": "new"}], {"where": ANY_TITLE}, "one dict"),
+        ({}, {"all_objects": True}, "empty"),
+        ({"word_count": 1}, {"all_objects": True}, "no property 'word_count'"),
+        ({"wordCount": float("nan")}, {"all_objects": True}, "wordCount"),
+    ],
+)
+def test_a_wrong_call_changes_nothing(client, server, changes, options, message):
+    with pytest.raises((TypeError, ValueError), match=message):
+        client.batch.update_objects(Article, changes, **options)
+
+    assert server.patches == []
+
+
+@pytest.mark.parametrize("busy", [answer(429), answer(500, b"merge and vectorize: failed with status: 429")])
+def test_overload_of_the_server_or_its_vectorizer_is_retried(client, server, busy):
+    server.fault = lambda: busy if len(server.patches) < 3 else None
+
+    assert client.batch.update_objects("Article", {"title": "new"}, all_objects=True).failed == []
+
+    assert (values(client), len(server.patches)) == (["new", "new"], 4)
+
+
+def test_after_a_lost_response_the_object_may_be_updated(client, server):
+    def lose():
+        raise WeaviateConnectionError("closed")
+
+    server.fault = lose
+
+    with pytest.raises(BatchError) as raised:
+        client.batch.configure(raise_on_error=True).update_objects("Article", [{"id": A, "title": "new"}])
+
+    assert [(each.uuid, each.stored, each.attempts) for each in raised.value.failed] == [(A, None, 3)]
+
+
+@pytest.mark.parametrize("status", [401, 503])
+def test_a_server_that_stays_unavailable_ends_the_update_and_no_row_is_lost(client, server, status):
+    server.fault = lambda: answer(status) if len(server.patches) > 1 else None
+
+    with pytest.raises(UnexpectedStatusCodeException, match=str(status)) as raised:
+        client.batch.update_objects("Article", endless_rows())
+
+    result = raised.value.result
+    assert result.updated == 1
+    assert [each.index for each in result.failed] == list(range(1, result.matches))
+    assert result.matches < 2000
+
+
+def test_the_rows_before_an_error_of_the_iterable_are_sent(client):
+    rows = ({"id": uuid, "wordCount": 10 // number} for uuid, number in [(A, 1), (B, 2), (C, 0)])
+
+    with pytest.raises(ZeroDivisionError) as raised:
+        client.batch.update_objects("Article", rows)
+
+    assert (raised.value.result.updated, values(client, "wordCount")) == (2, [10, 5])
+
+
+def test_requests_run_in_parallel_until_the_task_is_canceled():
+    async def main():
+        patches, all_wait = [], asyncio.Event()
+
+        async def handle(request):
+            if request.method != "PATCH":
+                return httpx.Response(404 if "openid" in request.url.path else 200, json=META)
+            patches.append(request)
+            if len(patches) == 4:
+                all_wait.set()
+            return httpx.Response(204) if len(patches) == 1 else await asyncio.Future()
+
+        async def rows():
+            for row in endless_rows():
+                yield row
+
+        async with weaviate.AsyncClient(URL, transport=httpx.MockTransport(handle)) as client:
+            task = asyncio.create_task(client.batch.update_objects("Article", rows(), parallel=3))
+            await all_wait.wait()
+            task.cancel()
+            with pytest.raises(asyncio.CancelledError) as raised:
+                await task
+        return raised.value.result
+
+    result = asyncio.run(main())
+
+    assert [each.stored for each in result.failed].count(None) == 3
+    assert result.updated + len(result.failed) == result.matches
