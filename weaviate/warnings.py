@@ -22,8 +22,7 @@ class _Warning:
     text: str
 
     def __call__(self, *values: object) -> None:
-        text = self.text.format(*values)
-        warnings.warn(text, self.category, stacklevel=_stack_level())
+        warn_caller(self.text.format(*values), self.category)
 
 
 class Warnings:
@@ -127,6 +126,11 @@ class Warnings:
 
 
 _Warnings = Warnings
+
+
+def warn_caller(text: str, category: type[Warning]) -> None:
+    """Give a warning at the line of the program that led to it."""
+    warnings.warn(text, category, stacklevel=_stack_level())
 
 
 def _stack_level() -> int:

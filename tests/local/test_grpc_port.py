@@ -81,7 +81,7 @@ def year(**value):
         (year(target={}), "name a property"),
         ({"nearVector": {}}, "needs vector"),
         ({"nearVector": {"vector": [1], "selection": {"mmr": {}}}}, "MMR limit"),
-        ({"nearVector": {"vectors": [{"type": "VECTOR_TYPE_MULTI_FP32"}]}}, "does not have multi-vectors"),
+        ({"nearVector": {"vectors": [{"type": "VECTOR_TYPE_MULTI_FP32"}]}}, "has no dimensions"),
         ({"nearImage": {}}, "does not have searches by images"),
         ({"nearText": {"query": ["sea"]}}, "has no vectorizer"),
         ({"boost": {"conditions": [{"timeDecay": {"property": "year"}}]}}, "property of type date"),

@@ -5,8 +5,11 @@ from __future__ import annotations
 import importlib.util
 import json
 import sys
+import warnings
 
 import pytest
+
+from weaviate.local import ProductionWarning
 
 from .conftest import Exchange
 from .recorded import RECORDINGS, Step, ask, difference, load
@@ -31,6 +34,15 @@ def test_the_answers_are_those_of_the_server(name: str, exchange: Exchange) -> N
     assert not problems, "\n".join(problems)
 
 
+@pytest.mark.parametrize("name", [name for name, steps in SCENARIOS.items() if "(bm25:" in json.dumps(steps)])
+def test_keywords_are_the_same_with_numpy(name: str, exchange: Exchange, monkeypatch: pytest.MonkeyPatch) -> None:
+    pytest.importorskip("numpy")
+    monkeypatch.setattr("weaviate.local.search.bm25.FEW", 0)
+    monkeypatch.setattr("weaviate.local.storage.text_index.FEW", 0)
+
+    test_the_answers_are_those_of_the_server(name, exchange)
+
+
 @pytest.mark.parametrize("name", MEASURED)
 def test_the_answers_are_the_same_with_numpy(name: str, exchange: Exchange, monkeypatch: pytest.MonkeyPatch) -> None:
     pytest.importorskip("numpy")
@@ -49,4 +61,5 @@ def test_the_answers_are_the_same_without_numpy(name: str, exchange: Exchange, m
 
 def difference_at(step: Step, exchange: Exchange) -> str | None:
     expected = [step["status"], step.get("answer")]
-    return difference(expected, list(ask(exchange, step)))
+    with warnings.catch_warnings(action="ignore" if "differs" in step else "error", category=ProductionWarning):
+        return difference(expected, list(ask(exchange, step)))

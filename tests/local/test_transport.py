@@ -142,4 +142,4 @@ def test_an_unsupported_search_is_an_error_of_its_class(exchange: Exchange) -> N
     status, answer = exchange("POST", "/v1/graphql", {"query": "{Get{A(nearVector:{vector:[[1]]}){t} other:A{t}}}"})
 
     assert (status, answer["data"]["Get"]) == (200, {"A": None, "other": [{"t": "x"}]})
-    assert "local mode does not have multi-vectors" in answer["errors"][0]["message"]
+    assert "multi-vectors need multivector.enabled" in answer["errors"][0]["message"]

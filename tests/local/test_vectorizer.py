@@ -13,8 +13,8 @@ import pytest
 
 import weaviate
 from weaviate.local import HashingVectorizer, LocalTransport
+from weaviate.local.embedded_text import text_of
 from weaviate.local.storage.collection import Collection
-from weaviate.local.vectorizer import text_of
 
 from .conftest import exchange_with, uid
 from .processes import environment
@@ -30,7 +30,9 @@ class Recorder:
 
     def __call__(self, texts: list[str]) -> list[list[float]]:
         self.calls.append(texts)
-        return [next((vector for word, vector in PLACES.items() if word in text), [0.1, 0.1, 0.1]) for text in texts]
+        return [
+            next((vector for word, vector in PLACES.items() if word in text.lower()), [0.1, 0.1, 0.1]) for text in texts
+        ]
 
 
 @pytest.fixture
@@ -135,7 +137,7 @@ def test_objects_without_vector_get_one(client: weaviate.Client, recorder: Recor
     client.data_object.create({"name": "A Cat"}, "Animal", uid(1))
     client.data_object.create({"name": "A Cat"}, "Animal", uid(2), vector=[0, 1, 0])
 
-    assert recorder.calls == [["animal a cat"]]
+    assert recorder.calls == [["Animal A Cat"]]
     assert (vector_of(client, uid(1)), vector_of(client, uid(2))) == ([1, 0, 0], [0, 1, 0])
 
 
@@ -145,7 +147,7 @@ def test_a_batch_is_one_call(client: weaviate.Client, recorder: Recorder) -> Non
             batch.add_data_object({"name": name}, "Animal", uid(number))
         batch.add_data_object({"name": "cat"}, "Animal", uid(3), vector=[0, 1, 0])
 
-    assert recorder.calls == [["animal cat", "animal dog", "animal car"]]
+    assert recorder.calls == [["Animal cat", "Animal dog", "Animal car"]]
     assert [vector_of(client, uid(number)) for number in range(4)] == [*PLACES.values(), [0, 1, 0]]
 
 
@@ -161,7 +163,7 @@ def test_changes_make_a_new_vector_when_the_text_is_another(client: weaviate.Cli
     client.data_object.replace({"name": "car"}, "Animal", uid(1))
 
     assert vector_of(client, uid(1)) == PLACES["car"]
-    assert [call[0] for call in recorder.calls] == ["animal cat", "animal dog", "animal car"]
+    assert [call[0] for call in recorder.calls] == ["Animal cat", "Animal dog", "Animal car"]
 
 
 def test_searches_with_texts(client: weaviate.Client) -> None:

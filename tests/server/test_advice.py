@@ -34,7 +34,7 @@ def advised(text):
     return pytest.raises(weaviate.WeaviateBaseError, match=re.escape(text))
 
 
-def test_queries(query, article):
+def test_queries(client, query, article):
     mistakes = {
         "vector=[...]": query.get(article, "title").with_hybrid("sea"),
         "with_additional('id')": query.get(article, "uuid"),
@@ -46,6 +46,8 @@ def test_queries(query, article):
         "mean, median": query.aggregate(article).with_fields("words { avg }"),
         "selection": query.aggregate(article).with_fields("words"),
     }
+    if "generative-dummy" in client.get_meta()["modules"]:  # the stand-in of a local server
+        del mistakes["generative module"]
 
     for advice, mistake in mistakes.items():
         with advised(advice):

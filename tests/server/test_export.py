@@ -8,7 +8,6 @@ from uuid import UUID
 import pytest
 
 import weaviate
-from tests.local_mode import BACK_ENDS
 from weaviate.schema import Tenant
 
 NAMED = {"vectorizer": {"none": {}}, "vectorIndexType": "flat"}
@@ -151,7 +150,6 @@ def test_a_class_without_objects(client, make_class, where):
 
 
 @pytest.mark.since("1.30")
-@pytest.mark.not_on(*BACK_ENDS, reason="local mode has no multi-vectors")
 def test_multi_vectors(client, make_class):
     multi = {
         "vectorizer": {"none": {}},

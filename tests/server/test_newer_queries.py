@@ -7,7 +7,7 @@ import math
 import pytest
 
 import weaviate
-from tests.local_mode import BACK_ENDS, IN_PROCESS
+from tests.local_mode import IN_PROCESS
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.get import HybridFusion, LinkTo
 from weaviate.schema import Tenant
@@ -232,7 +232,6 @@ class TestWhatOnlySearchMessagesHave:
 
         assert [row["number"] for row in found] == [0, 5]
 
-    @pytest.mark.not_on(*BACK_ENDS, reason="local mode has no multi-vectors")
     def test_a_hybrid_search_takes_a_multi_vector(self, client, make_class):
         index = {"vectorIndexType": "hnsw", "vectorIndexConfig": {"multivector": {"enabled": True}}}
         config = {"tokens": {"vectorizer": {"none": {}}, **index}}

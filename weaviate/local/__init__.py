@@ -11,6 +11,8 @@ from weaviate.imports import lazy_name
 
 if TYPE_CHECKING:
     from weaviate.local.embedding_model import ModelVectorizer
+    from weaviate.local.errors import ProductionWarning
+    from weaviate.local.file_copy import copy_file
     from weaviate.local.server import LocalTransport
     from weaviate.local.serving import RunningServer, serve
     from weaviate.local.stand_ins import echo_generator, word_reranker
@@ -20,7 +22,9 @@ __all__ = [
     "HashingVectorizer",
     "LocalTransport",
     "ModelVectorizer",
+    "ProductionWarning",
     "RunningServer",
+    "copy_file",
     "echo_generator",
     "serve",
     "word_reranker",
@@ -28,6 +32,8 @@ __all__ = [
 
 _MODULES = {
     "embedding_model": ("ModelVectorizer",),
+    "errors": ("ProductionWarning",),
+    "file_copy": ("copy_file",),
     "server": ("LocalTransport",),
     "serving": ("RunningServer", "serve"),
     "stand_ins": ("echo_generator", "word_reranker"),

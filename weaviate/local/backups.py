@@ -39,6 +39,9 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
     classes = _choose_classes(body, server.store.collections)
     if (folder / BACKUP).exists():
         raise Refusal(f"backup '{id}' already exists in {folder}")
+    base: str | None = body.get("incremental_base_backup_id")
+    if base and not (_backup_folder(server, request, base) / BACKUP).exists():
+        raise Refusal(f"the base backup '{base}' does not exist")  # the new one is complete anyway
     started = _now(server)
     try:
         shutil.rmtree(folder, ignore_errors=True)  # of a backup that was interrupted
@@ -155,6 +158,9 @@ def _backups_folder(server: Server, request: LocalRequest, error_status: int = 4
             " environment variable BACKUP_FILESYSTEM_PATH is the path of a folder",
             error_status,
         )
+    path = request.query.get("path") or mapping(mapping(request.body).get("config")).get("Path")
+    if path and Path(path) != Path(server.settings.backups):
+        raise Refusal(f"local mode keeps all backups in BACKUP_FILESYSTEM_PATH: leave out the path '{path}'")
     return Path(server.settings.backups)
 
 

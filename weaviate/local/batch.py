@@ -7,6 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from weaviate.local import server_faults
 from weaviate.local.errors import DepthRefusal, Refusal, invalid
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects
@@ -15,7 +16,8 @@ from weaviate.local.objects.beacons import BeaconTarget, check_uri, classed, is_
 from weaviate.local.objects.object_handlers import show_given_vectors, show_vectors
 from weaviate.local.objects.preparation import check_id, class_of, create_tenants, prepare
 from weaviate.local.schema.properties import uncapitalised
-from weaviate.local.search.filtering import matching, parse_filter
+from weaviate.local.search.filter_evaluation import Evaluation
+from weaviate.local.search.filtering import parse_filter
 from weaviate.local.storage.collection import NoPartition
 from weaviate.local.storage.partition import CLOSED, READ_ONLY
 from weaviate.local.vectorizer import add_vectors
@@ -105,6 +107,9 @@ def _prepare_item(server: Server, body: Body) -> BatchEntry:
     item = BatchEntry(body, class_of(body, server.store), body.get("id") or str(uuid.uuid4()))
     try:
         item.draft = prepare(server, body)
+        partition = item.draft.collection.partitions.get(body.get("tenant") or "")
+        if partition is not None and (previous := partition.objects.get(item.id.lower())):
+            item.draft.keep_vectors(partition, previous)
     except Refusal as refusal:
         item.error = refusal.message
         item.shows_properties_as_given = refusal.status == 500
@@ -208,6 +213,8 @@ def _append_reference(store: Store, body: Body, shown: Body) -> None:
     stored = partition.objects.get(id)
     if stored is None:
         raise Refusal(f"{collection.name}/{id} does not exist")
+    if stored.properties.get(name) == []:
+        store.faults.append(server_faults.EMPTY_REFERENCES.format(name))
     store.set_properties(collection, tenant, stored, {name: [*stored.properties.get(name, []), target.stored]})
 
 
@@ -277,7 +284,7 @@ def find_ids(store: Store, collection: Collection, where: Mapping[str, Any], ten
     parsed = parse_filter(where, collection, store)
     partition = collection.partition(tenant)
     try:
-        documents = matching(parsed, collection, tenant, store)
+        documents = Evaluation(collection, tenant, store, has_geo_index=False).found(parsed)
     except NoPartition:
         raise
     except Refusal as refusal:

@@ -15,6 +15,10 @@ from typing import Any, TypeVar
 T = TypeVar("T")
 
 
+class ProductionWarning(UserWarning):
+    """Local mode has given the right result, but a real server has a fault in this case and gives another one."""
+
+
 class ServerError(Exception):
     """An answer with an error status. `body` is JSON, None for an empty body."""
 

@@ -16,7 +16,8 @@ from weaviate.local.errors import Refusal, lacking, or_404
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import excerpt, mapping, sequence
 from weaviate.local.objects.beacons import is_reference, parse
-from weaviate.local.search.filtering import matching, parse_filter
+from weaviate.local.search.filter_evaluation import Evaluation
+from weaviate.local.search.filtering import parse_filter
 from weaviate.local.search.vectors import nearest
 from weaviate.types import is_object
 
@@ -129,7 +130,7 @@ class Classifier:
 
     def _objects(self, clause: WhereClause | None, *, labeled: bool) -> list[StoredObject]:
         """Return the objects of a filter that have all of the references, or none."""
-        documents = None if clause is None else matching(clause, self.collection, "", self.store)
+        documents = None if clause is None else Evaluation(self.collection, "", self.store).found(clause)
         return [
             stored
             for stored in self.partition.inserted(self.partition.documents if documents is None else documents)
@@ -175,7 +176,7 @@ def _checked_collection(store: Store, body: Mapping[str, Any]) -> Collection:
     """Return the class to classify, if the properties in the request fit it."""
     if (body.get("type") or KNN) == KNN and mapping(body.get("filters")).get("targetWhere"):
         raise Refusal("knn takes no targetWhere: limit the training data with trainingSetWhere")
-    collection = store.require(body.get("class") or "")
+    collection = store.require(body.get("class") or "", by_alias=False)
     based_on, classified = sequence(body.get("basedOnProperties")), sequence(body.get("classifyProperties"))
     for each in (*based_on, *classified):
         collection.require_property(each)

@@ -72,11 +72,11 @@ class ModuleFunction:
         return Refusal(f"the {self.role} {self.name} {problem}", 500)
 
 
-def require_function(function: ModuleFunction | None, role: str, stand_in: str) -> ModuleFunction:
+def require_function(function: ModuleFunction | None, module: str, role: str, stand_in: str) -> ModuleFunction:
     """Return the generator or the reranker, or refuse the request."""
     if function is None:
         raise Refusal(
-            f"this query needs a {role} in local mode: pass a function as {role}= to weaviate.Client, in tests"
-            f" weaviate.local.{stand_in}"
+            f"this query needs a {module} module. In local mode, pass a function as {role}= to weaviate.Client,"
+            f" in tests weaviate.local.{stand_in}"
         )
     return function

@@ -7,6 +7,7 @@ import os
 import pickle
 import time
 import weakref
+from contextlib import contextmanager
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
@@ -17,14 +18,15 @@ import orjson
 from weaviate.connect.transport import Response
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.bodies import body_shape, decode
-from weaviate.local.errors import Refusal, ServerError, depth_refused, empty, invalid, router
+from weaviate.local.errors import ProductionWarning, Refusal, ServerError, depth_refused, empty, invalid, router
 from weaviate.local.exchange import LocalRequest, LocalResponse
 from weaviate.local.modules import ModuleFunction
 from weaviate.local.server_settings import Settings
 from weaviate.local.storage.store import Store
+from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Generator
 
     from weaviate.connect.transport import Deadline, Request
     from weaviate.local.graphql.execution import Queries
@@ -113,6 +115,8 @@ class Server:
         try:
             answer = self._handle(method, path, query, content or b"", content_type, authorization)
             body = b"" if answer.body is None or method == "HEAD" else orjson.dumps(answer.body)
+        except ProductionWarning:
+            raise
         except ServerError as error:
             answer = LocalResponse(error.status)
             body = b"" if error.body is None or method == "HEAD" else orjson.dumps(error.body)
@@ -129,12 +133,30 @@ class Server:
         if "origin" in headers and not content_type.partition(";")[0].strip():
             # Browsers let any page send a body without a type. Servers assume this one, and refuse it.
             content_type = "application/octet-stream"
-        return self.answer(request.method, request.target, request.content, content_type, authorization)
+        try:
+            return self.answer(request.method, request.target, request.content, content_type, authorization)
+        except ProductionWarning as warning:  # a filter has made it an error, which must reach the caller
+            message = f"ProductionWarning: {warning}"
+            if request.target.startswith(MESSAGE_PATH):
+                return _message_error(message)
+            return Response(422, {"content-type": "application/json"}, orjson.dumps(Refusal(message).body))
 
     def close(self) -> None:
         """Close the file, unless other clients use it. Can be called twice."""
         if self._close is not None:
             self._close()
+
+    @contextmanager
+    def _transaction(self) -> Generator[None]:
+        """Run one request, and warn of what a real server would get wrong in it."""
+        from weaviate.local.expiry import delete_expired
+
+        with self.store.transaction():
+            faults = self.store.faults = list[str]()
+            delete_expired(self.store, self.settings.expiry_interval)
+            yield
+        for fault in dict.fromkeys(faults):
+            warn_caller(f"Local mode gives the right result, but Weaviate 1.39 {fault}", ProductionWarning)
 
     def _handle(
         self, method: str, path: str, query: str, content: bytes, content_type: str, authorization: str | None
@@ -156,7 +178,7 @@ class Server:
             raise Refusal("graphql api is disabled")
         body = _decode_body(route, content, content_type)
         request = LocalRequest(values, dict(parse_qsl(query, keep_blank_values=True)), body)
-        with self.store.transaction():
+        with self._transaction():
             return route.handler(self, request)
 
     def _answer_message(self, path: str, content: bytes, authorization: str | None) -> Response:
@@ -171,8 +193,10 @@ class Server:
         if problem := _key_problem(authorization, self.settings):
             return _message_error(f"extract auth: unauthorized: {problem}")  # clients look for these words
         try:
-            with self.store.transaction():
+            with self._transaction():
                 return Response(200, {"content-type": "application/proto"}, answer_message(self, method, content))
+        except ProductionWarning:
+            raise
         except Refusal as refusal:
             return _message_error(refusal.message)
         except Exception as error:  # noqa: BLE001 - it is logged

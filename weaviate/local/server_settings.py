@@ -7,6 +7,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from weaviate.local.errors import Refusal
+from weaviate.local.jsonvalues import seconds_of
+
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
@@ -21,6 +24,8 @@ environment variables:
   AUTHENTICATION_APIKEY_ALLOWED_KEYS       API keys, separated by commas
   AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED  default: true, unless API keys are enabled
   DISABLE_GRAPHQL                          default: false
+  OBJECTS_TTL_DELETE_SCHEDULE              when expired objects are deleted, default: @every 1m
+  OBJECTS_TTL_MINIMUM_DEFAULT_TTL          shortest time to live, default: 1m
   PERSISTENCE_DATA_PATH                    folder for the data, default: memory
 """
 
@@ -42,6 +47,9 @@ class Settings:
     keys: frozenset[str] = field(default=frozenset(), repr=False)
     anonymous: bool = True
     has_graphql: bool = True
+    expiry_interval: float = 60
+    minimum_ttl: float = 60
+    """Both in seconds."""
     production_schema: bool = False
     """True to accept classes that need more than one plain node."""
 
@@ -58,6 +66,8 @@ class Settings:
             maximum_results=_number(environ, "QUERY_MAXIMUM_RESULTS", 10000),
             node=environ.get("CLUSTER_HOSTNAME") or socket.gethostname(),
             hostname=url,
+            expiry_interval=_seconds(environ.get("OBJECTS_TTL_DELETE_SCHEDULE", "").removeprefix("@every ")),
+            minimum_ttl=_seconds(environ.get("OBJECTS_TTL_MINIMUM_DEFAULT_TTL", "")),
             has_graphql=not _is_enabled(environ, "DISABLE_GRAPHQL"),
             backups=environ.get("BACKUP_FILESYSTEM_PATH") or None,
             keys=keys if with_keys else frozenset(),
@@ -79,6 +89,14 @@ def _number(environ: Mapping[str, str], name: str, default: int) -> int:
         return int(text)
     except ValueError:
         raise ValueError(f"{name} must be a whole number, it is {text!r}") from None
+
+
+def _seconds(duration: str) -> float:
+    """Return the length of a duration. Anything else, such as a schedule in the form of cron, counts as a minute."""
+    try:
+        return seconds_of(duration)
+    except Refusal:
+        return 60
 
 
 def data_file(environ: Mapping[str, str]) -> str | None:

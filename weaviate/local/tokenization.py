@@ -12,7 +12,9 @@ from weaviate.class_parts import STOPWORDS
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
-ASCII_WORD = re.compile(r"[a-z0-9]+")
+WORD, WORD_PATTERN = re.compile(r"[^\W_]+"), re.compile(r"(?:[^\W_]|[*?])+")
+ASCII_WORDS = bytes(ord(chr(code).lower()) if chr(code).isalnum() else 32 for code in range(128)).ljust(256)
+"""Turns letters into lower case, and all else but digits into spaces. That is faster than `WORD`."""
 DECORATED_LETTER = re.compile(r"LATIN (?:SMALL|CAPITAL) LETTER ([A-Z]) WITH .*(?:STROKE|HOOK)")
 SPELLED_OUT = {"æ": "ae", "œ": "oe", "ß": "ss", "ð": "d", "þ": "th", "\N{LATIN SMALL LETTER DOTLESS I}": "i"}
 
@@ -66,32 +68,32 @@ def stopwords_of(definition: Mapping[str, Any], inverted_index: Mapping[str, Any
     return (STOPWORDS[settings["preset"]] | set(settings["additions"] or ())) - set(settings["removals"] or ())
 
 
+def lower_case(text: str) -> str:
+    """Lower each letter by itself, as the server does. `str.lower` adds a dot to İ, and has a final form of Σ."""
+    return text.replace("İ", "i").replace("Σ", "\N{GREEK SMALL LETTER SIGMA}").lower()
+
+
 def _word(text: str) -> list[str]:
     """Split at everything but letters and digits, in lower case."""
-    return ASCII_WORD.findall(text.lower()) if text.isascii() else _alphanumeric(text)
+    return text.encode().translate(ASCII_WORDS).decode().split() if text.isascii() else WORD.findall(lower_case(text))
 
 
-def _alphanumeric(text: str, also: str = "") -> list[str]:
-    """Split at all characters that are no letters, digits or in `also`, in lower case."""
-    return "".join(each if each.isalnum() or each in also else " " for each in text).lower().split()
-
-
-def _trigram(text: str, also: str = "") -> list[str]:
+def _trigram(text: str, word: re.Pattern[str] = WORD) -> list[str]:
     """Return every three adjacent letters or digits, in lower case."""
-    letters = "".join(_alphanumeric(text, also))
+    letters = "".join(word.findall(lower_case(text)))
     return [letters[at : at + 3] for at in range(len(letters) - 2)]
 
 
 TOKENIZERS: Mapping[str, Callable[[str], list[str]]] = {
     "word": _word,
-    "lowercase": lambda text: text.lower().split(),
+    "lowercase": lambda text: lower_case(text).split(),
     "whitespace": str.split,
     "field": lambda text: [text.strip()],
     "trigram": _trigram,
 }
 PATTERN_TOKENIZERS: Mapping[str, Callable[[str], list[str]]] = {
     **TOKENIZERS,
-    "word": lambda text: _alphanumeric(text, "*?"),
-    "trigram": lambda text: _trigram(text, "*?"),
+    "word": lambda text: WORD_PATTERN.findall(lower_case(text)),
+    "trigram": lambda text: _trigram(text, WORD_PATTERN),
 }
 """The tokenizers for the patterns of `Like`, which keep wildcards."""

@@ -6,14 +6,14 @@ import math
 import re
 from dataclasses import dataclass
 from hashlib import blake2b
+from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from weaviate.arguments import FLOAT32_MAX
+from weaviate.local.embedded_text import text_of, vectorizer_settings
 from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import mapping
-from weaviate.local.modules import MODULE, ModuleFunction
-from weaviate.local.storage.columns import float32s
-from weaviate.types import is_object
+from weaviate.local.modules import ModuleFunction
+from weaviate.local.storage.columns import MultiVector, float32s, unit
 
 if TYPE_CHECKING:
     from array import array
@@ -23,7 +23,6 @@ if TYPE_CHECKING:
     from weaviate.local.storage.partition import Partition, StoredObject
 
 WORD = re.compile(r"\w+")
-CAMEL_CASE_WORDS = re.compile(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+|[^A-Za-z\d]+")
 
 
 class HashingVectorizer:
@@ -72,6 +71,20 @@ def _features(text: str) -> Iterator[tuple[str, float]]:
             yield f"#{trigram}", 1 / len(trigrams)
 
 
+@dataclass(frozen=True, slots=True)
+class VectorForm:
+    """What a class expects of its module: multi-vectors or not, and a number of dimensions, 0 for any."""
+
+    is_multi: bool
+    dimensions: int
+
+    @classmethod
+    def of(cls, collection: Collection, name: str) -> VectorForm:
+        """Return the form of a vector. Classes from versions up to 0.3 have vectors that ignore `dimensions`."""
+        given = vectorizer_settings(collection, name).get("dimensions") if collection.history.text_rule > 1 else 0
+        return cls(collection.is_multi_vector(name), max(int(given), 0) if isinstance(given, int | float) else 0)
+
+
 class Vectorizer(ModuleFunction):
     """Calls the user's function and checks its result. Raises status 500 if the function fails."""
 
@@ -80,16 +93,25 @@ class Vectorizer(ModuleFunction):
         self.is_default = not isinstance(function, StandInVectorizer)
         """True if it also makes the vectors of classes that name no module."""
 
-    def vectors(self, texts: Sequence[str]) -> list[array[float]]:
-        """Return one vector for each text."""
+    def vectors(self, texts: Sequence[str], form: VectorForm) -> list[array[float]]:
+        """Return one vector for each text. A multi-vector has a part for each word."""
+        if not form.is_multi:
+            return self._embed(texts, form.dimensions)
+        words = [text.split() or [text] for text in texts]
+        parts = iter(self._embed([word for each in words for word in each], form.dimensions))
+        return [MultiVector.of(list(islice(parts, len(each)))) for each in words]
+
+    def query_vector(self, texts: tuple[str, ...], form: VectorForm) -> array[float]:
+        """Return one vector for all concepts of a query."""
+        return self.vectors([" ".join(texts)], form)[0] if form.is_multi else mean(self.vectors(texts, form))
+
+    def _embed(self, texts: Sequence[str], dimensions: int) -> list[array[float]]:
+        if dimensions and type(self.function) in (HashingVectorizer, StandInVectorizer):
+            return list(map(float32s, HashingVectorizer(dimensions)(texts)))  # cutting its vectors would drop words
         given: list[Any] = self.call(list, list(texts))
         if len(given) != len(texts):
             raise self.error(f"returned {len(given)} vectors for {len(texts)} texts")
-        return [self._checked(vector) for vector in given]
-
-    def mean_vector(self, texts: Sequence[str]) -> array[float]:
-        """Return the mean of the vectors of some texts."""
-        return mean(self.vectors(texts))
+        return [_resized(self._checked(vector), dimensions) for vector in given]
 
     def _checked(self, vector: Any) -> array[float]:
         try:
@@ -99,6 +121,13 @@ class Vectorizer(ModuleFunction):
         if not numbers or not all(abs(each) <= FLOAT32_MAX for each in numbers):
             raise self.error("returned a vector that is empty or has a number that is not finite")
         return float32s(numbers)
+
+
+def _resized(vector: array[float], dimensions: int) -> array[float]:
+    """Shorten a vector as providers do, or fill it up with zeros, which changes no distance."""
+    if 0 < dimensions < len(vector):
+        return unit(vector[:dimensions])
+    return vector + float32s([0.0] * (dimensions - len(vector)))
 
 
 def mean(vectors: Sequence[array[float]]) -> array[float]:
@@ -137,50 +166,13 @@ class Draft:
 
 
 def add_vectors(vectorizer: Vectorizer | None, drafts: Sequence[Draft]) -> None:
-    """Make all missing vectors with one call of the vectorizer."""
-    missing = [(draft, name) for draft in drafts for name in draft.collection.vectorized if name not in draft.vectors]
-    if not missing:
-        return
-    texts = [text_of(draft.collection, name, draft.properties) for draft, name in missing]
-    vectors = require_vectorizer(vectorizer, missing[0][0].collection).vectors(texts)
-    for (draft, name), vector in zip(missing, vectors, strict=True):
-        draft.vectors[name] = vector
-
-
-def text_of(collection: Collection, vector: str, properties: Mapping[str, Any]) -> str:
-    """Return the text of an object that its vector is made from, by the rules of the server's text2vec modules.
-
-    It is the class name and the values of the text properties, ordered by name, in lower case. These keys of
-    `moduleConfig` change it: `vectorizeClassName`, `properties`, `skip`, `vectorizePropertyName`.
-    """
-    module = collection.vectorized.get(vector, MODULE)
-    if vector:
-        settings = mapping(mapping(collection.vector_indexes[vector].get("vectorizer")).get(module))
-    else:
-        settings = mapping(mapping(collection.document.get("moduleConfig")).get(module))
-    parts = list(_property_texts(collection, module, settings, properties))
-    if settings.get("vectorizeClassName", True) is not False:
-        parts.insert(0, _words(collection.name))
-    return " ".join(parts) or _words(collection.name)
-
-
-def _property_texts(
-    collection: Collection, module: str, settings: Mapping[str, Any], properties: Mapping[str, Any]
-) -> Iterator[str]:
-    chosen: Any = settings.get("properties")
-    for name in sorted(properties):
-        definition = collection.properties[name]
-        given = mapping(definition.get("moduleConfig")).get(module)
-        config: Mapping[str, Any] = given if is_object(given) else {}
-        skipped = name not in chosen if chosen else config.get("skip") is True
-        if skipped or definition["dataType"][0] not in ("text", "text[]"):
-            continue
-        prefix = f"{_words(name)} " if config.get("vectorizePropertyName") is True else ""
-        value = properties[name]
-        for text in [value] if isinstance(value, str) else value:
-            yield prefix + text.lower()
-
-
-def _words(name: str) -> str:
-    """Split a name in camel case into words."""
-    return " ".join(CAMEL_CASE_WORDS.findall(name)).lower()
+    """Make all missing vectors, with one call of the vectorizer for each form. Empty texts get none."""
+    missing: dict[VectorForm, list[tuple[Draft, str, str]]] = {}
+    for draft in drafts:
+        for name in draft.collection.vectorized:
+            if name not in draft.vectors and (text := text_of(draft.collection, name, draft.properties)):
+                missing.setdefault(VectorForm.of(draft.collection, name), []).append((draft, name, text))
+    for form, wanted in missing.items():
+        vectors = require_vectorizer(vectorizer, wanted[0][0].collection).vectors([text for *_, text in wanted], form)
+        for (draft, name, _), vector in zip(wanted, vectors, strict=True):
+            draft.vectors[name] = vector

@@ -10,7 +10,7 @@ from weaviate.local.batch import add_reference, find_ids, store_objects
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import parse_uuid
 from weaviate.local.messages.filter_arguments import linked_class, where_of
-from weaviate.local.messages.packed_numbers import single_vector, unpack
+from weaviate.local.messages.packed_numbers import unpack, vector_of
 from weaviate.local.messages.returned_fields import uuid_bytes
 from weaviate.local.objects.beacons import BeaconTarget, source_beacon
 from weaviate.local.schema.properties import uncapitalised
@@ -48,8 +48,8 @@ def _object_body(message: JsonObject, store: Store) -> JsonObject:
         "id": parse_uuid(message["uuid"]),
         "tenant": message["tenant"],
         "properties": properties | _references_of(message, store),
-        "vector": single_vector(message),
-        "vectors": {each["name"]: single_vector(each) for each in message["vectors"]},
+        "vector": vector_of(message),
+        "vectors": {each["name"]: vector_of(each) for each in message["vectors"]},
     }
 
 

@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 import operator
-import re
 from dataclasses import replace
 from datetime import UTC, datetime
 from math import log1p, sqrt
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.local.errors import Refusal
+from weaviate.local.jsonvalues import seconds_of
 from weaviate.local.messages.filter_arguments import where_of
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.search.filtering import parse_filter
@@ -44,8 +44,6 @@ MODIFIERS: Mapping[str, Callable[[float], float]] = {
     "PROPERTY_VALUE_MODIFIER_LOG1P": lambda value: log1p(max(value, 0)),
     "PROPERTY_VALUE_MODIFIER_SQRT": lambda value: sqrt(max(value, 0)),
 }
-SECONDS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600, "d": 86400}
-DURATION = rf"(\d+(?:\.\d+)?)({'|'.join(SECONDS)})"
 
 
 class Boosting:
@@ -55,6 +53,8 @@ class Boosting:
         self.collection = collection
         self.store = store
         self.conditions: list[JsonObject] = message["conditions"]
+        self.read: set[str] = set()
+        """The properties whose values were used."""
         self.depth: int = message["depth"] or DEFAULT_DEPTH
         self.weight: float = 0.5 if message["weight"] is None else message["weight"]
         if not 0 <= self.weight <= 1:
@@ -79,7 +79,9 @@ class Boosting:
         """Return how well the rows meet one condition."""
         if "filter" in condition:
             where = where_of(condition["filter"], self.collection, self.store)
-            return dict.fromkeys(_passing(parse_filter(where, self.collection, self.store), rows), 1.0)
+            clause = parse_filter(where, self.collection, self.store)
+            self.read |= _properties_in(clause)
+            return dict.fromkeys(_passing(clause, rows), 1.0)
         if function := condition.get("propertyValue"):
             modify = MODIFIERS.get(function["modifier"], float)
             return normalized({at: modify(value) for at, value in self.values(function, rows, "int", "number").items()})
@@ -87,7 +89,7 @@ class Boosting:
             return _decayed(self.values(function, rows, "int", "number"), function)
         if function := condition.get("timeDecay"):
             times = {at: nanoseconds(value) / 1e9 for at, value in self.values(function, rows, "date").items()}
-            spans = {name: _seconds_of(function[name] or "0") for name in ("scale", "offset")}
+            spans = {name: seconds_of(function[name] or "0") for name in ("scale", "offset")}
             return _decayed(times, {**function, **spans, "origin": self.origin(function["origin"])})
         raise Refusal("a condition of a boost needs a filter, a decay or a property value")
 
@@ -97,6 +99,7 @@ class Boosting:
         data_type = self.collection.require_property(name)["dataType"][0]
         if data_type not in data_types:
             raise Refusal(f"this boost needs a property of type {' or '.join(data_types)}, '{name}' is {data_type}")
+        self.read.add(name)
         return _values_of(name, rows)
 
     def origin(self, text: str) -> float:
@@ -113,6 +116,10 @@ class Boosting:
 def _values_of(name: str, rows: Sequence[Row]) -> dict[int, Any]:
     """Return the values of a property by the positions of the rows that have one."""
     return {at: row.stored.properties[name] for at, row in enumerate(rows) if name in row.stored.properties}
+
+
+def _properties_in(clause: WhereClause) -> set[str]:
+    return set(clause.path[:1]).union(*map(_properties_in, clause.operands))
 
 
 def _passing(clause: WhereClause, rows: Sequence[Row]) -> set[int]:
@@ -144,10 +151,3 @@ def _decayed(values: Mapping[int, float], function: JsonObject) -> Scores:
             return {at: remaining ** (step * step) for at, step in steps.items()}
         case _:
             return {at: remaining**step for at, step in steps.items()}
-
-
-def _seconds_of(duration: str) -> float:
-    """Return the length of a duration like 7d or 1h30m."""
-    if not re.fullmatch(f"0|(?:{DURATION})+", duration):
-        raise Refusal(f"'{duration}' is not a duration: use a number and one of {', '.join(SECONDS)}, as in 7d")
-    return sum(float(number) * SECONDS[unit] for number, unit in re.findall(DURATION, duration))

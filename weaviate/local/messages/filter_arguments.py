@@ -79,7 +79,7 @@ def _compared_value(filters: JsonObject, data_type: str) -> JsonObject:
     if key == "valueGeo":
         return {"valueGeoRange": {"geoCoordinates": filters[key], "distance": {"max": filters[key]["distance"]}}}
     value = filters[key]["values"] if key.endswith("Array") else filters[key]
-    if data_type in ("int", "number") and not key.startswith("valueBoolean"):
+    if data_type in ("int", "number") and not key.startswith(("valueBoolean", "valueTextArray")):
         numbers = [_number_of(each, data_type) for each in value] if is_list(value) else _number_of(value, data_type)
         return {value_key(data_type): numbers}
     return {"valueDate" if data_type == "date" and key.startswith("valueText") else key: value}

@@ -6,9 +6,11 @@ import struct
 from math import isfinite
 from typing import TYPE_CHECKING, Any, Literal
 
-from weaviate.local.errors import Refusal, lacking
+from weaviate.local.errors import Refusal
+from weaviate.local.storage.columns import MultiVector
 
 if TYPE_CHECKING:
+    from array import array
     from collections.abc import Sequence
 
     from weaviate.types import JsonObject
@@ -31,10 +33,10 @@ def int64(number: float) -> int:
     return max(-(2**63), min(int(number), 2**63 - 1))
 
 
-def single_vector(message: JsonObject) -> list[float]:
-    """Return the vector of a message with `vectorBytes`, or with the older `vector`. It is empty without both."""
+def vector_of(message: JsonObject) -> list[Any]:
+    """Return the vector or multi-vector in `vectorBytes`, or in the older `vector`. It is empty without both."""
     if message.get("type") == MULTI_VECTOR:
-        raise Refusal(lacking("multi-vectors"))
+        return several_vectors(message)
     numbers: list[Any] = unpack("f", message["vectorBytes"]) or message.get("vector", [])
     if not isfinite(sum(numbers)):
         raise Refusal("a vector must have finite numbers, NaN or infinity was given")
@@ -44,9 +46,17 @@ def single_vector(message: JsonObject) -> list[float]:
 def several_vectors(message: JsonObject) -> list[list[float]]:
     """Return the vectors of a message. Clients send several vectors for one target as a multi-vector."""
     if message.get("type") != MULTI_VECTOR:
-        return [single_vector(message)]
+        return [vector_of(message)]
     data: bytes = message["vectorBytes"]
     size = 4 * int.from_bytes(data[:2], "little")
     if not size:
-        raise Refusal("the vectors of the search have no dimensions")
-    return [single_vector({"vectorBytes": data[at : at + size]}) for at in range(2, len(data), size)]
+        raise Refusal("the multi-vector has no dimensions")
+    return [vector_of({"vectorBytes": data[at : at + size]}) for at in range(2, len(data), size)]
+
+
+def vector_message(name: str, vector: array[float]) -> JsonObject:
+    """Return the message `Vectors`."""
+    if isinstance(vector, MultiVector):
+        data = vector.dimensions.to_bytes(2, "little") + pack("f", vector)
+        return {"name": name, "vectorBytes": data, "type": MULTI_VECTOR}
+    return {"name": name, "vectorBytes": pack("f", vector), "type": "VECTOR_TYPE_SINGLE_FP32"}

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.local.errors import Refusal
 from weaviate.local.messages.filter_arguments import linked_class
-from weaviate.local.messages.packed_numbers import int64, pack
+from weaviate.local.messages.packed_numbers import int64, pack, vector_message
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.beacons import parse as parse_beacon
 from weaviate.local.schema.properties import NESTED, uncapitalised
@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 Chosen: TypeAlias = "dict[str, tuple[str, Chosen]]"
 """Properties by name, each with its data type and the properties that are chosen inside it."""
 
-VALUE_KINDS = {"boolean": "bool", "geoCoordinates": "geo", "phoneNumber": "phone"}
+VALUE_KINDS = {"boolean": "bool", "geoCoordinates": "geo", "phoneNumber": "phone", "blobHash": "blob"}
 """The data types that have another name in the message `Value`."""
 
 
@@ -93,13 +93,8 @@ class ReturnedFields:
         """Return the vectors of an object. `vector` asks for all of them."""
         names = self.collection.vector_indexes if self.wanted.get("vector") else self.wanted.get("vectors", ())
         found = ((name, row.partition.vector(row.stored.document, name)) for name in names)
-        packed = {name: pack("f", vector) for name, vector in found if vector}
-        return {
-            "vectorBytes": packed.pop("", None),
-            "vectors": [
-                {"name": name, "vectorBytes": data, "type": "VECTOR_TYPE_SINGLE_FP32"} for name, data in packed.items()
-            ],
-        }
+        messages = {name: vector_message(name, vector) for name, vector in found if vector}
+        return {"vectorBytes": messages.pop("", {}).get("vectorBytes"), "vectors": list(messages.values())}
 
 
 def uuid_bytes(id: str) -> bytes:
@@ -125,7 +120,7 @@ def all_values(definitions: Iterable[Mapping[str, Any]]) -> Chosen:
     return {
         each["name"]: _whole_value(each)
         for each in definitions
-        if not is_reference(each) and each["dataType"] != ["blob"]
+        if not is_reference(each) and not each["dataType"][0].startswith("blob")
     }
 
 

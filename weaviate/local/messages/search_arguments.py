@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal, lacking
 from weaviate.local.messages.filter_arguments import operator_name, where_of
-from weaviate.local.messages.packed_numbers import several_vectors, single_vector
+from weaviate.local.messages.packed_numbers import several_vectors, vector_of
 from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.storage.columns import float32s
 
@@ -43,38 +43,41 @@ def search_arguments(request: JsonObject, collection: Collection, store: Store) 
         arguments["where"] = where_of(request["filters"], collection, store)
     for field, convert in SEARCHES.items():
         if request.get(field) is not None:
-            arguments[field.removesuffix("Search")] = convert(request[field])
+            arguments[field.removesuffix("Search")] = convert(request[field], collection)
     return arguments
 
 
-def _near_vector(message: JsonObject) -> JsonObject:
+def _near_vector(message: JsonObject, collection: Collection) -> JsonObject:
     """Return the argument `nearVector`."""
-    vectors = _query_vectors(message)
+    vectors = _query_vectors(message, collection)
     return {**_thresholds(message), **vectors, **_targets(message, vectors.get("vectorPerTarget"))}
 
 
-def _near_object(message: JsonObject) -> JsonObject:
+def _near_object(message: JsonObject, _collection: Collection) -> JsonObject:
     """Return the argument `nearObject`."""
     if not message["id"]:
         raise Refusal("nearObject needs an id")
     return {**_thresholds(message), **_targets(message), "id": message["id"]}
 
 
-def _near_text(message: JsonObject) -> JsonObject:
+def _near_text(message: JsonObject, _collection: Collection) -> JsonObject:
     """Return the argument `nearText`."""
     return {**_thresholds(message), **_targets(message), **_concepts(message)}
 
 
-def _bm25(message: JsonObject) -> JsonObject:
+def _bm25(message: JsonObject, _collection: Collection) -> JsonObject:
     """Return the argument `bm25`."""
     return {**_keywords(message), "searchOperator": _keyword_operator(message["searchOperator"])}
 
 
-def _hybrid(message: JsonObject) -> JsonObject:
+def _hybrid(message: JsonObject, collection: Collection) -> JsonObject:
     """Return the argument `hybrid`. The search in it has no target vectors of its own."""
     inner: dict[str, JsonObject] = {}
     if message["nearVector"] is not None:
-        inner["nearVector"] = {**_thresholds(message["nearVector"]), **_query_vectors(message["nearVector"])}
+        inner["nearVector"] = {
+            **_thresholds(message["nearVector"]),
+            **_query_vectors(message["nearVector"], collection),
+        }
     if message["nearText"] is not None:
         inner["nearText"] = _concepts(message["nearText"])
     alpha = message["alphaParam"] if message["useAlphaParam"] else message["alpha"]
@@ -90,7 +93,7 @@ def _hybrid(message: JsonObject) -> JsonObject:
     }
 
 
-SEARCHES: Mapping[str, Callable[[JsonObject], JsonObject]] = {
+SEARCHES: Mapping[str, Callable[[JsonObject, Collection], JsonObject]] = {
     "bm25Search": _bm25,
     "hybrid": _hybrid,
     "hybridSearch": _hybrid,
@@ -109,17 +112,18 @@ def _only_vector(message: JsonObject) -> list[float] | None:
     """Return the vector that a search has for all its targets."""
     if len(message["vectors"]) > 1:
         raise Refusal(f"a search takes one vector, {len(message['vectors'])} were given: give each one a target vector")
-    return single_vector(message["vectors"][0] if message["vectors"] else message) or None
+    return vector_of(message["vectors"][0] if message["vectors"] else message) or None
 
 
-def _query_vectors(message: JsonObject) -> JsonObject:
+def _query_vectors(message: JsonObject, collection: Collection) -> JsonObject:
     """Return `vector`, or `vectorPerTarget` with a list of vectors for each target."""
     if vector := _only_vector(message):
         return {"vector": vector}
     found = {name: several_vectors({"vectorBytes": data}) for name, data in message["vectorPerTarget"].items()}
     for target in message["vectorForTargets"]:
         for each in target["vectors"] or [target]:
-            found.setdefault(target["name"], []).extend(several_vectors(each))
+            vectors = [vector_of(each)] if collection.is_multi_vector(target["name"]) else several_vectors(each)
+            found.setdefault(target["name"], []).extend(vectors)
     return {"vectorPerTarget": found or None}
 
 

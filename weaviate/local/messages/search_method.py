@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING
 
+from weaviate.local import server_faults
 from weaviate.local.errors import Refusal
 from weaviate.local.messages.boosting import Boosting
 from weaviate.local.messages.generative_search import ModuleCalls
@@ -98,6 +99,9 @@ class SearchCall:
             candidates = [each for each in self.search(0, depth) if isinstance(each, Row)]
             rows = boosting.rescore(candidates, by_distance=by_distance)[self.offset : end]
             by_distance = False
+            is_moved = [each.stored for each in rows] != [each.stored for each in candidates[self.offset : end]]
+            if is_moved or (len(candidates) > 1 and self.metadata.get("score")):
+                self.note_hidden_properties(boosting)
         else:
             rows = [each for each in self.search(self.offset, self.limit) if isinstance(each, Row)]
         if self.mmr is None:
@@ -107,6 +111,12 @@ class SearchCall:
             raise Refusal(f"MMR limit must be at least 1 and at most the query limit {self.limit}, {limit} was given")
         target = (self.near.targets or self.collection.searched_vectors)[0]
         return diversify(rows, target, limit, self.mmr["balance"] or 0.0, by_distance=by_distance)
+
+    def note_hidden_properties(self, boosting: Boosting) -> None:
+        """Note the fault that a boost sees only the returned properties, unless keywords alone find the objects."""
+        if self.kind != "bm25" and self.near.argument.get("alpha") != 0:
+            hidden = (boosting.read & self.collection.properties.keys()) - self.returned_fields({}).values.keys()
+            self.server.store.faults += map(server_faults.BOOST_PROPERTY.format, sorted(hidden))
 
     def groups(self, group_by: JsonObject) -> list[RowGroup]:
         """Group the results."""

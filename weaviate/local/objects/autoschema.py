@@ -10,7 +10,7 @@ from weaviate.local.jsonvalues import excerpt, parse_uuid
 from weaviate.local.objects.beacons import holds, parse
 from weaviate.local.objects.property_values import parse_date
 from weaviate.local.schema import classes
-from weaviate.local.schema.properties import NESTED, complete_all, complete_nested, uncapitalised
+from weaviate.local.schema.properties import NESTED, check_suffixes, complete_all, complete_nested, uncapitalised
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -47,8 +47,18 @@ def ensure(server: Server, class_name: str, values: Mapping[str, Any], *, may_cr
         return store.create_class(classes.complete(document, server))
     _extend_objects(store, collection, values)
     if new:
-        store.add_properties(collection, complete_all(new, known, store.collections.__contains__))
+        _add_properties(store, collection, new)
     return collection
+
+
+def _add_properties(store: Store, collection: Collection, new: list[Definition]) -> None:
+    """Add properties. As on the server, their names can differ only in case from each other, but not from old ones."""
+    taken = set(map(str.lower, collection.properties))
+    wanted = {uncapitalised(each["name"]): each for each in new if each["name"].lower() not in taken}
+    added = [complete_all([each], (), store.collections.__contains__)[0] for each in wanted.values()]
+    check_suffixes(added)
+    if added:
+        store.add_properties(collection, added)
 
 
 def _description(what: str) -> str:

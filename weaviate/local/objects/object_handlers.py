@@ -6,6 +6,7 @@ import uuid
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
+from weaviate.local import server_faults
 from weaviate.local.errors import Refusal, ServerError, empty, or_404
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects, parse_uuid
@@ -93,7 +94,7 @@ def _page_of(
     server: Server, collection: Collection, request: LocalRequest, offset: int, limit: int
 ) -> Iterable[StoredObject]:
     """Return a page of the objects of a class."""
-    from weaviate.local.search.sorting import check_cursor, check_page, sort, sort_keys
+    from weaviate.local.search.sorting import check_cursor, check_page, first_sorted, sort_keys
 
     after = check_cursor(request.query.get("after"), request.integer("limit"), offset)
     names, orders = request.listed("sort"), request.listed("order")
@@ -105,7 +106,7 @@ def _page_of(
     if after is not None:
         return partition.after(after, limit)
     if keys:
-        return sort(partition.listed(), keys)[offset : offset + limit]
+        return first_sorted(partition, keys, offset + limit)[offset:]
     return partition.listed(offset, limit)
 
 
@@ -248,6 +249,8 @@ def delete_reference(server: Server, request: LocalRequest) -> LocalResponse:
     definition = _reference_property(collection, request)
     deleted = classed(target, definition).beacon
     before: list[dict[str, str]] = stored.properties.get(definition["name"], [])
+    if stored.properties.get(definition["name"]) == []:
+        server.store.faults.append(server_faults.DELETE_FROM_EMPTY.format(definition["name"]))
     after = [each for each in before if each["beacon"] != deleted]
     if len(after) != len(before):
         server.store.set_properties(collection, _tenant_of(request), stored, {definition["name"]: after})

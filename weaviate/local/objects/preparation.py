@@ -11,7 +11,6 @@ from weaviate.local.objects.beacons import is_reference, require_target
 from weaviate.local.objects.property_values import convert_value
 from weaviate.local.schema.classes import check_tenant
 from weaviate.local.schema.properties import capitalised, uncapitalised
-from weaviate.local.storage.columns import float32s
 from weaviate.local.vectorizer import Draft
 from weaviate.types import is_list, is_object
 
@@ -68,8 +67,6 @@ def _prepare(server: Server, body: Body, *, may_create: bool) -> Draft:
     tenant: str = body.get("tenant") or ""
     if tenant:
         create_tenants(store, collection, [tenant])
-        if collection.tenants.get(tenant) == "COLD" and collection.multi_tenancy.get("autoTenantActivation"):
-            store.save_tenant(collection, tenant, "HOT")
     vectors = convert_vectors(body, collection)
     return Draft(collection, convert_properties(body, collection, store), vectors)
 
@@ -103,10 +100,7 @@ def convert_vectors(body: Body, collection: Collection) -> dict[str, array[float
                 if name
                 else f"class {collection.name} has named vectors: use vectors instead of vector"
             )
-    for name, vector in given.items():
-        if isinstance(vector[0], list):
-            raise Refusal(f"vector {name or 'default'} must be a list of numbers")
-    return {name: float32s(vector) for name, vector in given.items()}
+    return {name: collection.checked_vector(name, vector) for name, vector in given.items()}
 
 
 def convert_properties(body: Body, collection: Collection, store: Store) -> dict[str, Any]:

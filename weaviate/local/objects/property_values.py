@@ -9,6 +9,7 @@ import base64
 import binascii
 import re
 from datetime import UTC, datetime, timedelta, timezone
+from hashlib import sha256
 from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
@@ -26,6 +27,8 @@ RFC3339 = re.compile(
     r"(\d{4})-(\d\d)-(\d\d)T(\d{1,2}):(\d\d):(\d\d)(?:[.,](\d+))?(?:(Z)|([+-])(\d\d):(\d\d))", re.ASCII
 )
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
+CALENDAR_CYCLE = timedelta(days=146097)
+"""400 years. Python has no year 0, so the year 400 stands in for it."""
 
 
 def _wrong_type(place: str, wanted: str, value: Any) -> Refusal:
@@ -125,6 +128,11 @@ def _blob(value: Any, place: str) -> str:
     return str(value)
 
 
+def _blob_hash(value: Any, place: str) -> str:
+    """Return the hash that is stored in place of base64 data."""
+    return sha256(_blob(value, place).encode()).hexdigest()
+
+
 def _nested(value: Any, definition: Mapping[str, Any], place: str) -> dict[str, Any]:
     """Return an object inside an object. Nulls stay."""
     if not is_object(value):
@@ -149,6 +157,7 @@ CONVERTERS: Mapping[str, Callable[[Any, str], Any]] = {
     "geoCoordinates": _geo,
     "phoneNumber": _phone,
     "blob": _blob,
+    "blobHash": _blob_hash,
 }
 
 
@@ -174,11 +183,11 @@ def parse_date(text: str) -> tuple[int, str] | None:
         return None
     year, month, day, hour, minute, second = map(int, match.group(1, 2, 3, 4, 5, 6))
     try:
-        moment = datetime(year, month, day, hour, minute, second, tzinfo=_time_zone(match))
+        moment = datetime(year or 400, month, day, hour, minute, second, tzinfo=_time_zone(match))
     except ValueError:
         return None
     fraction = (match[7] or "")[:9]
-    since = moment - EPOCH
+    since = moment - EPOCH - (timedelta() if year else CALENDAR_CYCLE)
     nanoseconds = (since.days * 86400 + since.seconds) * 10**9 + int(fraction.ljust(9, "0"))
     trimmed = fraction.rstrip("0")
     offset = f"{match[9]}{match[10]}:{match[11]}" if match[9] and (match[10], match[11]) != ("00", "00") else "Z"
@@ -208,4 +217,6 @@ def date_text(instant: int) -> str:
     """Return the text of a time in nanoseconds since 1970, in UTC."""
     seconds, nanoseconds = divmod(instant, 10**9)
     decimals = f".{nanoseconds:09}".rstrip("0") if nanoseconds else ""
-    return f"{EPOCH + timedelta(seconds=seconds):%Y-%m-%dT%H:%M:%S}{decimals}Z"
+    cycles, rest = divmod(timedelta(seconds=seconds), CALENDAR_CYCLE)
+    moment = EPOCH + rest
+    return f"{moment.year + 400 * cycles:04}-{moment:%m-%dT%H:%M:%S}{decimals}Z"

@@ -5,12 +5,22 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import Refusal, invalid, lacking
-from weaviate.local.jsonvalues import excerpt, mapping, objects
-from weaviate.local.modules import MODULE
-from weaviate.local.schema.properties import CLASS, PROPERTY, capitalised, check_tokenizations, complete_all
+from weaviate.class_parts import replication_factor
+from weaviate.local.errors import Refusal, invalid
+from weaviate.local.expiry import ttl_settings
+from weaviate.local.jsonvalues import check_unchanged, excerpt, mapping, objects
+from weaviate.local.modules import MODULE, MULTI_VECTORIZERS, check_module
+from weaviate.local.schema.properties import (
+    CLASS,
+    PROPERTY,
+    capitalised,
+    check_suffixes,
+    check_tokenizations,
+    complete_all,
+)
 from weaviate.local.schema.text_analysis import check_presets, stopword_settings
-from weaviate.types import is_object
+from weaviate.local.schema.vector_indexes import new_index, updated_index
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
@@ -21,61 +31,9 @@ if TYPE_CHECKING:
 Document = dict[str, Any]
 TENANT = re.compile(r"[A-Za-z0-9_-]{1,64}")
 STRATEGIES = ("NoAutomatedResolution", "DeleteOnConflict", "TimeBasedResolution")
-DISTANCES = ("cosine", "dot", "l2-squared", "manhattan", "hamming")
 VIRTUAL_PER_PHYSICAL = 128
 MAX_SHARDS = 100_000
-
-HNSW: Document = {
-    "skip": False,
-    "cleanupIntervalSeconds": 300,
-    "maxConnections": 32,
-    "efConstruction": 128,
-    "ef": -1,
-    "dynamicEfMin": 100,
-    "dynamicEfMax": 500,
-    "dynamicEfFactor": 8,
-    "vectorCacheMaxObjects": 1000000000000,
-    "flatSearchCutoff": 40000,
-    "distance": "cosine",
-    "pq": {
-        "enabled": False,
-        "bitCompression": False,
-        "segments": 0,
-        "centroids": 256,
-        "trainingLimit": 100000,
-        "encoder": {"type": "kmeans", "distribution": "log-normal"},
-    },
-    "bq": {"enabled": False},
-    "sq": {"enabled": False, "trainingLimit": 100000, "rescoreLimit": 20},
-    "rq": {"enabled": False, "bits": 8, "rescoreLimit": 20},
-    "filterStrategy": "acorn",
-    "multivector": {
-        "enabled": False,
-        "muvera": {"enabled": False, "ksim": 4, "dprojections": 16, "repetitions": 10},
-        "aggregation": "maxSim",
-    },
-    "skipDefaultQuantization": False,
-    "trackDefaultQuantization": False,
-}
-FLAT_QUANTIZER: Document = {"enabled": False, "rescoreLimit": -1, "cache": False}
-FLAT: Document = {
-    "distance": "cosine",
-    "vectorCacheMaxObjects": 1000000000000,
-    "pq": FLAT_QUANTIZER,
-    "bq": FLAT_QUANTIZER,
-    "sq": FLAT_QUANTIZER,
-    "rq": {**FLAT_QUANTIZER, "bits": 8},
-    "skipDefaultQuantization": False,
-    "trackDefaultQuantization": False,
-}
-HFRESH: Document = {
-    "maxPostingSizeKB": 48,
-    "replicas": 4,
-    "searchProbe": 256,
-    "distance": "cosine",
-    "rq": {"enabled": True, "bits": 1, "rescoreLimit": 350},
-}
-INDEX_DEFAULTS = {"hnsw": HNSW, "flat": FLAT, "hfresh": HFRESH}
+AS_IT_IS = "To take the class as it is, set production_schema=True, or --production-schema on the command line"
 
 
 def complete(body: Mapping[str, Any], server: Server) -> Document:
@@ -85,39 +43,47 @@ def complete(body: Mapping[str, Any], server: Server) -> Document:
     check_name(name)
     if conflict := server.store.name_conflict(name):
         raise Refusal(conflict)
+    _check_module_settings(body.get("moduleConfig"))
     document: Document = {"class": name}
     document.update({key: body[key] for key in ("description", "moduleConfig") if body.get(key)})
     document["multiTenancyConfig"] = _multi_tenancy(mapping(body.get("multiTenancyConfig")))
     document.update(_vectors(body, server))
     document["invertedIndexConfig"] = _inverted_index(mapping(body.get("invertedIndexConfig")))
     document["properties"] = _properties(body, name, server)
+    check_suffixes(document["properties"] or [])
     check_presets(document["properties"], document["invertedIndexConfig"])
     document["shardingConfig"] = _sharding(body.get("shardingConfig"), document["multiTenancyConfig"])
-    document["replicationConfig"] = _replication(mapping(body.get("replicationConfig")))
+    document["replicationConfig"] = _replication(mapping(body.get("replicationConfig")), server)
+    if body.get("objectTtlConfig") is not None:
+        document["objectTtlConfig"] = ttl_settings(body["objectTtlConfig"], document, server.settings, is_new=True)
     return document
 
 
 def update(collection: Collection, body: Mapping[str, Any], server: Server) -> Document:
     """Return the definition of a class after an update. Settings that the body does not have are reset."""
     old = collection.document
-    _check_unchanged("the name", old["class"], capitalised(body.get("class") or ""))
+    check_unchanged("the name", old["class"], capitalised(body.get("class") or ""))
     new: Document = {"class": old["class"]}
     if body.get("description"):
         new["description"] = body["description"]
-    if modules := body.get("moduleConfig") or old.get("moduleConfig"):
+    if modules := _updated_modules(_modules(old.get("moduleConfig")), body.get("moduleConfig")):
         new["moduleConfig"] = modules
     if given := mapping(body.get("multiTenancyConfig")):
-        _check_unchanged("multiTenancyConfig.enabled", collection.multi_tenant, bool(given.get("enabled")))
+        check_unchanged("multiTenancyConfig.enabled", collection.multi_tenant, bool(given.get("enabled")))
         new["multiTenancyConfig"] = _multi_tenancy(given)
     new.update(_updated_vectors(old, body, server))
     shards = old["shardingConfig"]["desiredCount"]
-    _check_unchanged("desiredCount", shards, _sharding_settings(body.get("shardingConfig")).get("desiredCount", shards))
+    check_unchanged("desiredCount", shards, _sharding_settings(body.get("shardingConfig")).get("desiredCount", shards))
     new["shardingConfig"] = old["shardingConfig"]
-    new["properties"] = _updated_properties(old, body, server)
+    new["properties"] = _updated_properties(old, body)
     new["invertedIndexConfig"] = _inverted_index(mapping(body.get("invertedIndexConfig")))
     check_presets(new["properties"], new["invertedIndexConfig"])
     copies = body.get("replicationConfig")
-    new["replicationConfig"] = {"factor": 1, "asyncEnabled": False} if copies is None else _replication(copies)
+    new["replicationConfig"] = (
+        {"factor": 1, "asyncEnabled": False} if copies is None else _replication(copies, server, old)
+    )
+    if body.get("objectTtlConfig") is not None:
+        new["objectTtlConfig"] = ttl_settings(body["objectTtlConfig"], new, server.settings, is_new=False)
     return new
 
 
@@ -141,24 +107,19 @@ def check_tenant(name: str) -> None:
         raise Refusal(f"'{name}' is not a valid tenant name: use 1 to 64 letters, digits, _ and -")
 
 
-def _check_unchanged(what: str, old: Any, new: Any) -> None:
-    """Raise an error if an update changes a setting that is fixed."""
-    if old != new:
-        raise Refusal(f"{what} can't be changed from {excerpt(old)} to {excerpt(new)}")
-
-
 def _properties(body: Mapping[str, Any], name: str, server: Server) -> list[Document] | None:
     """Return the properties of a class with all defaults, None if the body has none."""
     given = body.get("properties")
     return None if given is None else complete_all(objects(given), (), {name, *server.store.collections}.__contains__)
 
 
-def _updated_properties(old: Document, body: Mapping[str, Any], server: Server) -> list[Document] | None:
+def _updated_properties(old: Document, body: Mapping[str, Any]) -> list[Document] | None:
     """Return the properties after an update. Only descriptions can change."""
     before: list[Document] | None = old.get("properties")
-    after = {each["name"]: each for each in _properties(body, old["class"], server) or []}
-    fixed = [{**each, "description": None} for each in before or []]
-    if fixed != [{**each, "description": None} for each in after.values()]:
+    given = [complete_all([each], (), lambda _name: True)[0] for each in objects(body.get("properties"))]
+    after = {each["name"]: each for each in given}
+    fixed = {each["name"]: {**each, "description": None} for each in before or []}
+    if len(given) != len(fixed) or fixed != {name: {**each, "description": None} for name, each in after.items()}:
         raise Refusal(
             "an update can only change the descriptions of properties: add new ones with schema.property.create"
         )
@@ -180,7 +141,11 @@ def _vectors(body: Mapping[str, Any], server: Server) -> Document:
     """Return the settings of the default vector, or of the named vectors."""
     named: dict[str, Any] = mapping(body.get("vectorConfig"))
     if not named:
-        return {"vectorizer": _vectorizer(body.get("vectorizer"), server), **_vector_index(body, named=False)}
+        module = _vectorizer(body.get("vectorizer"), server)
+        return {"vectorizer": module, **_vector_index(body, module, server, named=False)}
+    if not server.settings.production_schema:
+        for module in _modules(body.get("moduleConfig")):  # servers check these only beside named vectors
+            check_module(module)
     for name, config in named.items():
         if not config:
             raise invalid(602, f"vectorConfig.{name} is required")
@@ -196,27 +161,28 @@ def _named_vector(name: str, config: Mapping[str, Any], server: Server) -> Docum
     given = config.get("vectorizer")
     if not is_object(given) or len(given) != 1:
         raise Refusal(f"vectorizer of vector '{name}' must be an object with one key, {excerpt(given)} was given")
-    _vectorizer(next(iter(given)), server)
-    return {"vectorizer": given, **_vector_index(config, named=True)}
+    module = _vectorizer(next(iter(given)), server)
+    _check_module_settings(given)
+    return {"vectorizer": given, **_vector_index(config, module, server, named=True)}
 
 
 def _updated_vectors(old: Document, body: Mapping[str, Any], server: Server) -> Document:
     """Return the settings of vectors after an update, which may add named vectors."""
     new: Document = {}
     if "vectorIndexType" in old:
-        _check_unchanged("vectorizer", old["vectorizer"], _vectorizer(body.get("vectorizer"), server))
-        _check_unchanged("vectorIndexType", old["vectorIndexType"], body.get("vectorIndexType") or "hnsw")
+        check_unchanged("vectorizer", old["vectorizer"], body.get("vectorizer") or _vectorizer(None, server))
+        check_unchanged("vectorIndexType", old["vectorIndexType"], body.get("vectorIndexType") or "hnsw")
         new = {key: old[key] for key in ("vectorizer", "vectorIndexType")}
-        new["vectorIndexConfig"] = _updated_index(old, body)
+        new["vectorIndexConfig"] = updated_index(old, body)
     else:
-        _check_unchanged("vectorizer", "", body.get("vectorizer") or "")
+        check_unchanged("vectorizer", "", body.get("vectorizer") or "")
     before: dict[str, Document] = old.get("vectorConfig") or {}
     after: dict[str, Any] = mapping(body.get("vectorConfig"))
     if not before.keys() <= after.keys():
-        _check_unchanged("the names of vectors", sorted(before), sorted(after))
+        check_unchanged("the names of vectors", sorted(before), sorted(after))
     if after:
         new["vectorConfig"] = {
-            name: {**before[name], "vectorIndexConfig": _updated_index(before[name], config)}
+            name: {**before[name], "vectorIndexConfig": updated_index(before[name], mapping(config))}
             if name in before
             else _named_vector(name, config, server)
             for name, config in after.items()
@@ -224,70 +190,67 @@ def _updated_vectors(old: Document, body: Mapping[str, Any], server: Server) -> 
     return new
 
 
-def _updated_index(old: Mapping[str, Any], body: Mapping[str, Any]) -> Document:
-    """Return the settings of a vector index after an update."""
-    given = {"vectorIndexType": old["vectorIndexType"], "vectorIndexConfig": mapping(body).get("vectorIndexConfig")}
-    settings: Document = _vector_index(given, named=False)["vectorIndexConfig"]
-    for name in ("efConstruction", "maxConnections", "distance"):
-        _check_unchanged(name, old["vectorIndexConfig"].get(name), settings.get(name))
-    return settings
-
-
 def _vectorizer(name: str | None, server: Server) -> str:
-    """Return the vectorizer of a class. The function that the client was given stands in for all text2vec modules."""
+    """Return the vectorizer of a class. The function that the client was given stands in for all that take texts."""
     if not name:
         return MODULE if server.vectorizer is not None and server.vectorizer.is_default else "none"
-    if name.startswith("text2vec-"):
-        if server.vectorizer is None:
-            raise Refusal(
-                f"vectorizer '{name}' needs a function that makes vectors in local mode: pass"
-                " vectorizer=weaviate.local.HashingVectorizer() or ModelVectorizer() to weaviate.Client, or start"
-                " python -m weaviate.local with --vectorizer hashing or --model"
-            )
-    elif name != "none":
-        raise Refusal(f"vectorizer '{name}' is not available in local mode: use none, or a text2vec module")
+    if name == "none" or server.settings.production_schema:
+        return name
+    if not name.startswith("text2"):
+        raise Refusal(f"vectorizer '{name}' is not available in local mode: use none, or a text2vec module. {AS_IT_IS}")
+    check_module(name)
+    if server.vectorizer is None:
+        raise Refusal(
+            f"vectorizer '{name}' needs a function that makes vectors in local mode: pass"
+            " vectorizer=weaviate.local.HashingVectorizer() or ModelVectorizer() to weaviate.Client, or start"
+            " python -m weaviate.local with --vectorizer hashing or --model"
+        )
     return name
 
 
-def _vector_index(config: Mapping[str, Any], *, named: bool) -> Document:
-    """Return the type and the settings of a vector index with all defaults."""
-    index_type: str = config.get("vectorIndexType") or "hnsw"
-    if index_type not in INDEX_DEFAULTS:
-        raise Refusal(f"vectorIndexType must be hnsw, flat or hfresh in local mode, '{index_type}' was given")
-    given = config.get("vectorIndexConfig")
-    if given is not None and not is_object(given):
-        raise Refusal(f"vectorIndexConfig must be an object, {excerpt(given)} was given")
-    settings = _merge(INDEX_DEFAULTS[index_type], mapping(given))
-    distances = ("cosine", "l2-squared") if index_type == "hfresh" else DISTANCES
-    if settings["distance"] not in distances:
-        raise Refusal(f"distance must be one of {', '.join(distances)}, '{settings['distance']}' was given")
-    if index_type == "hnsw":
-        if min(settings["maxConnections"], settings["efConstruction"]) < 4:
-            raise Refusal("maxConnections and efConstruction must be at least 4")
-        if settings["filterStrategy"] not in ("sweeping", "acorn"):
-            raise Refusal(f"filterStrategy must be sweeping or acorn, '{settings['filterStrategy']}' was given")
-        if settings["multivector"]["enabled"]:
-            what = "multi-vectors (multivector)"
-            raise Refusal(lacking(what) if named else f"{what} must be named vectors")
-    return {"vectorIndexType": index_type, "vectorIndexConfig": settings}
+def _vector_index(config: Mapping[str, Any], module: str, server: Server, *, named: bool) -> Document:
+    """Return the type and the settings of a vector index, which must fit its vectorizer."""
+    index = new_index(config)
+    if index["vectorIndexType"] == "dynamic" and not server.settings.production_schema:
+        raise Refusal(f"the vectorIndexType dynamic needs a server with ASYNC_INDEXING. {AS_IT_IS}")
+    multi = mapping(index["vectorIndexConfig"].get("multivector"))
+    if module.startswith(MULTI_VECTORIZERS):
+        if not multi:
+            raise Refusal(f"vectorizer '{module}' makes multi-vectors, which need the vectorIndexType hnsw")
+        multi["enabled"] = True
+    if multi.get("enabled") and not (named and module.startswith(("none", *MULTI_VECTORIZERS))):
+        raise Refusal(
+            "multi-vectors (multivector) must be named vectors, with the vectorizer none or one that makes them"
+        )
+    return index
 
 
-def _merge(defaults: Mapping[str, Any], given: Mapping[str, Any]) -> Document:
-    """Return the defaults with the given settings in their place. Unknown keys and wrong types are ignored."""
-    return {key: _merge_value(key, default, given.get(key)) for key, default in defaults.items()}
+def _modules(given: Any) -> Document:
+    """Return the settings of modules by name. Servers ignore a `moduleConfig` that is no object."""
+    return given if is_object(given) else {}
 
 
-def _merge_value(key: str, default: Any, given: Any) -> Any:
-    """Return the value of one setting."""
-    if is_object(default):
-        return _merge(default, given if is_object(given) else {})
-    if given is None or type(given) is type(default):
-        return default if given is None else given
-    if type(default) is not int:
-        return default
-    if isinstance(given, float):
-        raise Refusal(f"{key} must be an integer, {given} was given")
-    return 0  # as on the server
+def _check_module_settings(modules: Any) -> None:
+    """Check `moduleConfig`, or the `vectorizer` of a named vector."""
+    for name, settings in _modules(modules).items():
+        if settings is not None and not is_object(settings):
+            raise Refusal(f"the settings of {name} must be an object, {excerpt(settings)} was given")
+        chosen = mapping(settings).get("properties", [""]) if name.startswith("text2") else [""]
+        if not (is_list(chosen) and chosen and all(isinstance(each, str) for each in chosen)):
+            raise Refusal(f"properties of {name} must be a list of at least one name, {excerpt(chosen)} was given")
+
+
+def _updated_modules(old: Document, given: Any) -> Document:
+    """Return `moduleConfig` after an update. A generative module or a reranker replaces the one before it."""
+    if given == old:
+        return old
+    _check_module_settings(given)
+    new = _modules(given)
+    replaced = tuple(kind for kind in ("generative-", "reranker-") if any(name.startswith(kind) for name in new))
+    kept = {name: settings for name, settings in old.items() if not name.startswith(replaced)}
+    for name in kept.keys() & new:
+        check_unchanged(f"moduleConfig.{name}", kept[name], new[name])
+    return kept | new
 
 
 def _inverted_index(given: Mapping[str, Any]) -> Document:
@@ -322,7 +285,10 @@ def _sharding(given: Any, tenancy: Mapping[str, Any]) -> Document:
     desired = settings.get("desiredCount", 1)
     if type(desired) is not int or not 1 <= desired <= MAX_SHARDS:
         raise Refusal(f"desiredCount must be an integer from 1 to {MAX_SHARDS}, {excerpt(desired)} was given")
-    return {**_sharding_counts(VIRTUAL_PER_PHYSICAL, desired), **fixed}
+    per_physical = settings.get("virtualPerPhysical", VIRTUAL_PER_PHYSICAL)
+    if type(per_physical) is not int or per_physical < 0:
+        raise Refusal(f"virtualPerPhysical must be a positive integer, {excerpt(per_physical)} was given")
+    return {**_sharding_counts(per_physical or VIRTUAL_PER_PHYSICAL, desired), **fixed}
 
 
 def _sharding_counts(per_physical: int, desired: int) -> dict[str, int]:
@@ -338,10 +304,16 @@ def _sharding_settings(given: Any) -> Mapping[str, Any]:
     return mapping(given)
 
 
-def _replication(given: Mapping[str, Any]) -> Document:
-    """Return the settings of replication."""
-    if (given.get("factor") or 1) > 1:
-        raise Refusal(f"local mode has one node, so the replication factor can't be {given['factor']}")
+def _replication(given: Mapping[str, Any], server: Server, old: Document | None = None) -> Document:
+    """Return the settings of replication. Whatever the factor is, objects are stored once."""
+    factor = max(given.get("factor") or 1, 1)
+    if factor > replication_factor(old or {}) and not server.settings.production_schema:
+        raise Refusal(f"local mode has one node, so the replication factor can't be {factor}. {AS_IT_IS}")
     strategy = given.get("deletionStrategy") or "TimeBasedResolution"
     tuning = {} if given.get("asyncConfig") is None else {"asyncConfig": given["asyncConfig"]}
-    return {"factor": 1, "asyncEnabled": False, "deletionStrategy": strategy, **tuning}
+    return {
+        "factor": factor,
+        "asyncEnabled": factor > 1 and bool(given.get("asyncEnabled")),
+        "deletionStrategy": strategy,
+        **tuning,
+    }

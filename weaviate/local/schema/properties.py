@@ -16,12 +16,13 @@ Definition = dict[str, Any]
 CLASS = re.compile(r"[A-Z][_0-9A-Za-z]{0,254}")
 PROPERTY = re.compile(r"[_A-Za-z][_0-9A-Za-z]{0,230}")
 RESERVED = frozenset({"id", "_id", "_additional"})
+INDEX_SUFFIXES = ("_searchable", "_rangeable", "_temp", "__meta_count", "_propertyLength", "_nullState")
 TEXT = frozenset({"text", "text[]"})
 STRING = frozenset({"string", "string[]"})
 NESTED = frozenset({"object", "object[]"})
 SCALARS = frozenset(
     {*TEXT, *NESTED, "int", "int[]", "number", "number[]", "boolean", "boolean[]", "date", "date[]"}
-    | {"uuid", "uuid[]", "blob"}
+    | {"uuid", "uuid[]", "blob", "blobHash"}
 )
 TOP_LEVEL = frozenset({*STRING, "geoCoordinates", "phoneNumber"})
 """Data types that can't be inside of objects."""
@@ -49,6 +50,15 @@ def check_tokenizations(bodies: Iterable[Mapping[str, Any]]) -> None:
                 606, f"tokenization must be one of {', '.join(TOKENIZATIONS)}, '{body['tokenization']}' was given"
             )
         check_tokenizations(objects(body.get("nestedProperties")))
+
+
+def check_suffixes(definitions: list[Definition]) -> None:
+    """Refuse new properties whose names servers need for indexes. Stored ones can have such names."""
+    for each in definitions:
+        if each["name"].endswith(INDEX_SUFFIXES):
+            raise Refusal(
+                f"'{each['name']}' is not a valid property name: it can't end with {', '.join(INDEX_SUFFIXES)}"
+            )
 
 
 def complete_all(

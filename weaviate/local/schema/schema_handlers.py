@@ -9,7 +9,14 @@ from weaviate.local.errors import Refusal, empty, invalid, or_404, schema_refuse
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.schema import classes
-from weaviate.local.schema.properties import FLAGS, capitalised, check_tokenizations, complete_all, uncapitalised
+from weaviate.local.schema.properties import (
+    FLAGS,
+    capitalised,
+    check_suffixes,
+    check_tokenizations,
+    complete_all,
+    uncapitalised,
+)
 from weaviate.local.schema.text_analysis import analyzer_settings, check_presets, stopword_settings
 from weaviate.local.storage.partition import CLOSED, OPEN
 from weaviate.local.tokenization import TOKENIZERS, Analyzer, stopwords_of
@@ -80,6 +87,7 @@ def add_property(server: Server, request: LocalRequest) -> LocalResponse:
     with _schema_errors():
         collection = server.store.require(request.path["className"], by_alias=False)
         (added,) = complete_all([body], collection.properties, server.store.collections.__contains__)
+        check_suffixes([added])
         check_presets([added], collection.document["invertedIndexConfig"])
         server.store.add_properties(collection, [added])
     return LocalResponse(200, added)

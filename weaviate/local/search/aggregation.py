@@ -6,11 +6,13 @@ from collections import Counter
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from weaviate.local import server_faults
 from weaviate.local.errors import Refusal
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import date_text, nanoseconds
 from weaviate.local.search import bm25
-from weaviate.local.search.filtering import matching, parse_filter, parse_path
+from weaviate.local.search.filter_evaluation import Evaluation
+from weaviate.local.search.filtering import parse_filter, parse_path
 from weaviate.local.search.hybrid import DEPTH, hybrid_argument
 from weaviate.local.search.near import Near, check_targets, near_argument, vector_search
 from weaviate.local.value_texts import value_text
@@ -44,6 +46,12 @@ def aggregate(
     objects = list(partition.inserted(partition.documents if documents is None else documents))
     if path is None:
         return [ObjectMetrics(collection, objects, None, exact=True)]
+    if (
+        documents is not None
+        and path[0] in collection.references
+        and any(each.properties.get(path[0]) for each in objects)
+    ):
+        server.store.faults.append(server_faults.GROUP_BY_REFERENCE.format(path[0]))
     return [
         ObjectMetrics(collection, members, {"path": list(path), "value": value}, exact=True)
         for value, members in _grouped(collection, objects, path, arguments.get("limit"))
@@ -56,7 +64,7 @@ def _check_property(collection: Collection, name: str, *, indexed: bool) -> None
     if definition is None:
         return
     data_type: str = definition["dataType"][0]
-    if data_type == "blob":
+    if data_type.startswith("blob"):
         raise Refusal(f"can't aggregate '{name}': its data type is blob")
     if indexed and not definition["indexFilterable"] and data_type in ("int", "number", "boolean", "date"):
         raise Refusal(f"can't aggregate '{name}': set indexFilterable of the property to true")
@@ -73,7 +81,8 @@ def _searched_documents(
     where: Mapping[str, Any] | None = arguments.get("where")
     allowed: set[int] | None = None
     if where is not None:
-        allowed = matching(parse_filter(where, collection, server.store), collection, tenant, server.store)
+        clause = parse_filter(where, collection, server.store)
+        allowed = Evaluation(collection, tenant, server.store, has_geo_index=False).found(clause)
     if hybrid is not None:
         return _hybrid_documents(server, collection, tenant, hybrid, allowed, limit)
     if near is None:
@@ -117,9 +126,12 @@ def _hybrid_documents(
     if hybrid.near is not None:
         near = _nearest(server, collection, tenant, hybrid.near, allowed, most)
     scored: list[tuple[int, float]] = []
+    # Servers leave lists of texts out here:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/hybrid.go
+    texts = [name for name, each in collection.searchable.items() if each["dataType"] == ["text"]]
     if hybrid.alpha < 1 and collection.searchable:
-        wanted = bm25.keywords(collection, hybrid.text, (), argument.get("bm25SearchOperator"))
-        scored = bm25.Ranking(wanted, collection, collection.partition(tenant)).best()[:most]
+        wanted = bm25.keywords(collection, hybrid.text, texts, argument.get("bm25SearchOperator"))
+        scored = bm25.Ranking(wanted, collection, collection.partition(tenant)).best(most)
         if hybrid.near is not None and argument.get("maxVectorDistance") is not None:
             within = {document for document, _ in near}
             scored = [(document, score) for document, score in scored if document in within]

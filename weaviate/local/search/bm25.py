@@ -3,13 +3,16 @@
 from __future__ import annotations
 
 from collections import Counter
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
+from heapq import nsmallest
 from math import log
 from typing import TYPE_CHECKING
 
 from weaviate.local.errors import Refusal
 from weaviate.local.storage.columns import float32s
+from weaviate.local.storage.text_index import FEW, TextIndex
 from weaviate.local.tokenization import Analyzer
 
 if TYPE_CHECKING:
@@ -17,7 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Set as AbstractSet
 
     from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import Partition, TextIndex
+    from weaviate.local.storage.partition import Partition
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,22 +82,30 @@ class Ranking:
         self.k1 = settings.get("k1") or 0.0
         self.b = settings.get("b") or 0.0
 
-    def best(self, allowed: AbstractSet[int] | None = None) -> list[tuple[int, float]]:
+    def best(self, limit: int, allowed: AbstractSet[int] | None = None) -> list[tuple[int, float]]:
         """Return documents with their scores in float32, best first. Equal scores stay in the order of insertion."""
+        if len(self.partition.documents) > FEW:
+            with suppress(ImportError):
+                from weaviate.local.search.numpy_keywords import best
+
+                return best(self, limit, allowed)
         scores = self.scores(allowed)
         singles = zip(scores, float32s(list(scores.values())), strict=True)
-        return sorted(singles, key=lambda pair: (-pair[1], pair[0]))
+        return nsmallest(limit, singles, key=lambda pair: (-pair[1], pair[0]))
 
     def scores(self, allowed: AbstractSet[int] | None) -> dict[int, float]:
         """Return the score of every allowed document that matches. A filter does not change the scores."""
         scores: dict[int, float] = {}
         for query in self.queries:
-            worth = {word: self.rarity(query, word) * times for word, times in query.words.items()}
-            kept = self.with_all_words(query) if self.wanted.operator == "AndCross" else allowed
-            if kept is not None and allowed is not None:
-                kept = kept & allowed
             for index in query.indexes:
-                self.add_scores(scores, index, worth, kept)
+                kept, lengths = self.with_enough_words(query, index, allowed), index.lengths
+                shortest, growth = self.length_terms(index)
+                for word in query.words:
+                    weight = self.weight(query, index, word)
+                    for document, frequency in zip(*index.postings(word), strict=True):
+                        if kept is None or document in kept:
+                            score = weight * frequency / (frequency + shortest + growth * lengths[document])
+                            scores[document] = scores.get(document, 0.0) + score
         return scores
 
     @cached_property
@@ -115,57 +126,55 @@ class Ranking:
 
     def rarity(self, query: TokenizedQuery, word: str) -> float:
         """Return the inverse document frequency of a word, from the mean over the properties that have it."""
-        counts = [len(index.postings[word]) for index in query.indexes if word in index.postings]
+        counts = [count for index in query.indexes if (count := len(index.postings(word).documents))]
         # The server divides integers, so the mean is rounded down:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/bm25_searcher_block.go#L202
         frequency = sum(counts) // len(counts) if counts else 0
         return log(1 + (len(self.partition.documents) - frequency + 0.5) / (frequency + 0.5))
 
-    def add_scores(
-        self, scores: dict[int, float], index: TextIndex, worth: Mapping[str, float], kept: AbstractSet[int] | None
-    ) -> None:
-        """Add the scores of one property."""
-        matching = self.with_enough_words(index, list(worth))
-        if matching is not None:
-            kept = matching if kept is None else kept & matching
-        k1, lengths, average = self.k1, index.lengths, self.average_length(index)
-        shortest, growth = k1 * (1 - self.b), k1 * self.b / average if average else 0.0
-        for word, value in worth.items():
-            weight = value * self.wanted.weights[index.name]
-            frequencies = index.postings.get(word, {})
-            for document in frequencies if kept is None else frequencies.keys() & kept:
-                frequency = frequencies[document]
-                score = weight * frequency / (frequency + shortest + growth * lengths[document])
-                scores[document] = scores.get(document, 0.0) + score
+    def weight(self, query: TokenizedQuery, index: TextIndex, word: str) -> float:
+        """Return the most that a word in one property can add to a score."""
+        return self.rarity(query, word) * query.words[word] * self.wanted.weights[index.name]
+
+    def length_terms(self, index: TextIndex) -> tuple[float, float]:
+        """Return what damps the frequency of a word: a fixed part, and one for each token of the text."""
+        average = self.average_length(index)
+        return self.k1 * (1 - self.b), self.k1 * self.b / average if average else 0.0
 
     def average_length(self, index: TextIndex) -> float:
         """Return the mean length of a property's texts. Deleted texts count, as on the server."""
         # The server's scores depend on texts that were replaced or deleted:
         # "changed texts" in tests/local/recordings/searches.json
         documents, tokens = self.partition.left.get(index.name, (0, 0))
-        documents += len(index.lengths)
+        documents += index.texts
         return (index.total + tokens) / documents if documents else 0.0
 
-    def with_enough_words(self, index: TextIndex, words: Sequence[str]) -> set[int] | None:
-        """Return the documents with enough of the words in one property, None if one word is enough."""
-        least = len(words) if self.wanted.operator == "And" else self.wanted.minimum
-        if least <= 1 or self.wanted.operator == "AndCross":
-            return None
-        found = Counter(document for word in words for document in index.postings.get(word, ()))
-        return {document for document, count in found.items() if count >= least}
+    def least_words(self, query: TokenizedQuery) -> int:
+        """Return how many words of the query a document must have."""
+        return len(query.words) if self.wanted.operator in ("And", "AndCross") else self.wanted.minimum
 
-    def with_all_words(self, query: TokenizedQuery) -> set[int]:
-        """Return the documents that have all words, in any of the properties."""
-        found = [set[int]().union(*(index.postings.get(word, ()) for index in query.indexes)) for word in query.words]
-        return set[int].intersection(*found) if found else set()
+    def counted(self, query: TokenizedQuery, index: TextIndex) -> Sequence[TextIndex]:
+        """Return the properties that must have these words for one property to be scored."""
+        return query.indexes if self.wanted.operator == "AndCross" else [index]
+
+    def with_enough_words(
+        self, query: TokenizedQuery, index: TextIndex, allowed: AbstractSet[int] | None
+    ) -> AbstractSet[int] | None:
+        """Return the allowed documents with enough of the words, None for all."""
+        if (least := self.least_words(query)) <= 1:
+            return allowed
+        found = Counter[int]()
+        for word in query.words:
+            found.update(set[int]().union(*(each.postings(word).documents for each in self.counted(query, index))))
+        return {each for each, count in found.items() if count >= least and (allowed is None or each in allowed)}
 
     def explained(self, document: int) -> str:
         """Return `explainScore`: frequency and length for each word, from the last property that has it."""
         parts: list[str] = []
         for query in self.queries:
             for word in query.words:
-                having = [index for index in query.indexes if document in index.postings.get(word, ())]
+                having = [index for index in query.indexes if index.postings(word).frequency(document)]
                 if having:
-                    frequency, length = having[-1].postings[word][document], having[-1].lengths[document]
+                    frequency, length = having[-1].postings(word).frequency(document), having[-1].lengths[document]
                     parts += [f", BM25F_{word}_frequency:{frequency}", f", BM25F_{word}_propLength:{length}"]
         return "".join(parts)

@@ -23,6 +23,8 @@ def diversify(rows: Sequence[Row], target: str, limit: int, balance: float, *, b
     """
     if not 0 <= balance <= 1:
         raise Refusal(f"MMR balance must be between 0 and 1, {balance} was given")
+    if rows and rows[0].collection.is_multi_vector(target):
+        raise Refusal(f"MMR can't be used with the multi-vector '{target}'")
     by_document = {row.stored.document: row for row in rows}
     found = ((document, row.partition.vector(document, target)) for document, row in by_document.items())
     vectors = {document: vector for document, vector in found if vector}

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from weaviate.local.errors import Refusal
 from weaviate.local.modules import require_function
 from weaviate.local.objects.beacons import is_reference
-from weaviate.local.search.grouping import RowGroup
+from weaviate.local.search.grouping import RowGroup, first_row
 from weaviate.local.search.result_rows import Generated, Row
 from weaviate.local.value_texts import json_text, value_text
 from weaviate.types import is_list, is_object
@@ -29,12 +29,12 @@ PLACEHOLDER = re.compile(r"\{([\w\s]*)\}", re.ASCII)
 
 def rerank(server: Server, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
     """Sort results by the scores of the reranker. A value that is no string counts as an empty one."""
-    reranker = require_function(server.reranker, "reranker", "word_reranker")
+    reranker = require_function(server.reranker, "reranker", "reranker", "word_reranker")
     if not results:
         return []
     if not (name := argument.get("property")):
         raise Refusal("rerank needs a property")
-    values = [_first_row(each).stored.properties.get(name) for each in results]
+    values = [first_row(each).stored.properties.get(name) for each in results]
     texts = [value if isinstance(value, str) else "" for value in values]
     scores: list[float] = reranker.call(lambda given: list(map(float, given)), argument.get("query") or "", texts)
     if len(scores) != len(results) or not all(map(isfinite, scores)):
@@ -45,24 +45,19 @@ def rerank(server: Server, results: Sequence[ResultT], argument: Mapping[str, An
 
 def generate(server: Server, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
     """Add a text to each result for `singleResult`, and one to the first result for `groupedResult`."""
-    generator = require_function(server.generator, "generator", "echo_generator")
+    generator = require_function(server.generator, "generative", "generator", "echo_generator")
     single: Mapping[str, Any] = argument.get("singleResult") or {}
     grouped: Mapping[str, Any] = argument.get("groupedResult") or {}
     extended: list[ResultT] = []
     for position, result in enumerate(results):
         texts: dict[str, Generated] = {}
         if position == 0 and grouped.get("task") is not None:
-            objects = [_property_texts(_first_row(each), grouped.get("properties") or ()) for each in results]
+            objects = [_property_texts(first_row(each), grouped.get("properties") or ()) for each in results]
             texts["groupedResult"] = _answer(generator, _filled_task(grouped["task"], objects))
         if single.get("prompt") is not None:
-            texts["singleResult"] = _single_result(generator, single["prompt"], _property_texts(_first_row(result)))
+            texts["singleResult"] = _single_result(generator, single["prompt"], _property_texts(first_row(result)))
         extended.append(replace(result, generated=texts))
     return extended
-
-
-def _first_row(result: Row | RowGroup) -> Row:
-    """Return the object that modules see of a result."""
-    return result.hits[0] if isinstance(result, RowGroup) else result
 
 
 def _property_texts(row: Row, chosen: Sequence[str] = ()) -> dict[str, str]:

@@ -32,13 +32,19 @@ class RowGroup:
     name: str
     value: str
     hits: Sequence[Row]
+    by_score: bool = False
     rerank_score: float | None = None
     generated: Mapping[str, Generated] | None = None
 
     @property
     def distances(self) -> list[float]:
-        """The distances of the hits, which are 0 after a keyword search."""
-        return [hit.distance or 0.0 for hit in self.hits]
+        """The distances of the hits. After a keyword or hybrid search, servers look only at the first."""
+        return [hit.distance or 0.0 for hit in self.hits[: 1 if self.by_score else None]]
+
+
+def first_row(result: Row | RowGroup) -> Row:
+    """Return the object that stands for a result."""
+    return result.hits[0] if isinstance(result, RowGroup) else result
 
 
 def group_by_property(rows: Sequence[Row], group_by: Mapping[str, Any], collection: Collection) -> list[RowGroup]:
@@ -66,9 +72,10 @@ def group_by_words(rows: Sequence[Row], group_by: Mapping[str, Any], collection:
 
     def values(row: Row) -> list[str]:
         value = row.stored.properties.get(name)
-        return [each for each in (value if is_list(value) else [value]) if each]
+        return [each for each in (value if is_list(value) else [value]) if each is not None]
 
-    return _grouped(rows, name, group_by, values)
+    rows = [replace(row, distance=row.group_distance) for row in rows]
+    return [replace(group, by_score=True) for group in _grouped(rows, name, group_by, values)]
 
 
 def _grouped(

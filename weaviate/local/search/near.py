@@ -3,14 +3,15 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
+from functools import cache
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import Refusal, lacking
-from weaviate.local.jsonvalues import mapping, objects, parse_uuid, sequence
+from weaviate.local.errors import Refusal
+from weaviate.local.jsonvalues import mapping, objects, parse_uuid
 from weaviate.local.objects.beacons import parse as parse_beacon
 from weaviate.local.search.vectors import nearest
-from weaviate.local.storage.columns import VectorColumn, float32s
-from weaviate.local.vectorizer import mean, require_vectorizer
+from weaviate.local.storage.columns import MultiVector, dimensions_of, float32s, parts_of, unit
+from weaviate.local.vectorizer import VectorForm, mean, require_vectorizer
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -60,17 +61,12 @@ def near_argument(arguments: Mapping[str, Any]) -> Near | None:
     if len(given) > 1:
         raise Refusal(f"a query takes only one of {', '.join(NEAR)}, {' and '.join(given)} were given")
     near = Near(given[0], arguments[given[0]])
-    argument, per_target = near.argument, mapping(near.argument.get("vectorPerTarget"))
+    argument = near.argument
     if near.kind == "nearVector" and argument.get("vector") is None and argument.get("vectorPerTarget") is None:
         raise Refusal("nearVector needs vector or vectorPerTarget")
     if argument.get("certainty") is not None and argument.get("distance") is not None:
         raise Refusal(f"{near.kind} takes either certainty or distance, both were given")
     _weights_of(near.targets, mapping(argument.get("targets")))
-    for name, vectors in per_target.items():
-        if _is_several(vectors) and len(vectors) != list(near.targets).count(name):
-            raise Refusal(
-                f"vectorPerTarget has {len(vectors)} vectors for '{name}': targetVectors must name it as often"
-            )
     return near
 
 
@@ -90,9 +86,9 @@ def _weights_of(names: Sequence[str], combined: Mapping[str, Any]) -> list[float
     return weights
 
 
-def _is_several(vectors: Any) -> bool:
-    """Return True for a list of vectors."""
-    return is_list(vectors) and bool(vectors) and is_list(vectors[0])
+def _depth(value: Any) -> int:
+    """Return 1 for a vector, 2 for a list of vectors, and 3 for a list of multi-vectors."""
+    return 1 + (_depth(value[0]) if value else 0) if is_list(value) else 0
 
 
 def check_targets(collection: Collection, targets: Sequence[str]) -> None:
@@ -160,8 +156,8 @@ class VectorSearch:
         if name in self.collection.unindexed_vectors:
             raise Refusal("the class has no vector index: its vectorIndexConfig has skip set to true")
         column = partition.columns.get(name)
-        if isinstance(column, VectorColumn) and column.dimensions not in (0, len(vector)):
-            raise Refusal(f"the vector has {len(vector)} dimensions, the class has {column.dimensions}")
+        if column is not None and column.dimensions not in (0, dimensions_of(vector)):
+            raise Refusal(f"the vector has {dimensions_of(vector)} dimensions, the class has {column.dimensions}")
 
     def _combined(self, partition: Partition, allowed: AbstractSet[int] | None, limit: int | None) -> dict[int, float]:
         """Return one distance for each document. All methods but the minimum need every vector of a document."""
@@ -206,29 +202,43 @@ def vector_search(near: Near, server: Server, collection: Collection, tenant: st
     check_targets(collection, near.targets)
     names = tuple(near.targets or collection.searched_vectors)
     if near.kind == "nearText":
-        vectors = [_text_vector(near.argument, names, server, collection, tenant)] * len(names)
+        vectors = _text_vectors(near.argument, names, server, collection, tenant)
     elif near.kind == "nearObject":
         vectors = [_object_vector(near.argument, name, server, collection, tenant) for name in names]
     else:
-        vectors = [_given_vector(near.argument, name, names[:place].count(name)) for place, name in enumerate(names)]
+        vectors = [_given_vector(near.argument, collection, names, place) for place in range(len(names))]
+    vectors = [_scaled(vector, collection, name) for vector, name in zip(vectors, names, strict=True)]
     combined = mapping(near.argument.get("targets"))
     method = combined.get("combinationMethod") or "minimum"
     return VectorSearch(collection, names, vectors, method, _weights_of(names, combined), near.within)
 
 
-def _given_vector(argument: Mapping[str, Any], name: str, occurrence: int) -> array[float]:
+def _scaled(vector: array[float], collection: Collection, name: str) -> array[float]:
+    """For the cosine of multi-vectors, servers scale only the query to length 1, and with MUVERA not even that."""
+    if not collection.is_multi_vector(name) or metric_of(collection, name) != "cosine":
+        return vector
+    has_muvera = collection.vector_indexes[name]["vectorIndexConfig"]["multivector"]["muvera"]["enabled"]
+    return vector if has_muvera else MultiVector.of(list(map(unit, parts_of(vector))))
+
+
+def _given_vector(
+    argument: Mapping[str, Any], collection: Collection, names: Sequence[str], place: int
+) -> array[float]:
     """Return the vector that nearVector has for a target vector, which may be named several times."""
+    name = names[place]
     per_target: Mapping[str, Any] | None = argument.get("vectorPerTarget")
     vector: Any = argument.get("vector") if per_target is None else per_target.get(name)
     if vector is None:
         raise Refusal(f"vectorPerTarget has no vector for '{name}'")
-    if _is_several(vector):
-        if per_target is None:
-            raise Refusal(lacking("multi-vectors"))
-        vector = vector[occurrence]
+    if per_target is not None and _depth(vector) > 1 + collection.is_multi_vector(name):
+        if len(vector) != names.count(name):
+            raise Refusal(
+                f"vectorPerTarget has {len(vector)} vectors for '{name}': targetVectors must name it as often"
+            )
+        vector = vector[names[:place].count(name)]
     if not vector:
         raise Refusal("the vector of the search is empty: it needs as many numbers as the vectors of the class")
-    return float32s(vector)
+    return collection.checked_vector(name, vector)
 
 
 class NoVector(Refusal):
@@ -242,7 +252,7 @@ def _object_vector(
     id: str = argument.get("id") or ""
     if not id:
         target = parse_beacon(argument.get("beacon") or "")
-        id, collection = target.id, server.store.find(target.class_name) or collection
+        id, collection = target.id, server.store.require(target.class_name or collection.name, by_alias=False)
     partition = collection.partition(tenant if collection.multi_tenant else "")
     stored = partition.objects.get(parse_uuid(id))
     if stored is None:
@@ -253,24 +263,30 @@ def _object_vector(
     return vector
 
 
-def _text_vector(
+def _text_vectors(
     argument: Mapping[str, Any], names: Sequence[str], server: Server, collection: Collection, tenant: str
-) -> array[float]:
-    """Return the vector of the concepts, moved towards and away from other texts and objects."""
+) -> list[array[float]]:
+    """Return the vector of the concepts for each target, moved towards and away from other texts and objects."""
     _check_vectorized(collection, names)
-    vectorizer = require_vectorizer(server.vectorizer, collection)
-    vector = vectorizer.mean_vector(sequence(argument.get("concepts")) or [""])
-    for name, sign in (("moveTo", 1), ("moveAwayFrom", -1)):
-        move = mapping(argument.get(name))
-        force: float = move.get("force") or 0.0
-        if force <= 0:
-            continue
-        concepts = sequence(move.get("concepts"))
-        others = [vectorizer.mean_vector(concepts)] if concepts else []
-        others += [_object_vector(each, names[0], server, collection, tenant) for each in objects(move.get("objects"))]
-        if others:
-            vector = _moved(vector, mean(others), force, sign)
-    return vector
+    embed = cache(require_vectorizer(server.vectorizer, collection).query_vector)
+
+    def vector_for(name: str) -> array[float]:
+        form = VectorForm.of(collection, name)
+        vector = embed(tuple(argument.get("concepts") or [""]), form)
+        for key, sign in (("moveTo", 1), ("moveAwayFrom", -1)):
+            move = mapping(argument.get(key))
+            force: float = move.get("force") or 0.0
+            if force <= 0:
+                continue
+            if form.is_multi:
+                raise Refusal(f"{key} can't be used with the multi-vector '{name}'")
+            others = [embed(tuple(move["concepts"]), form)] if move.get("concepts") else []
+            others += [_object_vector(each, name, server, collection, tenant) for each in objects(move.get("objects"))]
+            if others:
+                vector = _moved(vector, mean(others), force, sign)
+        return vector
+
+    return list(map(vector_for, names))
 
 
 def _check_vectorized(collection: Collection, names: Sequence[str]) -> None:

@@ -8,11 +8,12 @@ import numpy as np
 
 if TYPE_CHECKING:
     from array import array
+    from collections.abc import Sequence
     from collections.abc import Set as AbstractSet
 
     from numpy.typing import NDArray
 
-    from weaviate.local.storage.columns import VectorColumn
+    from weaviate.local.storage.columns import MultiVector, VectorColumn
 
 
 def nearest(
@@ -70,3 +71,11 @@ def _cosine_distances(
     lengths = norms * np.float32(np.sqrt(query @ query))
     found = np.where(lengths > 0, 1 - matrix @ query / np.where(lengths > 0, lengths, 1), 1)
     return np.maximum(found, 0).astype(np.float32)
+
+
+def multi_vector_distances(vectors: Sequence[array[float]], query: MultiVector) -> list[float]:
+    """Return the negative MaxSim of each multi-vector."""
+    wanted, *objects = (
+        np.frombuffer(each, dtype=np.float32).reshape(-1, query.dimensions) for each in (query, *vectors)
+    )
+    return [-float((each @ wanted.T).max(axis=0).sum()) for each in objects]

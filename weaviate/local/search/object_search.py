@@ -3,12 +3,16 @@
 from __future__ import annotations
 
 from functools import partial
+from heapq import nsmallest
 from typing import TYPE_CHECKING, Any
 
+from weaviate.local import server_faults
 from weaviate.local.errors import Refusal
+from weaviate.local.expiry import has_expired
 from weaviate.local.jsonvalues import objects, sequence
 from weaviate.local.search import bm25, fusion, grouping
-from weaviate.local.search.filtering import matching, parse_filter
+from weaviate.local.search.filter_evaluation import Evaluation, overflowed
+from weaviate.local.search.filtering import parse_filter
 from weaviate.local.search.hybrid import DEPTH, hybrid_argument
 from weaviate.local.search.near import check_certainty, check_targets, near_argument, vector_search
 from weaviate.local.search.result_rows import (
@@ -17,7 +21,8 @@ from weaviate.local.search.result_rows import (
     STORED_FIELDS,
     Row,
 )
-from weaviate.local.search.sorting import check_cursor, check_page, sort, sort_keys
+from weaviate.local.search.sorting import check_cursor, check_page, first_sorted, sort_keys
+from weaviate.local.storage.sort_order import sort
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -67,13 +72,20 @@ class ObjectSearch:
         alone = self.near is None and where is None and not searches and not arguments.get("sort")
         self.after = check_cursor(arguments.get("after"), arguments.get("limit"), self.offset, alone=alone)
         self.partition = collection.partition(self.tenant)
-        self.allowed: set[int] | None = None
-        if where is not None:
-            clause = parse_filter(where, collection, server.store)
-            self.allowed = matching(clause, collection, self.tenant, server.store)
+        self.clause = None if where is None else parse_filter(where, collection, server.store)
+        self.evaluation = Evaluation(collection, self.tenant, server.store)
+        self.allowed = None if self.clause is None else self.evaluation.found(self.clause)
 
     def results(self) -> Sequence[Row | grouping.RowGroup]:
-        """Run the query."""
+        """Run the query. Expired objects are taken from the finished page, as on the server."""
+        results, settings = self.all_results(), self.collection.time_to_live
+        if not settings.get("filterExpiredObjects"):
+            return results
+        now = self.server.store.now()
+        return [each for each in results if not has_expired(grouping.first_row(each).stored, settings, now)]
+
+    def all_results(self) -> Sequence[Row | grouping.RowGroup]:
+        """Run the search that the arguments ask for."""
         if self.near is not None:
             return self.near_results(self.near)
         if self.arguments.get("bm25") is not None:
@@ -96,12 +108,43 @@ class ObjectSearch:
             raise Refusal(f"offset must not be negative, {offset} was given")
         if self.after is not None:
             return self.partition.after(self.after, limit)
+        end = offset + limit
+        first = self.first_objects(self.allowed, end)
+        if self.clause is not None and len(self.allowed or ()) > end:
+            name, read = self.evaluation.found_by_server(self.clause, end) or ("", None)
+            if name and self.first_objects(read, end)[offset:] != first[offset:]:
+                self.server.store.faults.append(server_faults.RANGE_PAGE.format(name))
+        self.note_sort_faults(first, end)
+        return first[offset:]
+
+    def first_objects(self, allowed: set[int] | None, count: int) -> list[StoredObject]:
+        """Return the beginning of a listing."""
         if self.sort_keys:
-            every = self.partition.listed() if self.allowed is None else self.partition.inserted(self.allowed)
-            return sort(every, self.sort_keys)[offset : offset + limit]
-        if self.allowed is None:
-            return self.partition.listed(offset, limit)
-        return list(self.partition.inserted(self.allowed))[offset : offset + limit]
+            return first_sorted(self.partition, self.sort_keys, count, allowed)
+        if allowed is None:
+            return list(self.partition.listed(0, count))
+        return list(self.partition.inserted(nsmallest(count, allowed)))
+
+    def note_sort_faults(self, first: Sequence[StoredObject], limit: int) -> None:
+        """Note what a server gets wrong if it sorts by reading an inverted index."""
+        if len(self.sort_keys) != 1 or self.allowed is None:
+            return
+        (key,) = self.sort_keys
+        definition = self.collection.properties.get(key.name, {})
+        if not definition.get("indexFilterable") or definition["dataType"][0] not in ("int", "number", "date"):
+            return
+        # It does if that costs less than reading the objects:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/query_planner.go
+        matches, index_cost = len(self.allowed), 200 * limit + 200 if key.descending else 100 * limit
+        if index_cost > 590 * min(limit, matches) + 1700 * max(matches - limit, 0):
+            return
+        if any(key.name not in each.properties for each in first):
+            self.server.store.faults.append(server_faults.SORT_WITHOUT_VALUE.format(key.name))
+        if definition["dataType"] == ["date"]:
+            index = self.evaluation.value_index(definition)
+            extremes = (*index.terms.values[:1], *index.terms.values[-1:])
+            if index.having_any(each for each in extremes if each != overflowed(each)) & self.allowed:
+                self.server.store.faults.append(server_faults.FAR_DATE.format(key.name))
 
     def near_results(self, near: Near) -> Sequence[Row | grouping.RowGroup]:
         """Search by vector: cut the page first, then apply the threshold, then sort."""
@@ -158,7 +201,7 @@ class ObjectSearch:
         near: Found = []
         if hybrid.near is not None:
             search = vector_search(hybrid.near, self.server, self.collection, self.tenant)
-            whole = furthest is not None or len(search.names) > 1
+            whole = furthest is not None
             every = search.unlimited().run(self.partition, self.allowed, None if whole else depth)
             near = [(document, distance) for document, distance in every if search.reaches(distance)]
         scored: Found = []
@@ -177,9 +220,12 @@ class ObjectSearch:
             hybrid.alpha == 1 and not selected.isdisjoint(DISTANCES) and selected.isdisjoint(STORED_FIELDS | SCORES)
         )
         distances = dict(near) if has_distance and not hybrid.ranked else {}
+        having = dict(scored)
+        vector_only = {document: distance for document, distance in near if document not in having}
         rows = [
             self.document_row(
                 each.document,
+                group_distance=vector_only.get(each.document),
                 distance=distances.get(each.document),
                 score=each.score,
                 explain=partial(fusion.explained, each, documents[each.document].id, ranked=hybrid.ranked),
@@ -189,7 +235,6 @@ class ObjectSearch:
         ]
         if self.arguments.get("groupBy") is None:
             return rows
-        having = dict(scored)
         return self.grouped([row for row in rows if row.stored.document in having])
 
     def ranking(self, text: str, argument: Mapping[str, Any], operator: Mapping[str, Any] | None) -> bm25.Ranking:
@@ -199,7 +244,7 @@ class ObjectSearch:
 
     def ranked(self, ranking: bm25.Ranking, limit: int) -> Found:
         """Return the best documents. Of equal ones the first inserted are kept, and sorted by id."""
-        found = ranking.best(self.allowed)[:limit]
+        found = ranking.best(limit, self.allowed)
         return sorted(found, key=lambda pair: (-pair[1], self.partition.documents[pair[0]].id))
 
     def row(self, stored: StoredObject, **more: Any) -> Row:

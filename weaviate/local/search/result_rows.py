@@ -45,6 +45,8 @@ class Row:
     """Returned in place of the object's own vector."""
     has_additional: bool = False
     """True if `_additional` is an object even without values."""
+    group_distance: float | None = None
+    """The distance that a result of a hybrid search has in a group."""
     rerank_score: float | None = None
     generated: Mapping[str, Generated] | None = None
     """`singleResult` and `groupedResult`."""

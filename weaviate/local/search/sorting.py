@@ -2,23 +2,27 @@
 
 from __future__ import annotations
 
+from itertools import islice
+from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, parse_uuid
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import nanoseconds
+from weaviate.local.storage.sort_order import SortKey, sort
+from weaviate.local.tokenization import lower_case
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
+    from collections.abc import Set as AbstractSet
 
     from weaviate.local.storage.collection import Collection
-    from weaviate.local.storage.partition import StoredObject
+    from weaviate.local.storage.partition import Partition, StoredObject
 
-Key = tuple["Callable[[StoredObject], Any]", bool]
-"""A sort key, and whether it is descending."""
-
+BY_ID = SortKey("_id", attrgetter("id"))
+BY_INSERTION = SortKey("", attrgetter("document"))
 METADATA: Mapping[str, Callable[[StoredObject], Any]] = {
     "id": lambda stored: stored.id,
     "_id": lambda stored: stored.id,
@@ -28,7 +32,7 @@ METADATA: Mapping[str, Callable[[StoredObject], Any]] = {
 COMPARED: Mapping[str, Callable[[Any], Any]] = {
     # The server ignores case:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/basic_comparators.go#L76
-    "text": str.lower,
+    "text": lower_case,
     "date": nanoseconds,
     # It compares these as pairs of numbers, the longitude first:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/comparable_value_extractor.go#L200-L206
@@ -37,12 +41,11 @@ COMPARED: Mapping[str, Callable[[Any], Any]] = {
 }
 
 
-def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]]) -> list[Key]:
+def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]]) -> list[SortKey]:
     """Return the keys for some paths and orders. Properties without an order have none."""
     # An unknown order is no error on the server:
     # "listing" in tests/local/recordings/objects.json
-    keys = [(_key_of(collection, path), order == "desc") for path, order in wanted]
-    return [(key, descending) for key, descending in keys if key is not None]
+    return [SortKey(path[0], value, order == "desc") for path, order in wanted if (value := _key_of(collection, path))]
 
 
 def _key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObject], Any] | None:
@@ -71,12 +74,15 @@ def _key_of_values(name: str, compared: Callable[[Any], Any]) -> Callable[[Store
     return key
 
 
-def sort(stored: Iterable[StoredObject], keys: Sequence[Key]) -> list[StoredObject]:
-    """Sort objects. Equal ones stay in their order, also in descending order."""
-    result = list(stored)
-    for key, descending in reversed(keys):
-        result.sort(key=key, reverse=descending)
-    return result
+def first_sorted(
+    partition: Partition, keys: Sequence[SortKey], count: int, allowed: AbstractSet[int] | None = None
+) -> list[StoredObject]:
+    """Return the first objects in an order. Equal ones come by id, or by insertion if there is a filter."""
+    if allowed is None:
+        return partition.ordered((*keys, BY_ID))[:count]
+    if len(allowed) * 20 < len(partition.documents):
+        return sort(partition.inserted(allowed), keys)[:count]
+    return list(islice((each for each in partition.ordered((*keys, BY_INSERTION)) if each.document in allowed), count))
 
 
 def check_cursor(after: str | None, limit: int | None, offset: int, *, alone: bool = True) -> str | None:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from heapq import nsmallest
 from math import isnan, sqrt
 from operator import mul, ne, sub
 from typing import TYPE_CHECKING
 
-from weaviate.local.storage.columns import VectorColumn, float32s
+from weaviate.local.storage.columns import LooseColumn, MultiVector, VectorColumn, float32s, parts_of
 
 if TYPE_CHECKING:
     from array import array
@@ -34,6 +35,11 @@ def nearest(
     `allowed` limits the search to some documents, `within` to a distance.
     """
     column = partition.columns.get(name)
+    if isinstance(column, LooseColumn) and isinstance(query, MultiVector):
+        documents = [each for each in column.vectors if allowed is None or each in allowed]
+        found = _multi_vector_distances([column.vectors[each] for each in documents], query)
+        pairs = sorted(zip(float32s(found), documents, strict=True))[:limit]
+        return [(document, distance) for distance, document in pairs if within is None or distance <= within]
     if not isinstance(column, VectorColumn) or not column.documents:
         return []
     if limit is None:
@@ -46,6 +52,19 @@ def nearest(
         else:
             return numpy_vectors.nearest(column, metric, query, allowed, within, limit)
     return nearest_without_numpy(column, metric, query, allowed, within, limit)
+
+
+def _multi_vector_distances(vectors: Sequence[array[float]], query: MultiVector) -> list[float]:
+    """Return the negative MaxSim: each vector of the query adds its largest dot product with one of the object."""
+    # Servers take the dot product whatever the metric is:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hnsw/index.go#L442
+    if sum(map(len, vectors)) > FEW:
+        with suppress(ImportError):
+            from weaviate.local.search import numpy_vectors
+
+            return numpy_vectors.multi_vector_distances(vectors, query)
+    wanted, *objects = map(parts_of, (query, *vectors))
+    return [-sum(max(_product(one, part) for part in parts) for one in wanted) for parts in objects]
 
 
 def nearest_without_numpy(

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import random
 import string
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
@@ -12,11 +13,14 @@ from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.modules import TEXT_VECTORIZERS
 from weaviate.local.objects.beacons import is_reference
-from weaviate.local.storage.partition import tokens_of
+from weaviate.local.storage.columns import MultiVector, float32s
+from weaviate.local.storage.text_index import tokens_of
 from weaviate.local.tokenization import Analyzer, stopwords_of
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from array import array
+    from collections.abc import Mapping, Sequence
 
     from weaviate.local.storage.partition import Partition, StoredObject
 
@@ -29,11 +33,24 @@ class NoPartition(Refusal):
     """The tenant of a request is missing, unknown or inactive, or the class has no multi-tenancy."""
 
 
+@dataclass(slots=True)
+class History:
+    """What the definition of a class does not tell. The defaults are those of classes from versions up to 0.3."""
+
+    text_rule: int = 1
+    """How objects are embedded: see `embedded_text`. It never changes, so that old and new vectors fit together."""
+    late_properties: dict[str, dict[str, list[int]]] = field(default_factory=dict[str, dict[str, list[int]]])
+    """By property and tenant: the next document number and the time when the property was added."""
+
+
 class Collection:
     """A class. `document` is its definition, as `/v1/schema` shows it. Call `changed` after every change of it."""
 
     def __init__(self, document: dict[str, Any]) -> None:
         self.document = document
+        self.history = History()
+        self.activated: set[str] = set()
+        """The tenants that the running request has activated by using them."""
         self.partitions: dict[str, Partition] = {}
         self.tenants: dict[str, str] = {}
         """The status of each tenant: HOT or COLD."""
@@ -49,7 +66,6 @@ class Collection:
             self.__dict__.pop(name, None)
         for partition in self.partitions.values():
             partition.indexes.clear()
-            partition.texts.clear()
 
     @cached_property
     def properties(self) -> dict[str, dict[str, Any]]:
@@ -119,6 +135,27 @@ class Collection:
         modules |= {name: next(iter(index["vectorizer"])) for name, index in self.vector_indexes.items() if name}
         return {name: module for name, module in modules.items() if module.startswith(TEXT_VECTORIZERS)}
 
+    def is_multi_vector(self, name: str) -> bool:
+        """Return True if objects have several vectors under a name."""
+        settings = mapping(self.vector_indexes.get(name, {}).get("vectorIndexConfig"))
+        return bool(mapping(settings.get("multivector")).get("enabled"))
+
+    def checked_vector(self, name: str, given: Sequence[Any]) -> array[float]:
+        """Convert a vector or a multi-vector that is not empty. It must be of the kind that its index takes."""
+        if is_list(given[0]) == self.is_multi_vector(name):
+            return MultiVector.of(given) if is_list(given[0]) else float32s(given)
+        if is_list(given[0]):
+            raise Refusal(
+                f"vector {name or 'default'} must be a list of numbers: multi-vectors need multivector.enabled"
+            )
+        raise Refusal(f"vector {name} is a multi-vector: it must be a list of lists of numbers", 500)
+
+    @property
+    def time_to_live(self) -> Mapping[str, Any]:
+        """The settings of expiry, empty for a class whose objects don't expire."""
+        settings = mapping(self.document.get("objectTtlConfig"))
+        return settings if settings.get("enabled") else {}
+
     @property
     def unindexed_vectors(self) -> frozenset[str]:
         """The names of the vectors that are stored without an index."""
@@ -166,23 +203,29 @@ class Collection:
         if tenant not in self.tenants:
             raise NoPartition(f"class {self.name} has no tenant '{tenant}'")
         if self.tenants[tenant] != "HOT":
-            raise NoPartition(f"tenant '{tenant}' of class {self.name} is not active: set its status to HOT")
+            if not self.multi_tenancy.get("autoTenantActivation"):
+                raise NoPartition(f"tenant '{tenant}' of class {self.name} is not active: set its status to HOT")
+            self.tenants[tenant] = "HOT"
+            self.activated.add(tenant)
         return self.partitions[tenant]
 
     def count_lost_texts(self, partition: Partition, old: StoredObject, new: StoredObject | None) -> bool:
         """Count the texts that are lost when an object is replaced or deleted. Returns False if there are none.
 
         On the server, lost texts still count in the average lengths that BM25 uses, until it compacts its files. A text
-        is not lost if the new object has the same text and takes the old one's place.
+        that takes the place of another counts with the length of that one, except in the first document:
+        https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/memtable.go#L599-L608
         """
-        same_place = new is not None and new.document == old.document
+        successor = new.properties if new is not None and new.document == old.document else dict[str, Any]()
         lost = False
         for name, definition in self.searchable.items():
             text = old.properties.get(name)
-            if not text or (same_place and new is not None and new.properties.get(name) == text):
+            if not text or successor.get(name) == text:
                 continue
-            if tokens := len(tokens_of(text, Analyzer.of(definition))):
+            analyzer = Analyzer.of(definition)
+            if tokens := len(tokens_of(text, analyzer)):
+                uncounted = len(tokens_of(successor.get(name), analyzer)) if old.document else 0
                 texts, total = partition.left.get(name, (0, 0))
-                partition.left[name] = texts + 1, total + tokens
+                partition.left[name] = texts + (not uncounted), total + tokens - uncounted
                 lost = True
         return lost

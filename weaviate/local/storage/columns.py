@@ -3,15 +3,20 @@
 from __future__ import annotations
 
 from array import array
-from math import nan
-from typing import TYPE_CHECKING
+from math import hypot, nan
+from typing import TYPE_CHECKING, Any, Self
 
 import orjson
 
 from weaviate.connect.floats import shortest_float
+from weaviate.local.errors import Refusal
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
+
+    FloatArray = array[float]
+else:
+    FloatArray = array  # it takes no type argument before Python 3.12
 
 FEW = 32
 """Up to this size, numpy is not worth its import."""
@@ -22,8 +27,43 @@ def float32s(vector: Sequence[float]) -> array[float]:
     return array("f", vector)
 
 
-def shortest(vector: array[float]) -> list[float]:
+def unit(vector: array[float]) -> array[float]:
+    """Scale a vector to length 1, unless it is zero."""
+    length = hypot(*vector) or 1.0
+    return float32s([number / length for number in vector])
+
+
+class MultiVector(FloatArray):
+    """Several vectors of one length, one after the other."""
+
+    dimensions: int
+
+    @classmethod
+    def of(cls, parts: Sequence[Sequence[float]]) -> Self:
+        """Join vectors."""
+        lengths = set(map(len, parts))
+        if len(lengths) != 1 or 0 in lengths:
+            raise Refusal(f"the vectors of a multi-vector need one length above 0, {sorted(lengths)} was given", 500)
+        joined = cls("f", [number for part in parts for number in part])
+        (joined.dimensions,) = lengths
+        return joined
+
+
+def dimensions_of(vector: array[float]) -> int:
+    """Return the length of a vector, or of each part of a multi-vector."""
+    return vector.dimensions if isinstance(vector, MultiVector) else len(vector)
+
+
+def parts_of(vector: array[float]) -> list[array[float]]:
+    """Return the vectors in a multi-vector."""
+    size = dimensions_of(vector)
+    return [vector[start : start + size] for start in range(0, len(vector), size)]
+
+
+def shortest(vector: array[float]) -> list[Any]:
     """Return the numbers of a vector as the server writes them, see `shortest_float`."""
+    if isinstance(vector, MultiVector):
+        return list(map(shortest, parts_of(vector)))
     if len(vector) > FEW:
         try:
             import numpy as np
@@ -88,14 +128,17 @@ class VectorColumn:
 
 
 class LooseColumn:
-    """Vectors of any length, which are stored without an index (`skip` in `vectorIndexConfig`)."""
+    """Multi-vectors, or vectors of any length that are stored without an index (`skip` in `vectorIndexConfig`)."""
 
     def __init__(self) -> None:
+        self.dimensions = 0
         self.vectors: dict[int, array[float]] = {}
 
     def put(self, document: int, vector: array[float]) -> None:
         """Add or replace the vector of a document."""
         self.vectors[document] = vector
+        if isinstance(vector, MultiVector):
+            self.dimensions = vector.dimensions
 
     def remove(self, document: int) -> None:
         """Remove the vector of a document, if it has one."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bisect import bisect_left, bisect_right
+from bisect import bisect_left, bisect_right, insort
 from collections import Counter
 from dataclasses import dataclass
 from itertools import islice
@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, Any
 from zlib import crc32
 
 from weaviate.local.errors import Refusal
-from weaviate.local.storage.columns import LooseColumn, VectorColumn
-from weaviate.types import is_list
+from weaviate.local.storage.columns import LooseColumn, MultiVector, VectorColumn, dimensions_of
+from weaviate.local.storage.sort_order import SortKey, SortOrder
+from weaviate.local.storage.text_index import TextIndex
 
 if TYPE_CHECKING:
     from array import array
@@ -23,6 +24,9 @@ OPEN, CLOSED = "READY", "READONLY"
 """The statuses of a shard."""
 READ_ONLY = "the shard is read-only: set its status to READY to write"
 
+MAX_ORDERS = 16
+MAX_UNREAD_WRITES = 1000
+"""After so many writes without a query, a sorted order is dropped: it would slow down an import."""
 Term = Any
 """A string, a number or a tuple. All terms of an index can be compared with each other."""
 
@@ -55,11 +59,11 @@ class Partition:
         self.columns: dict[str, VectorColumn | LooseColumn] = {}
         self.indexes: dict[str, TermIndex] = {}
         self.texts: dict[str, TextIndex] = {}
+        self._orders: dict[tuple[SortKey, ...], SortOrder] = {}
         self.left: dict[str, tuple[int, int]] = {}
         """By property: how many texts were replaced or removed, and how many tokens they had."""
         self.next_document = 0
-        self._ids: list[str] | None = []
-        self._new_ids: list[str] = []
+        self._ids = SortedValues()
 
     @property
     def shard_names(self) -> str:
@@ -94,9 +98,9 @@ class Partition:
         """Raise status 500 if a vector has another length than those before it."""
         for name, vector in vectors.items():
             column = self.columns.get(name)
-            if isinstance(column, VectorColumn) and column.dimensions not in (0, len(vector)):
+            if column is not None and column.dimensions not in (0, dimensions_of(vector)):
                 raise Refusal(
-                    f"vector {name or 'default'} has {len(vector)} dimensions, the vectors before it have"
+                    f"vector {name or 'default'} has {dimensions_of(vector)} dimensions, the vectors before it have"
                     f" {column.dimensions}: vector dimensions must match",
                     500,
                 )
@@ -105,7 +109,7 @@ class Partition:
         """Add or replace an object. `loose` names the vectors that are stored without an index."""
         previous = self.objects.get(stored.id)
         if previous is None:
-            self._new_ids.append(stored.id)
+            self._ids.add(stored.id)
         else:
             self._remove_from_indexes(previous)
         self.objects[stored.id] = stored
@@ -114,18 +118,21 @@ class Partition:
         for name, vector in vectors.items():
             column = self.columns.get(name)
             if column is None:
-                column = self.columns[name] = LooseColumn() if name in loose else VectorColumn()
+                is_loose = name in loose or isinstance(vector, MultiVector)
+                column = self.columns[name] = LooseColumn() if is_loose else VectorColumn()
             column.put(stored.document, vector)
         for index in self._every_index():
             index.add(stored)
 
     def remove(self, id: str) -> None:
         """Remove an object."""
-        self._ids = None
+        self._ids.remove(id)
         self._remove_from_indexes(self.objects.pop(id))
 
-    def _every_index(self) -> list[TermIndex | TextIndex]:
-        return [*self.indexes.values(), *self.texts.values()]
+    def _every_index(self) -> list[TermIndex | TextIndex | SortOrder]:
+        if self._orders:
+            self._orders = {keys: each for keys, each in self._orders.items() if each.unread_writes < MAX_UNREAD_WRITES}
+        return [*self.indexes.values(), *self.texts.values(), *self._orders.values()]
 
     def _remove_from_indexes(self, stored: StoredObject) -> None:
         del self.documents[stored.document]
@@ -147,12 +154,15 @@ class Partition:
     @property
     def ids(self) -> list[str]:
         """All ids in order."""
-        if self._ids is None:
-            self._ids = sorted(self.objects)
-        elif self._new_ids:
-            self._ids = sorted(self._ids + self._new_ids)
-        self._new_ids = []
-        return self._ids
+        return self._ids.values
+
+    def ordered(self, keys: tuple[SortKey, ...]) -> list[StoredObject]:
+        """Return all objects sorted by keys, of which the last is unique. The caller must not change the list."""
+        order = self._orders[keys] = self._orders.pop(keys, None) or SortOrder(self.documents.values(), keys)
+        if len(self._orders) > MAX_ORDERS:
+            del self._orders[next(iter(self._orders))]
+        order.unread_writes = 0
+        return order.objects
 
     def listed(self, offset: int = 0, limit: int | None = None) -> Iterator[StoredObject]:
         """Iterate over the objects in the order of their ids."""
@@ -179,10 +189,38 @@ class Partition:
     def text_index(self, name: str, analyzer: Analyzer) -> TextIndex:
         """Return the index for keyword searches in a property. The first call creates it."""
         if name not in self.texts:
-            self.texts[name] = TextIndex(name, analyzer)
-            for stored in self.documents.values():
-                self.texts[name].add(stored)
+            self.texts[name] = TextIndex(name, analyzer, list(self.inserted(self.documents)))
         return self.texts[name]
+
+
+class SortedValues:
+    """Different values that are sorted when they are read: a few new ones by bisection, many with one sort."""
+
+    def __init__(self) -> None:
+        self._sorted: list[Term] = []
+        self._new: set[Term] = set()
+
+    def add(self, value: Term) -> None:
+        """Add a value that is not there."""
+        self._new.add(value)
+
+    def remove(self, value: Term) -> None:
+        """Remove a value that is there."""
+        if value in self._new:
+            self._new.remove(value)
+        else:
+            del self._sorted[bisect_left(self._sorted, value)]
+
+    @property
+    def values(self) -> list[Term]:
+        """All values in order."""
+        if len(self._new) > 100:
+            self._sorted = sorted([*self._sorted, *self._new])
+        else:
+            for value in self._new:
+                insort(self._sorted, value)
+        self._new.clear()
+        return self._sorted
 
 
 class TermIndex:
@@ -191,8 +229,7 @@ class TermIndex:
     def __init__(self, terms_of: Callable[[StoredObject], Iterable[Term]]) -> None:
         self.terms_of = terms_of
         self.postings: dict[Term, set[int]] = {}
-        self._ordered: list[Term] | None = None
-        self._new: list[Term] = []
+        self.terms = SortedValues()
 
     def add(self, stored: StoredObject) -> None:
         """Add an object."""
@@ -200,7 +237,7 @@ class TermIndex:
             documents = self.postings.get(term)
             if documents is None:
                 self.postings[term] = {stored.document}
-                self._new.append(term)
+                self.terms.add(term)
             else:
                 documents.add(stored.document)
 
@@ -213,70 +250,28 @@ class TermIndex:
             documents.discard(stored.document)
             if not documents:
                 del self.postings[term]
-                self._ordered = None
+                self.terms.remove(term)
 
     def having(self, term: Term) -> set[int]:
         """Return the documents with a term. The caller must not change the set."""
         return self.postings.get(term, set())
 
-    def matching(self, test: Callable[[Term], bool]) -> set[int]:
-        """Return the documents with a term that passes a test."""
-        return set[int]().union(*(documents for term, documents in self.postings.items() if test(term)))
+    def having_any(self, terms: Iterable[Term], enough: int | None = None) -> set[int]:
+        """Return the documents with one of some terms of the index. Terms are read until there are `enough`."""
+        found: set[int] = set()
+        for term in terms:
+            found |= self.postings[term]
+            if enough is not None and len(found) >= enough:
+                break
+        return found
 
-    def between(self, low: Term | None, high: Term | None, *, with_low: bool, with_high: bool) -> set[int]:
+    def between(
+        self, low: Term | None, high: Term | None, *, with_low: bool, with_high: bool, enough: int | None = None
+    ) -> set[int]:
         """Return the documents with a term in a range. None means no limit."""
-        if self._ordered is None:
-            self._ordered = sorted(self.postings)
-        elif self._new:
-            self._ordered = sorted(self._ordered + self._new)
-        self._new = []
-        ordered = self._ordered
+        ordered = self.terms.values
         cut = bisect_left if with_low else bisect_right
         first = 0 if low is None else cut(ordered, low)
         cut = bisect_right if with_high else bisect_left
         last = len(ordered) if high is None else cut(ordered, high)
-        return set[int]().union(*(self.postings[term] for term in ordered[first:last]))
-
-
-class TextIndex:
-    """The inverted index of one text property: token counts and lengths of all documents."""
-
-    def __init__(self, name: str, analyzer: Analyzer) -> None:
-        self.name = name
-        self.analyzer = analyzer
-        self.postings: dict[str, dict[int, int]] = {}
-        self.lengths: dict[int, int] = {}
-        self.total = 0
-
-    def add(self, stored: StoredObject) -> None:
-        """Add an object."""
-        tokens = tokens_of(stored.properties.get(self.name), self.analyzer)
-        if not tokens:
-            return
-        document, postings = stored.document, self.postings
-        self.lengths[document] = len(tokens)
-        self.total += len(tokens)
-        for token in tokens:
-            frequencies = postings.get(token)
-            if frequencies is None:
-                postings[token] = {document: 1}
-            else:
-                frequencies[document] = frequencies.get(document, 0) + 1
-
-    def remove(self, stored: StoredObject) -> None:
-        """Remove an object."""
-        self.total -= self.lengths.pop(stored.document, 0)
-        for token in set(tokens_of(stored.properties.get(self.name), self.analyzer)):
-            frequencies = self.postings.get(token)
-            if frequencies is not None:
-                frequencies.pop(stored.document, None)
-                if not frequencies:
-                    del self.postings[token]
-
-
-def tokens_of(value: Any, analyzer: Analyzer) -> list[str]:
-    """Return the tokens of a text, or of all texts of a list."""
-    split = analyzer.tokens
-    if is_list(value):
-        return [token for each in value for token in split(each)]
-    return split(value) if value else []
+        return self.having_any(ordered[first:last], enough)

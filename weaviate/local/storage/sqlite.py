@@ -12,11 +12,13 @@ from __future__ import annotations
 
 import ctypes
 import os
+import shutil
 import sqlite3
 import sys
+import tempfile
 import threading
 from array import array
-from contextlib import suppress
+from contextlib import ExitStack, closing, suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -24,7 +26,9 @@ import orjson
 
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.local.errors import Refusal
-from weaviate.local.storage.collection import ONLY, Collection
+from weaviate.local.storage.collection import ONLY, Collection, History
+from weaviate.local.storage.columns import MultiVector
+from weaviate.local.storage.file_lock import FileLock
 from weaviate.local.storage.partition import Partition, StoredObject
 from weaviate.local.storage.store import Journal, Store
 
@@ -48,13 +52,24 @@ CREATE TABLE objects (
     lengths BLOB NOT NULL, vectors BLOB NOT NULL, PRIMARY KEY (class, tenant, document)
 );
 """
+HISTORIES = (
+    "CREATE TABLE IF NOT EXISTS histories (class TEXT PRIMARY KEY, document BLOB NOT NULL)",
+    (
+        "CREATE TRIGGER IF NOT EXISTS forget_history AFTER DELETE ON classes"
+        " BEGIN DELETE FROM histories WHERE class = old.name; END"
+    ),
+)
+"""An optional part of the format. Versions up to 0.3 ignore it, and the trigger keeps it right when they delete."""
 
 
 class SqliteJournal(Journal):
     """Writes changes to a file. The changes between two commits are one transaction."""
 
-    def __init__(self, path: str, connection: sqlite3.Connection) -> None:
+    def __init__(self, path: str, connection: sqlite3.Connection, lock: FileLock, *, is_read_only: bool) -> None:
         self.path = path
+        self.lock = lock
+        self.is_read_only = is_read_only
+        self._has_dropped = False
         self.connection = connection
         self._error: sqlite3.Error | None = None
         """The first error since the last commit. Nothing is written after it."""
@@ -65,9 +80,15 @@ class SqliteJournal(Journal):
             "INSERT INTO classes VALUES (?, ?) ON CONFLICT (name) DO UPDATE SET document = excluded.document",
             (collection.name, orjson.dumps(collection.document)),
         )
+        for statement in HISTORIES:
+            self._write(statement, ())
+        self._write(
+            "INSERT OR REPLACE INTO histories VALUES (?, ?)", (collection.name, orjson.dumps(collection.history))
+        )
 
     def drop_class(self, name: str) -> None:
         """Delete a class with all its objects."""
+        self._has_dropped = True
         self._write("DELETE FROM classes WHERE name = ?", (name,))
         self._write("DELETE FROM partitions WHERE class = ?", (name,))
         self._write("DELETE FROM objects WHERE class = ?", (name,))
@@ -82,6 +103,7 @@ class SqliteJournal(Journal):
 
     def drop_partition(self, class_name: str, tenant: str) -> None:
         """Delete a tenant with all its objects."""
+        self._has_dropped = True
         self._write("DELETE FROM partitions WHERE class = ? AND tenant = ?", (class_name, tenant))
         self._write("DELETE FROM objects WHERE class = ? AND tenant = ?", (class_name, tenant))
 
@@ -89,7 +111,7 @@ class SqliteJournal(Journal):
         self, class_name: str, tenant: str, stored: StoredObject, vectors: Mapping[str, array[float]]
     ) -> None:
         """Write a new or changed object."""
-        lengths = orjson.dumps({name: len(vector) for name, vector in vectors.items()})
+        lengths = orjson.dumps(_lengths(vectors))
         values = b"".join(vector.tobytes() for vector in vectors.values())
         times = (stored.created, stored.updated)
         row = (class_name, tenant, stored.document, stored.id, *times, orjson.dumps(stored.properties), lengths, values)
@@ -131,6 +153,18 @@ class SqliteJournal(Journal):
                 " the file, and send the request again",
                 500,
             ) from cause
+        if self._has_dropped:
+            self._has_dropped = False
+            self._shrink()
+
+    def _shrink(self) -> None:
+        """Give free space back if it is most of the file. If that fails, the file stays as it is."""
+        with suppress(sqlite3.Error):
+            (free,) = self.connection.execute("PRAGMA freelist_count").fetchone()
+            (pages,) = self.connection.execute("PRAGMA page_count").fetchone()
+            if 2 * free > pages:
+                self.connection.execute("VACUUM")
+                self.connection.execute("PRAGMA wal_checkpoint(TRUNCATE)")
 
     def load(self, store: Store) -> None:
         """Read everything into an empty store. Raises status 500 if that fails."""
@@ -142,6 +176,7 @@ class SqliteJournal(Journal):
     def close(self) -> None:
         """Close the file."""
         self.connection.close()
+        self.lock.release()
 
     def _write(self, statement: str, values: tuple[Any, ...]) -> None:
         if self._error is not None:
@@ -190,6 +225,7 @@ class OpenFiles:
             assert isinstance(store.journal, SqliteJournal)
             # The reference that is added here is never given back, so Python does not close the connection either.
             ctypes.pythonapi.Py_IncRef(ctypes.py_object(store.journal.connection))
+            store.journal.lock.abandon()
             path = store.journal.path
             store.refusal = (
                 f"{path} was opened before this process was forked, so only the parent process can use it."
@@ -216,24 +252,52 @@ def _identity(path: str) -> tuple[int, int] | None:
 
 
 def open_store(path: str, now: Callable[[], int]) -> Store:
-    """Open a file, or create it."""
+    """Open a file, or create it. One that can't be written opens for reading."""
+    file = Path(path).resolve()
+    is_read_only = file.is_file() and not (os.access(file, os.W_OK) and os.access(file.parent, os.W_OK))
     try:
-        connection = sqlite3.connect(path, timeout=0, isolation_level=None, check_same_thread=False)
-        try:
-            _prepare(connection, path)
-            store = Store(now, SqliteJournal(path, connection))
+        with ExitStack() as on_failure:
+            connection = _connect_for_reading(file) if is_read_only else _connect(path)
+            on_failure.callback(connection.close)
+            lock = FileLock(path)
+            if is_read_only:
+                lock.check_free()
+                _check_format(connection, path)
+            else:
+                lock.acquire()
+                on_failure.callback(lock.release)
+                _prepare(connection, path)
+            store = Store(now, SqliteJournal(path, connection, lock, is_read_only=is_read_only))
             _load(store, connection)
-        except BaseException:
-            connection.close()
-            raise
-    except sqlite3.Error as error:
+            on_failure.pop_all()
+    except (sqlite3.Error, OSError) as error:
         raise WeaviateConnectionError(_explained(path, error)) from error
     return store
 
 
-def _explained(path: str, error: sqlite3.Error) -> str:
+def _connect(name: str, *, uri: bool = False) -> sqlite3.Connection:
+    return sqlite3.connect(name, timeout=0, isolation_level=None, check_same_thread=False, uri=uri)
+
+
+def _connect_for_reading(file: Path) -> sqlite3.Connection:
+    """Open a file without writing to it or next to it."""
+    log = Path(f"{file}-wal")
+    if not log.exists():
+        return _connect(f"{file.as_uri()}?immutable=1", uri=True)
+    # A killed process has left writes in the log, which SQLite reads only where it can write.
+    with tempfile.TemporaryDirectory() as folder:
+        for each in (file, log):
+            shutil.copyfile(each, Path(folder, each.name))
+        connection = _connect(":memory:")
+        with closing(_connect(str(Path(folder, file.name)))) as copy:
+            copy.backup(connection)
+    connection.execute("PRAGMA query_only = ON")
+    return connection
+
+
+def _explained(path: str, error: sqlite3.Error | OSError) -> str:
     """Return the message for a file that can't be opened."""
-    if error.sqlite_errorcode == sqlite3.SQLITE_BUSY:
+    if isinstance(error, BlockingIOError) or getattr(error, "sqlite_errorcode", None) == sqlite3.SQLITE_BUSY:
         return f"{path} is in use by another process: close it there first, or use another file. {SEVERAL.format(path)}"
     if Path(path).is_dir():
         return f"{path} is a folder: give the path of a file in it"
@@ -279,6 +343,9 @@ def _load(store: Store, connection: sqlite3.Connection) -> None:
     """Read everything into an empty store."""
     for name, document in connection.execute("SELECT name, document FROM classes ORDER BY rowid"):
         store.collections[name] = Collection(orjson.loads(document))
+    if connection.execute("SELECT 1 FROM sqlite_master WHERE name = 'histories'").fetchone():
+        for name, document in connection.execute("SELECT class, document FROM histories"):
+            store.collections[name].history = History(**orjson.loads(document))
     store.aliases.update(connection.execute("SELECT alias, class FROM aliases ORDER BY rowid"))
     for id, document in connection.execute("SELECT id, document FROM classifications"):
         store.classifications[id] = orjson.loads(document)
@@ -300,13 +367,29 @@ def _load(store: Store, connection: sqlite3.Connection) -> None:
     store.version += 1
 
 
+def _lengths(vectors: Mapping[str, array[float]]) -> dict[str, int]:
+    """Return the lengths of vectors by name. The parts of a multi-vector are named `name/0`, `name/1` and so on."""
+    lengths: dict[str, int] = {}
+    for name, vector in vectors.items():
+        if isinstance(vector, MultiVector):
+            lengths |= {f"{name}/{part}": vector.dimensions for part in range(len(vector) // vector.dimensions)}
+        else:
+            lengths[name] = len(vector)
+    return lengths
+
+
 def _split(lengths: Mapping[str, int], values: bytes) -> dict[str, array[float]]:
     """Split the values of several vectors by their lengths."""
     every = array("f")
     every.frombytes(values)
     vectors: dict[str, array[float]] = {}
     start = 0
-    for name, length in lengths.items():
-        vectors[name] = every[start : start + length]
+    for key, length in lengths.items():
+        name, _, part = key.partition("/")
+        vector = every[start : start + length]
+        if name in vectors:
+            vectors[name].extend(vector)
+        else:
+            vectors[name] = MultiVector.of([vector]) if part else vector
         start += length
     return vectors

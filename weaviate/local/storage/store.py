@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
 from weaviate.local.errors import Refusal, ServerError
-from weaviate.local.storage.collection import ONLY, Collection
+from weaviate.local.storage.collection import ONLY, Collection, History
 from weaviate.local.storage.partition import Partition, StoredObject
 
 if TYPE_CHECKING:
@@ -17,6 +17,8 @@ if TYPE_CHECKING:
 
 class Journal:
     """Records changes, so that they last. This one is for data in memory, and records nothing."""
+
+    is_read_only = False
 
     def save_class(self, collection: Collection) -> None:
         """Record a new or changed definition."""
@@ -73,6 +75,10 @@ class Store:
         """The number of clients that have the file of this store open."""
         self.refusal = ""
         """Why this store can't be used any more."""
+        self.faults: list[str] = []
+        """What a real server would get wrong in the running request."""
+        self.next_expiry = 0
+        """The time from which a request deletes the objects whose time to live is over."""
 
     @contextmanager
     def transaction(self) -> Generator[None]:
@@ -95,6 +101,9 @@ class Store:
 
     def commit(self) -> None:
         """Make all changes last. Raises status 500 if that fails, and undoes them."""
+        for collection in self.collections.values():
+            while collection.activated and not self.journal.is_read_only:
+                self.save_tenant(collection, collection.activated.pop(), "HOT")
         try:
             self.journal.commit()
         except ServerError:
@@ -128,6 +137,7 @@ class Store:
     def create_class(self, document: dict[str, Any]) -> Collection:
         """Add a class with a complete definition."""
         collection = Collection(document)
+        collection.history = History(text_rule=2)
         self.save_class(collection)
         self.collections[collection.name] = collection
         if not collection.multi_tenant:
@@ -150,9 +160,13 @@ class Store:
         self.version += 1
         self.journal.save_class(collection)
 
-    def add_properties(self, collection: Collection, definitions: Iterable[dict[str, Any]]) -> None:
+    def add_properties(self, collection: Collection, definitions: list[dict[str, Any]]) -> None:
         """Add complete properties to a class."""
         collection.document["properties"] = [*collection.properties.values(), *definitions]
+        if collection.document["invertedIndexConfig"].get("indexNullState"):
+            partitions, now = collection.partitions.items(), self.now()
+            before = {tenant: [each.next_document, now] for tenant, each in partitions if each.objects}
+            collection.history.late_properties |= {each["name"]: before for each in definitions}
         self.save_class(collection)
 
     def drop_class(self, name: str) -> None:

@@ -1,0 +1,57 @@
+"""Indexes follow every write, and wildcards match without backtracking."""
+
+import random
+from fnmatch import fnmatchcase
+
+import weaviate
+
+from .conftest import prop, uid
+
+WORDS = ["sea", "tide", "İstanbul", "moon", "salt", "海"]
+
+
+def rows(query):
+    return query.do()["data"]["Get"]["A"]
+
+
+def test_indexes_that_have_seen_writes_answer_as_new_ones(tmp_path):
+    draw = random.Random(1)
+
+    def write(client, numbers):
+        with client.batch as batch:
+            for number in numbers:
+                text = " ".join(draw.choices([*WORDS, f"w{number}"], k=draw.randrange(6)))
+                batch.add_data_object({"t": text, "n": draw.randrange(9)}, "A", uid(number), [1, draw.randrange(2)])
+
+    def answers(client):
+        def get():
+            return client.query.get("A").with_additional(["id", "score"]).with_limit(40)
+
+        order = [{"path": ["n"], "order": "desc"}, {"path": ["t"], "order": "asc"}]
+        where = {"path": ["t"], "operator": "Equal", "valueText": "sea"}
+        queries = [get(), get().with_bm25("istanbul w3 w6"), get().with_bm25("海 salt").with_where(where)]
+        return list(map(rows, [*queries, get().with_sort(order), get().with_sort(order).with_where(where)]))
+
+    with weaviate.Client(path=tmp_path / "a.db") as client:
+        write(client, range(600))
+        before = answers(client)
+        write(client, range(0, 700, 3))
+        client.batch.delete_objects("A", {"path": ["n"], "operator": "Equal", "valueNumber": 8})
+        after = answers(client)
+
+    with weaviate.Client(path=tmp_path / "a.db") as client:
+        assert answers(client) == after != before
+    assert list(map(len, after)) == [40] * 5
+
+
+def test_like_matches_as_the_wildcards_of_file_names():
+    draw, client = random.Random(1), weaviate.Client(":memory:")
+    words = ["a" * 60, *("".join(draw.choices("ab.", k=draw.randint(1, 6))) for _ in range(30))]
+    client.schema.create_class({"class": "A", "properties": [prop("t", "text", tokenization="field")]})
+    for word in words:
+        client.data_object.create({"t": word}, "A")
+
+    for pattern in ["*" * 40 + "q", "*a" * 30 + "*q", *("".join(draw.choices("ab.?**", k=5)) for _ in range(60))]:
+        found = rows(client.query.get("A", ["t"]).with_where({"path": ["t"], "operator": "Like", "valueText": pattern}))
+
+        assert [row["t"] for row in found] == [word for word in words if fnmatchcase(word, pattern)]

@@ -1,0 +1,341 @@
+"""Find the documents that match a filter, and note where a real server finds others."""
+
+from __future__ import annotations
+
+import re
+from copy import copy
+from functools import reduce
+from math import asin, cos, radians, sin, sqrt
+from typing import TYPE_CHECKING, Any
+
+from weaviate.local import server_faults
+from weaviate.local.errors import Refusal
+from weaviate.local.jsonvalues import excerpt, parse_uuid
+from weaviate.local.objects.beacons import is_reference
+from weaviate.local.objects.property_values import nanoseconds
+from weaviate.local.schema.properties import FLAGS
+from weaviate.local.search.filtering import CONTAINS, IDS, TIMES, WhereClause, measured_property
+from weaviate.local.tokenization import Analyzer
+from weaviate.types import is_list
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Mapping, Sequence
+
+    from weaviate.local.storage.collection import Collection
+    from weaviate.local.storage.partition import Partition, StoredObject, Term, TermIndex
+    from weaviate.local.storage.store import Store
+
+EARTH_RADIUS = 6371000.0
+RANGES = frozenset({"GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual"})
+
+
+class OnlyStopwords(Refusal):
+    """A text filter whose value has no token but stopwords."""
+
+    def __init__(self) -> None:
+        super().__init__("the filter value has only stopwords: see invertedIndexConfig.stopwords of the class")
+
+
+class Evaluation:
+    """Evaluates filters on the objects of one class, or of one tenant. Callers must not change the sets that they get.
+
+    `has_geo_index` is False for the requests in which a server does not look into that index.
+    """
+
+    def __init__(self, collection: Collection, tenant: str, store: Store, *, has_geo_index: bool = True) -> None:
+        self.has_geo_index = has_geo_index
+        self._enough: int | None = None
+        self.collection = collection
+        self.tenant = tenant
+        self.store = store
+        self.partition: Partition = collection.partition(tenant if collection.multi_tenant else "")
+        self.settings: Mapping[str, Any] = collection.document["invertedIndexConfig"]
+
+    def found_by_server(self, clause: WhereClause, limit: int) -> tuple[str, set[int]] | None:
+        """Return the property and the documents of a filter that a server stops reading at `limit`, None for others."""
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher_doc_bitmap.go
+        while len(clause.operands) == 1 and clause.operator != "Not":
+            (clause,) = clause.operands
+        if clause.operator not in {*RANGES, "Like"} or len(clause.path) > 1:
+            return None
+        if self.collection.properties.get(clause.path[0], {}).get("indexRangeFilters"):
+            return None
+        limited = copy(self)
+        limited._enough = limit
+        return clause.path[0], limited.found(clause)
+
+    def found(self, clause: WhereClause) -> set[int]:
+        """Return the documents that match."""
+        if clause.operands:
+            return self.combined(clause.operator, [self.found(operand) for operand in clause.operands])
+        if clause.operator in CONTAINS:
+            return self.contained(clause)
+        name = clause.path[0]
+        if name in IDS:
+            return self.compared(clause, self.partition.index("_id", lambda stored: (stored.id,)), [_single(clause)])
+        if name in TIMES:
+            return self.compared(clause, self.time_index(name), [_time_term(clause)])
+        measured = measured_property(name)
+        definition = self.collection.require_property(measured or name)
+        if measured is not None:
+            index = self.length_index(definition)
+            found = self.compared(clause, index, [clause.value])
+            self.note_late_objects(measured, index.having(clause.value) if clause.operator == "NotEqual" else found)
+            return found
+        if is_reference(definition) and len(clause.path) > 1:
+            return self.referring(clause)
+        if clause.operator == "IsNull":
+            found = self.null_index(definition).having(_single(clause))
+            self.note_late_objects(name, found)
+            return found
+        if is_reference(definition):
+            index = self.partition.index(f"count {name}", lambda stored: (len(stored.properties.get(name, ())),))
+            return self.compared(clause, index, [clause.value])
+        return self.matching(clause, definition)
+
+    def note_late_objects(self, name: str, documents: set[int]) -> None:
+        """Note the fault if one of the documents was last written before a property was added."""
+        tenant = self.tenant if self.collection.multi_tenant else ""
+        if added := self.collection.history.late_properties.get(name, {}).get(tenant):
+            first_document, time = added
+            older = (self.partition.documents[each] for each in documents if each < first_document)
+            if any(each.updated <= time and name not in each.properties for each in older):
+                self.store.faults.append(server_faults.LATE_PROPERTY.format(name))
+
+    def note_far_dates(self, clause: WhereClause, index: TermIndex, term: int, found: set[int]) -> None:
+        """Note the fault if a comparison has another result with dates that overflow."""
+        dates = index.terms.values
+        if clause.operator in RANGES and any(each != overflowed(each) for each in (term, *dates[:1], *dates[-1:])):
+            name = clause.path[0]
+            wrong = self.partition.index(f"int64 {name}", lambda stored: map(overflowed, index.terms_of(stored)))
+            if self.compared(clause, wrong, [overflowed(term)]) != found:
+                self.store.faults.append(server_faults.FAR_DATE.format(name))
+
+    def combined(self, operator: str, results: list[set[int]]) -> set[int]:
+        """Combine the results of operands or values."""
+        if operator in ("And", "ContainsAll"):
+            return reduce(set[int].intersection, sorted(results, key=len))
+        if operator == "Not" and len(results) > 1:
+            raise Refusal(f"Not takes one operand, {len(results)} were given")
+        union = set[int]().union(*results)
+        return union if operator in ("Or", "ContainsAny") else self.partition.documents.keys() - union
+
+    def contained(self, clause: WhereClause) -> set[int]:
+        """Match any, all or none of a list of values. ContainsAny skips stopwords."""
+        if not is_list(clause.value):
+            raise Refusal(f"{clause.operator} needs a list of values, {excerpt(clause.value)} was given")
+        results: list[set[int]] = []
+        for value in clause.value:
+            try:
+                results.append(self.found(WhereClause("Equal", (), clause.path, clause.kind, value)))
+            except OnlyStopwords:
+                if clause.operator != "ContainsAny":
+                    raise
+        if not results:
+            raise OnlyStopwords
+        return self.combined(clause.operator, results)
+
+    def matching(self, clause: WhereClause, definition: Mapping[str, Any]) -> set[int]:
+        """Compare a property that is no reference."""
+        name, data_type = definition["name"], definition["dataType"][0]
+        if data_type == "geoCoordinates":
+            if not definition["indexFilterable"]:
+                raise _missing_index(name)
+            found = self.nearby(name, clause.value)
+            if found and not self.has_geo_index:
+                self.store.faults.append(server_faults.GEO_FILTER.format(name))
+            return found
+        if clause.operator == "WithinGeoRange":
+            return set()
+        _check_indexed(definition)
+        base: str = data_type.removesuffix("[]")
+        terms = self.text_terms(clause, definition) if base == "text" else [TERMS[base](clause)]
+        found = self.compared(clause, self.value_index(definition), terms)
+        if base == "date":
+            self.note_far_dates(clause, self.value_index(definition), terms[0], found)
+        if clause.operator == "NotEqual" and not definition["indexFilterable"] and not definition["indexSearchable"]:
+            # The index for ranges has no objects without a value.
+            return {document for document in found if name in self.partition.documents[document].properties}
+        return found
+
+    def text_terms(self, clause: WhereClause, definition: Mapping[str, Any]) -> list[Term]:
+        """Split a text into tokens. Stopwords are dropped where the tokens are words."""
+        text, analyzer = _single(clause), Analyzer.of(definition)
+        if clause.operator == "Like":
+            tokens = analyzer.patterns(text)
+            if analyzer.tokenization == "trigram" and not all(map(str.isascii, tokens)):
+                self.store.faults.append(server_faults.TRIGRAM_PATTERN.format(definition["name"]))
+        else:
+            stopwords = self.collection.stopwords(definition["name"])
+            tokens = [token for token in analyzer.tokens(text) if token not in stopwords]
+        if not tokens:
+            raise OnlyStopwords
+        return list(dict.fromkeys(tokens))
+
+    def compared(self, clause: WhereClause, index: TermIndex, terms: Sequence[Term]) -> set[int]:
+        """Return the documents that satisfy the operator for every term."""
+        enough = self._enough if len(terms) == 1 else None
+        return reduce(set[int].intersection, [self.satisfying(clause.operator, index, term, enough) for term in terms])
+
+    def satisfying(self, operator: str, index: TermIndex, term: Term, enough: int | None) -> set[int]:
+        """Return the documents that satisfy an operator for one term."""
+        match operator:
+            case "NotEqual":
+                return self.partition.documents.keys() - index.having(term)
+            case "GreaterThan" | "GreaterThanEqual":
+                return index.between(term, None, with_low=operator.endswith("Equal"), with_high=True, enough=enough)
+            case "LessThan" | "LessThanEqual":
+                return index.between(None, term, with_low=True, with_high=operator.endswith("Equal"), enough=enough)
+            case "Like" if not isinstance(term, str | bool):
+                raise Refusal(f"Like needs a text, {term} was given")
+            case "Like" if isinstance(term, str) and ("*" in term or "?" in term):
+                prefix = re.split(r"[*?]", term, maxsplit=1)[0]
+                if term == f"{prefix}*":
+                    return index.between(prefix, f"{prefix}\U0010ffff", with_low=True, with_high=False, enough=enough)
+                return index.having_any(filter(_like_pattern(term).fullmatch, index.terms.values), enough)
+            case _:
+                return index.having(term)
+
+    def referring(self, clause: WhereClause) -> set[int]:
+        """Return the documents with a reference to an object that matches the rest of the path."""
+        name, class_name, *rest = clause.path
+        target = self.store.collections.get(class_name)
+        if target is None:
+            raise Refusal(f"class '{class_name}' does not exist")
+        inner = Evaluation(target, self.tenant, self.store)
+        documents = inner.found(WhereClause(clause.operator, (), tuple(rest), clause.kind, clause.value))
+
+        def targets(stored: StoredObject) -> Iterable[Term]:
+            return {each["beacon"].removeprefix("weaviate://localhost/") for each in stored.properties.get(name, ())}
+
+        index = self.partition.index(f"->{name}", targets)
+        found: set[int] = set()
+        for document in documents:
+            id = inner.partition.documents[document].id
+            found |= index.having(id)
+            found |= index.having(f"{target.name}/{id}")
+        return found
+
+    def nearby(self, name: str, area: Mapping[str, Any]) -> set[int]:
+        """Return the documents whose coordinates are at most `distance.max` meters away."""
+        center, furthest = area["geoCoordinates"], area["distance"]["max"]
+        if not -90 <= center["latitude"] <= 90 or not -180 <= center["longitude"] <= 180:
+            return set()
+        return {
+            document
+            for document, stored in self.partition.documents.items()
+            if name in stored.properties and _meters(center, stored.properties[name]) <= furthest
+        }
+
+    def value_index(self, definition: Mapping[str, Any]) -> TermIndex:
+        """Index a property by the tokens of its texts, or by its values."""
+        name, base = definition["name"], definition["dataType"][0].removesuffix("[]")
+        split: Callable[[Any], Iterable[Term]] = lambda value: (value,)  # noqa: E731 - one of four
+        if base == "text":
+            split = Analyzer.of(definition).tokens
+        elif base == "date":
+            split = lambda value: (nanoseconds(value),)  # noqa: E731
+        elif base in ("int", "number"):
+            split = lambda value: (float(value),)  # noqa: E731
+
+        def terms(stored: StoredObject) -> Iterable[Term]:
+            value = stored.properties.get(name)
+            if value is None:
+                return ()
+            return {term for each in (value if is_list(value) else (value,)) for term in split(each)}
+
+        return self.partition.index(name, terms)
+
+    def null_index(self, definition: Mapping[str, Any]) -> TermIndex:
+        """Index a property by whether it is missing. Empty texts and lists count as missing."""
+        name: str = definition["name"]
+        if not self.settings.get("indexNullState"):
+            raise _missing_index(name, "invertedIndexConfig.indexNullState")
+        _check_indexed(definition)
+        if definition["dataType"][0] in ("geoCoordinates", "phoneNumber", "blob"):
+            return self.partition.index(f"null {name}", lambda _stored: ())
+        return self.partition.index(f"null {name}", lambda stored: (stored.properties.get(name) in (None, "", []),))
+
+    def length_index(self, definition: Mapping[str, Any]) -> TermIndex:
+        """Index a property by length. Missing values have length 0 if nulls are indexed."""
+        name, data_type = definition["name"], definition["dataType"][0]
+        if not self.settings.get("indexPropertyLength"):
+            raise _missing_index(f"len({name})", "invertedIndexConfig.indexPropertyLength")
+        _check_indexed(definition)
+        if not (data_type in ("text", "uuid") or data_type.endswith("[]") or is_reference(definition)):
+            raise Refusal(f"'{name}' has no length: its data type is {data_type}")
+
+        def lengths(stored: StoredObject) -> Iterable[Term]:
+            value = stored.properties.get(name)
+            if value is None:
+                return (0,) if self.settings.get("indexNullState") else ()
+            return () if data_type == "uuid" else (len(value),)
+
+        return self.partition.index(f"len {name}", lengths)
+
+    def time_index(self, name: str) -> TermIndex:
+        """Index objects by the time of their creation or last update, in milliseconds as text."""
+        if not self.settings.get("indexTimestamps"):
+            raise _missing_index(name, "invertedIndexConfig.indexTimestamps")
+        if name == "_creationTimeUnix":
+            return self.partition.index(name, lambda stored: (str(stored.created),))
+        return self.partition.index(name, lambda stored: (str(stored.updated),))
+
+
+def _like_pattern(text: str) -> re.Pattern[str]:
+    """Compile wildcards. Each part between stars stays at its first match, which loses none and never backtracks."""
+    first, *others = (re.escape(part).replace(r"\?", ".") for part in re.split(r"\*+", text))
+    middle = "".join(f"(?>.*?{part})" for part in others[:-1])
+    return re.compile(f"{first}{middle}.*{others[-1]}" if others else first)
+
+
+def overflowed(instant: int) -> int:
+    """Return nanoseconds as the indexes of a server have them, in 64 bits."""
+    return (instant + 2**63) % 2**64 - 2**63
+
+
+def _missing_index(name: str, setting: str = "indexFilterable of the property") -> Refusal:
+    """Return the error for a filter that needs an index."""
+    return Refusal(f"filtering by '{name}' needs an inverted index: set {setting} to true")
+
+
+def _check_indexed(definition: Mapping[str, Any]) -> None:
+    """Refuse a property without any inverted index."""
+    if not any(definition[flag] for flag in FLAGS):
+        raise _missing_index(definition["name"])
+
+
+def _meters(one: Mapping[str, float], other: Mapping[str, float]) -> float:
+    """Return the great-circle distance between two places."""
+    latitude, other_latitude = radians(one["latitude"]), radians(other["latitude"])
+    half = sin((other_latitude - latitude) / 2) ** 2
+    across = sin(radians(other["longitude"] - one["longitude"]) / 2) ** 2
+    return 2 * EARTH_RADIUS * asin(min(1.0, sqrt(half + cos(latitude) * cos(other_latitude) * across)))
+
+
+def _single(clause: WhereClause) -> Any:
+    """Return a value that must not be a list."""
+    if is_list(clause.value):
+        raise Refusal(
+            f"{clause.operator} needs a single value, {excerpt(clause.value)} was given: use ContainsAny for lists"
+        )
+    return clause.value
+
+
+def _time_term(clause: WhereClause) -> str:
+    """Return a time in milliseconds as text."""
+    value: str = _single(clause)
+    if clause.kind == "date":
+        return str(nanoseconds(value) // 1_000_000)
+    if not value.removeprefix("-").isdigit():
+        raise Refusal(f"'{value}' is not a time in milliseconds")
+    return value
+
+
+TERMS: Mapping[str, Callable[[WhereClause], Term]] = {
+    "int": lambda clause: float(_single(clause)),
+    "number": lambda clause: float(_single(clause)),
+    "boolean": _single,
+    "date": lambda clause: nanoseconds(_single(clause)),
+    "uuid": lambda clause: parse_uuid(_single(clause)),
+}
