@@ -269,6 +269,7 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
 
     def connection_lost(self, exc: Exception | None) -> None:
         self._error, self._is_lost = exc, True
+        self._exchange.socket = None
         self._wake()
 
 

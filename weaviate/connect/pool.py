@@ -27,6 +27,9 @@ _KEEP_ALIVE_FOR_READS = 120.0
 _ACKNOWLEDGMENT_TIMEOUT = 2.0
 """Seconds. The other end of a connection acknowledges data after one round trip, however long the query takes."""
 
+_DEAD_WITHIN = 10.0
+"""Seconds. A connection that ends later was alive: the server gave up on the request, as with its write timeout."""
+
 _ACKNOWLEDGMENT_OPTIONS = {"linux": (18, 1000), "darwin": (0x80, 1), "win32": (5, 1)}
 """TCP_USER_TIMEOUT, TCP_RXT_CONNDROPTIME and TCP_MAXRT, with their units per second. `socket` names only the first."""
 
@@ -58,13 +61,13 @@ class Exchange:
         self.idle_since: float | None = None
         self.socket: socket.socket | None = None
         self._max_response_bytes = max_response_bytes
-        self._is_old = False
+        self._idle_before = 0.0
 
     def begin(self, deadline: Deadline) -> None:
         """Start an exchange. If the connection is old, the system ends it unless the request is soon acknowledged."""
         self.deadline, self.received, self.is_answered = deadline, 0, False
-        was_old, self._is_old = self._is_old, self.idle_seconds() > KEEP_ALIVE
-        if self._is_old:
+        was_old, self._idle_before = self._idle_before > KEEP_ALIVE, self.idle_seconds()
+        if self._idle_before > KEEP_ALIVE:
             self._expect_acknowledgment(min(_ACKNOWLEDGMENT_TIMEOUT, (deadline.read or math.inf) / 2))
         elif was_old:
             self._expect_acknowledgment(0)
@@ -99,8 +102,8 @@ class Exchange:
         return self.deadline.within(self.deadline.read)
 
     def found_dead(self, error: BaseException) -> bool:
-        """Return True if an error means that a connection which was idle ended before any byte of a response."""
-        if self.idle_since is None or self.is_answered:
+        """Return True if a connection that was idle ended at once, before any byte of a response."""
+        if self.idle_since is None or self.is_answered or self.idle_seconds() - self._idle_before > _DEAD_WITHIN:
             return False
         if isinstance(error, httpcore2.TimeoutException):  # only a timeout of the system has a number
             return getattr(error.__cause__, "errno", None) == errno.ETIMEDOUT
@@ -160,10 +163,10 @@ class IdleConnections(Generic[C]):
     def discard(self, connection: C, request: Request, error: BaseException) -> bool:
         """Close a connection whose exchange failed. Return True if the request goes to a new one at once."""
         connection.close()
+        if isinstance(error, Exception) and not connection.exchange.is_answered:
+            self._close_older(self._keep_alive)  # what ended this one has probably ended those
         if isinstance(error, httpcore2.ConnectionNotAvailable):  # it was seen to be closed, and nothing was sent
             return True
-        if not connection.exchange.is_answered:
-            self._close_older(self._keep_alive)  # a NAT gateway that forgot this one has forgotten those
         return request.is_free_read and connection.exchange.found_dead(error)
 
     def close(self) -> None:

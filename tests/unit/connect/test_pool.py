@@ -127,6 +127,16 @@ def test_a_slow_query_on_an_old_connection_is_not_sent_again(serve, pause):
     assert server.connections == 1
 
 
+def test_a_query_that_the_server_gives_up_on_after_a_while_is_not_sent_again(serve, pause):
+    transport, server = serve(respond(), lambda _: pause(60))
+    transport.send(SEARCH, SOON)
+
+    with pytest.raises(WeaviateConnectionError, match="disconnected"):
+        transport.send(SEARCH, Deadline())
+
+    assert server.connections == 1
+
+
 @blocking
 def test_connections_as_old_as_a_dead_one_are_not_tried(serve, pause):
     def open_another(exchange):

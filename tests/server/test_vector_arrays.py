@@ -1,0 +1,71 @@
+"""`Config(vectors="numpy")`: every call that reads vectors returns float32 arrays with the numbers of the lists."""
+
+import numpy as np
+import pytest
+
+import weaviate
+
+FIRST, SECOND = [0.1, -2.5, 1 / 3], [1, 0, 3e-9]
+
+
+@pytest.fixture
+def arrays(connect):
+    client = connect(additional_config=weaviate.Config(vectors="numpy", raise_graphql_errors=True))
+    yield client
+    client.schema.delete_class("InArrays")
+
+
+def assert_array(vector, numbers):
+    np.testing.assert_array_equal(vector, np.array(numbers, np.float32), strict=True)
+    assert vector.flags.writeable
+
+
+def objects_read_in_every_way(data, uuid):
+    pages = [
+        [data.get_by_id(uuid, class_name="InArrays", with_vector=True)],
+        data.get(class_name="InArrays", with_vector=True)["objects"],
+        data.iterate("InArrays", include=["vector"]),
+        data.export("InArrays", vectors=True).to_dicts(),
+    ]
+    return [next(item for item in page if item["id"] == uuid) for page in pages]
+
+
+def test_vectors_of_objects_references_and_groups(arrays):
+    types = {"title": "text", "vector": "number[]", "cites": "InArrays"}
+    properties = [{"name": name, "dataType": [kind]} for name, kind in types.items()]
+    arrays.schema.create_class({"class": "InArrays", "properties": properties})
+    cited = arrays.data_object.create({"title": "b"}, "InArrays", vector=SECOND)
+    uuid = arrays.data_object.create({"title": "a", "vector": [0.5]}, "InArrays", vector=FIRST)
+    arrays.data_object.reference.add(uuid, "cites", cited, "InArrays", "InArrays")
+
+    def nearest(selection):
+        return arrays.query.get("InArrays", selection).with_near_vector({"vector": FIRST})
+
+    linked = nearest("vector _additional { own: vector } cites { ... on InArrays { _additional { vector } } }")
+    grouped = nearest("_additional { vector group { hits { _additional { vector } } } }").with_group_by(["title"], 1, 1)
+    row, group = (query.do()["data"]["Get"]["InArrays"][0] for query in (linked, grouped))
+
+    assert (type(row["vector"]), row["vector"]) == (list, [0.5])
+    assert_array(row["_additional"]["own"], FIRST)
+    assert_array(row["cites"][0]["_additional"]["vector"], SECOND)
+    assert_array(group["_additional"]["group"]["hits"][0]["_additional"]["vector"], FIRST)
+    for item in objects_read_in_every_way(arrays.data_object, uuid):
+        assert_array(item["vector"], FIRST)
+
+
+@pytest.mark.since("1.30")
+def test_named_vectors_and_multi_vectors(arrays):
+    plain = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+    named = {"one": plain, "unset": plain, "many": {**plain, "vectorIndexConfig": {"multivector": {"enabled": True}}}}
+    arrays.schema.create_class({"class": "InArrays", "vectorConfig": named})
+    uuid = arrays.data_object.create({"title": "a"}, "InArrays", vector={"one": FIRST, "many": [FIRST, SECOND]})
+
+    answer = arrays.query.raw("{ Get { InArrays { _additional { vectors { one many unset } } } } }")
+
+    for item in (
+        answer["data"]["Get"]["InArrays"][0]["_additional"],
+        *objects_read_in_every_way(arrays.data_object, uuid),
+    ):
+        assert_array(item["vectors"]["one"], FIRST)
+        assert_array(item["vectors"]["many"], [FIRST, SECOND])
+        assert item["vectors"].get("unset") is None
