@@ -4,6 +4,7 @@ import numpy as np
 import pytest
 
 import weaviate
+from tests.local_mode import BACK_ENDS, IN_PROCESS
 
 FIRST, SECOND = [0.1, -2.5, 1 / 3], [1, 0, 3e-9]
 
@@ -30,7 +31,7 @@ def objects_read_in_every_way(data, uuid):
     return [next(item for item in page if item["id"] == uuid) for page in pages]
 
 
-def test_vectors_of_objects_references_and_groups(arrays):
+def test_vectors_of_objects_and_references(arrays):
     types = {"title": "text", "vector": "number[]", "cites": "InArrays"}
     properties = [{"name": name, "dataType": [kind]} for name, kind in types.items()]
     arrays.schema.create_class({"class": "InArrays", "properties": properties})
@@ -38,22 +39,29 @@ def test_vectors_of_objects_references_and_groups(arrays):
     uuid = arrays.data_object.create({"title": "a", "vector": [0.5]}, "InArrays", vector=FIRST)
     arrays.data_object.reference.add(uuid, "cites", cited, "InArrays", "InArrays")
 
-    def nearest(selection):
-        return arrays.query.get("InArrays", selection).with_near_vector({"vector": FIRST})
+    selection = "vector _additional { own: vector } cites { ... on InArrays { _additional { vector } } }"
 
-    linked = nearest("vector _additional { own: vector } cites { ... on InArrays { _additional { vector } } }")
-    grouped = nearest("_additional { vector group { hits { _additional { vector } } } }").with_group_by(["title"], 1, 1)
-    row, group = (query.do()["data"]["Get"]["InArrays"][0] for query in (linked, grouped))
+    row, _ = arrays.query.get("InArrays", selection).with_near_vector({"vector": FIRST}).do()["data"]["Get"]["InArrays"]
 
     assert (type(row["vector"]), row["vector"]) == (list, [0.5])
     assert_array(row["_additional"]["own"], FIRST)
     assert_array(row["cites"][0]["_additional"]["vector"], SECOND)
-    assert_array(group["_additional"]["group"]["hits"][0]["_additional"]["vector"], FIRST)
     for item in objects_read_in_every_way(arrays.data_object, uuid):
         assert_array(item["vector"], FIRST)
 
 
+@pytest.mark.not_for(*IN_PROCESS, reason="its GraphQL has no vectors in groups")
+def test_vectors_in_groups(arrays):
+    arrays.data_object.create({"title": "a"}, "InArrays", vector=FIRST)
+    query = arrays.query.get("InArrays", "_additional { vector group { hits { _additional { vector } } } }")
+
+    (group,) = query.with_near_vector({"vector": FIRST}).with_group_by(["title"], 1, 1).do()["data"]["Get"]["InArrays"]
+
+    assert_array(group["_additional"]["group"]["hits"][0]["_additional"]["vector"], FIRST)
+
+
 @pytest.mark.since("1.30")
+@pytest.mark.not_for(*BACK_ENDS, reason="it has no multi-vectors")
 def test_named_vectors_and_multi_vectors(arrays):
     plain = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
     named = {"one": plain, "unset": plain, "many": {**plain, "vectorIndexConfig": {"multivector": {"enabled": True}}}}

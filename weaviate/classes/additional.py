@@ -168,7 +168,7 @@ class _Value(Generic[T]):
         raw = instance._data.get(self._name)
         if raw is None and self._name not in instance._data and self._name in instance._origin.selectable:
             Warnings.additional_not_selected(f"{instance._model.__name__}.additional.{self._attribute}")
-        return None if raw is None or raw == "" else self._decode(raw)
+        return None if raw is None or (isinstance(raw, str) and not raw) else self._decode(raw)
 
 
 class Generated(NamedTuple):

@@ -66,3 +66,14 @@ def test_a_wrong_byte_gives_rows_or_this_error():
                 rows = rows_of(REPLY[:place] + bytes([byte]) + REPLY[place + 1 :])
 
                 assert all(list(item) == ["_additional", "title", "words"] for item in rows)
+
+
+@pytest.mark.parametrize("metadata", [None, {}, {"id": "x"}])
+def test_results_with_their_class_are_read_at_every_size(metadata):
+    titles = ["x" * size for size in range(140)]
+    values = [{"fields": {"title": {"textValue": title}}} for title in titles] + [{}, None]
+    results = [{"properties": {"targetCollection": "A", "nonRefProps": each}, "metadata": metadata} for each in values]
+
+    rows = rows_of(encode("SearchReply", {"results": results}), "title _additional { id }")
+
+    assert rows == [{"title": title, "_additional": metadata or {"id": None}} for title in [*titles, None, None]]
