@@ -92,9 +92,8 @@ class Chunk:
 
     def parts(self, size: int) -> list[Chunk]:
         """Return chunks of at most `size` items, in reverse order."""
-        return [replace(self, items=self.items[start : start + size]) for start in range(0, len(self.items), size)][
-            ::-1
-        ]
+        starts = reversed(range(0, len(self.items), size))
+        return [replace(self, items=self.items[start : start + size]) for start in starts]
 
 
 @dataclass
@@ -227,7 +226,7 @@ class Delivery:
         answers = [
             (item, result, item_error(result))
             for item, result in zip(chunk.items, results, strict=True)
-            if result is not None
+            if result is not None and item.state is State.SENT
         ]
         self._mark_stored([item for item, _, reason in answers if reason is None])
         _doubt([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
@@ -365,7 +364,8 @@ class Delivery:
         return [Chunk(chunk.items[middle:]), Chunk(chunk.items[:middle])]
 
     def _give_up(self, chunk: Chunk, error: WeaviateBaseError) -> None:
-        self._result.errors.append(error)
+        if _still_sent(chunk.items):  # otherwise their block has given them up, and the next one would raise
+            self._result.errors.append(error)
         self._queue.mark_failed(chunk.items, str(error), getattr(error, "status_code", None))
 
     def _look_up(self, objects: list[Item]) -> Steps[None]:

@@ -90,7 +90,7 @@ class BaseConnection:
             self.headers = (("content-type", "application/json"), *headers)
         self.timeouts = timeouts
         self.login: Login | None = None
-        self._server_version = ""
+        self._server_version: str = ""
         self._transport = transport
         self.retry_policy = retry
         self.clock = clock

@@ -35,7 +35,7 @@ class MultiGetQuery(QueryBuilder[Answer]):
     def _fitted(self) -> Flow[Self]:
         builders: list[GetQuery[Any]] = []
         for builder in self._builders:
-            builders += [(yield from builder._fitted())]
+            builders += [(yield from builder._fitted())]  # pyright: ignore[reportPrivateUsage]
         if builders == self._builders:
             return self
         fork = self.copy()

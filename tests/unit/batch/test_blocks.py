@@ -4,6 +4,7 @@ import asyncio
 import contextvars
 import gc
 import threading
+import time
 import weakref
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, suppress
@@ -18,6 +19,10 @@ from weaviate.exceptions import BatchError, UnexpectedStatusCodeException
 
 ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 quiet = pytest.mark.filterwarnings("ignore:.*of the batch were not stored")
+
+
+class WallClock:
+    __call__, sleep = staticmethod(time.monotonic), staticmethod(time.sleep)
 
 
 class Request:
@@ -142,6 +147,23 @@ def test_a_block_does_not_wait_for_the_request_of_another(server, batch, anna, b
     assert (len(server.objects), slow.done()) == (1, False)
     may_answer.set()
     anna.end()
+
+
+@pytest.mark.parametrize("fault", ["items fail", "422"])
+def test_a_late_response_does_not_reach_the_next_block(fault):
+    seen, server, arrived, may_answer = [], FaultServer(fault), threading.Event(), threading.Event()
+    server.before_batch = lambda items: (arrived.set(), may_answer.wait(20))
+    batch = Batch(connection_over(server, timeout=0.01, clock=WallClock()))
+    with pytest.raises(ZeroDivisionError), batch(batch_size=1, num_workers=2):
+        batch.add_data_object({}, "Article")
+        assert arrived.wait(20)
+        raise ZeroDivisionError
+
+    with batch(num_workers=2, callback=seen.extend):
+        may_answer.set()
+        batch.shutdown()
+
+    assert seen == []
 
 
 def test_helper_threads_add_to_the_block_that_they_are_given(batch, anna, ben):

@@ -3,7 +3,7 @@
 import asyncio
 import random
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import suppress
+from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
 
 import pytest
@@ -63,6 +63,21 @@ def batch_on(server, *, use_messages=False, **settings):
     connection.server_version = "1.39.0"
     connection.apis.has_messages = use_messages
     return AsyncBatch(connection).configure(**{"dynamic": False, "callback": None} | settings)
+
+
+@asynccontextmanager
+async def timeout_after_turns():
+    """A timeout that counts turns of the event loop, so that neither a busy machine nor a coarse clock ends it early."""
+
+    def count(turns):
+        if turns:
+            asyncio.get_running_loop().call_soon(count, turns - 1)
+        else:
+            timeout.reschedule(0)
+
+    async with asyncio.timeout(None) as timeout:
+        count(200)
+        yield
 
 
 async def add(batch, count):
@@ -186,7 +201,7 @@ def test_a_timeout_ends_the_block_at_once_with_an_account():
         server.may_answer = asyncio.Event()
         batch = batch_on(server, batch_size=2)
         with pytest.raises(TimeoutError):
-            async with asyncio.timeout(0.01), batch:
+            async with timeout_after_turns(), batch:
                 await add(batch, 100)
         server.may_answer.set()
         return batch
@@ -206,7 +221,7 @@ def test_a_cancelled_block_sends_nothing_more():
     async def main():
         batch = batch_on(server)
         with pytest.raises(TimeoutError):
-            async with asyncio.timeout(0.01), batch:
+            async with timeout_after_turns(), batch:
                 await add(batch, 3)
                 await asyncio.Event().wait()
         return batch
@@ -225,7 +240,7 @@ def test_a_timeout_ends_an_import_with_its_result():
 
     async def main():
         server.may_answer = asyncio.Event()
-        async with asyncio.timeout(0.01):
+        async with timeout_after_turns():
             await batch_on(server, batch_size=2).import_objects(rows(), "Article")
 
     with pytest.raises(TimeoutError) as caught:
