@@ -72,7 +72,7 @@ HttpT = TypeVar("HttpT", bound="HttpTranslation")
 IN_MEMORY = ":memory:"
 
 
-class BaseClient(ABC, Generic[ConnectionT, TransportT, RestT_co, ApiT]):
+class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT, RestT_co]):
     """The arguments and settings of `Client` and `AsyncClient`."""
 
     _connection: ConnectionT
@@ -194,7 +194,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, RestT_co, ApiT]):
         return {k: v for k, v in self.__dict__.items() if not isinstance(getattr(own, k, None), cached_property)}
 
 
-class Client(BaseClient[Connection, "BlockingTransport", RestT_co, GeneratedApi[RestT_co]]):
+class Client(BaseClient[Connection, "BlockingTransport", GeneratedApi[RestT_co], RestT_co]):
     """A connection to one Weaviate server, or to one that lives in this process.
 
     `url`: the address of a server, `"http://localhost:8080"`, or `":memory:"` for a server inside this process.

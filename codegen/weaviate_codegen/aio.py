@@ -30,9 +30,10 @@ MODULES = {
     "contextionary": ["contextionary/crud_contextionary.py"],
     "data": ["data/references/crud_references.py", "data/crud_data.py"],
     "query": ["gql/get.py", "gql/aggregate.py", "gql/multi_get.py", "gql/query.py"],
-    "rbac": ["rbac/roles.py", "rbac/users.py"],
+    "roles": ["rbac/roles.py"],
     "schema": ["schema/properties/crud_properties.py", "schema/crud_schema.py"],
     "typed_queries": ["classes/queries.py"],
+    "users": ["rbac/users.py"],
 }
 """The generated modules, and the modules of `weaviate` whose classes they have."""
 
@@ -73,7 +74,7 @@ _HOMES = {"ThreadEngine": "weaviate.batch.task_engine"}
 _CONNECTING = {"_open", "__enter__", "__exit__"}
 """Methods of `Client` that `AsyncClient` has in its own way, because a constructor can't wait for the server."""
 
-_MEMBERS = b'''class ClientMembers(BaseClient[Connection, TransportT, RestT_co, GeneratedApi[RestT_co]]):
+_MEMBERS = b'''class ClientMembers(BaseClient[Connection, TransportT, GeneratedApi[RestT_co], RestT_co]):
     """The resources and methods that `AsyncClient` has from `Client`."""
 '''
 

@@ -32,7 +32,8 @@ class AsyncAliases:
     async def get(self, alias: ClassName) -> Alias | None:
         """Return an alias, or None if it does not exist."""
         name = class_name_of(alias, "alias")
-        found = await self._run(typed_or_none(operations.aliases_get_alias.build(name), f"Get alias {name}"))
+        flow = typed_or_none(operations.aliases_get_alias.build(name), f"Get alias {name}")
+        found = await self._run(flow)
         return None if found is None else Alias(found.alias or name, found.class_ or "")
 
     async def get_all(self, class_name: ClassName | None = None) -> list[Alias]:

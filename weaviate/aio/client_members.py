@@ -27,13 +27,14 @@ if TYPE_CHECKING:
     from weaviate.aio.contextionary import AsyncContextionary
     from weaviate.aio.data import AsyncDataObject
     from weaviate.aio.query import AsyncQuery
-    from weaviate.aio.rbac import AsyncRoles, AsyncUsers
+    from weaviate.aio.roles import AsyncRoles
     from weaviate.aio.schema import AsyncSchema
+    from weaviate.aio.users import AsyncUsers
     from weaviate.gql.bridge import AsyncGraphQLBridge
     from weaviate.types import JsonObject
 
 
-class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, RestT_co, AsyncGeneratedApi[RestT_co]]):
+class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, AsyncGeneratedApi[RestT_co], RestT_co]):
     """The resources and methods that `AsyncClient` has from `Client`."""
 
     @resource
@@ -74,14 +75,14 @@ class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, RestT_co, Async
     @resource
     def roles(self) -> AsyncRoles:
         """Create roles, and change their permissions."""
-        from weaviate.aio.rbac import AsyncRoles
+        from weaviate.aio.roles import AsyncRoles
 
         return AsyncRoles(self._connection)
 
     @resource
     def users(self) -> AsyncUsers:
         """Create users, rotate their API keys, and assign roles to users and OIDC groups."""
-        from weaviate.aio.rbac import AsyncUsers
+        from weaviate.aio.users import AsyncUsers
 
         return AsyncUsers(self._connection)
 

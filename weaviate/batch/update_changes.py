@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid, property_name_of
-from weaviate.class_parts import UNNAMED, properties_by_name, section
+from weaviate.class_parts import ABOUT, UNNAMED, properties_by_name, section
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import decode_object, expect
@@ -18,7 +18,6 @@ from weaviate.data.user_models import plain_object
 from weaviate.data.uuid_ranges import UuidRange
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
 from weaviate.files.object_source import ObjectSource, detached
-from weaviate.files.sources import ABOUT
 from weaviate.files.table_sources import open_table
 from weaviate.types import is_list_or_tuple, is_mapping
 

@@ -25,7 +25,8 @@ from weaviate.connect.retry import will_pass
 from weaviate.connect.transport import Response
 from weaviate.data.objects import typed_object
 from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseError, WeaviateConnectionError
-from weaviate.gql.where import plain_where
+from weaviate.gql.argument_checker import default_checker
+from weaviate.gql.where import plain_where, where_node
 from weaviate.progress import is_shown, progress_bar
 from weaviate.types import is_mapping
 
@@ -94,6 +95,8 @@ class UpdateArguments:
         if not callable(self.uuid):
             check_type(self.uuid, str | None, "uuid")
         kind, is_one = type_name(self.changes), is_mapping(self.changes) or typed_object(self.changes) is not None
+        if self.where is not None:  # without a misspelled key, the filter would match more
+            where_node(self.where, default_checker("schema"))
         if self.where is not None and self.all_objects:
             raise TypeError("where and all_objects=True can't be used together")
         if is_one and self.has_rows:

@@ -51,7 +51,8 @@ class Roles:
 
     def get(self, role: str) -> Role | None:
         """Return a role, or None if it does not exist."""
-        found = self._run(typed_or_none(operations.get_role.build(role), f"Get role {role}"))
+        flow = typed_or_none(operations.get_role.build(role), f"Get role {role}")
+        found = self._run(flow)
         return None if found is None else read_role(found.to_dict())
 
     def get_all(self) -> list[Role]:

@@ -71,7 +71,8 @@ class Groups:
 
     def get_all(self) -> list[str]:
         """Return the names of the groups that have roles (server 1.32 and later)."""
-        return sorted(self._run("1.32", typed_result(operations.get_groups.build("oidc"), "Get groups")))
+        flow = typed_result(operations.get_groups.build("oidc"), "Get groups")
+        return sorted(self._run("1.32", flow))
 
     def _run(self, since: str, flow: Flow[T]) -> T:
         require_server(since, "this method of client.users.groups", self._connection.server_version)
@@ -99,7 +100,8 @@ class Users:
     def get(self, user: str, *, with_last_used: bool = False) -> User | None:
         """Return a user, or None if there is none. `with_last_used` asks all nodes when the key was last used."""
         operation = operations.get_user_info.build(user, include_last_used_time=with_last_used)
-        found = self._run(typed_or_none(operation, f"Get user {user}"))
+        flow = typed_or_none(operation, f"Get user {user}")
+        found = self._run(flow)
         return None if found is None else _user(found.to_dict())
 
     def get_all(self, *, with_last_used: bool = False) -> list[User]:

@@ -44,7 +44,9 @@ def rerank_message(field: Field) -> messages.Rerank:
     with Content("rerank", field.arguments, field.tables) as rerank:
         if not field.arguments.get("property"):
             raise QueryValueError("rerank needs the argument property: the text that the reranker reads")
-        return {"property": rerank.take("property"), "query": rerank.take("query"), **rerank.take_new()}
+        message: messages.Rerank = {"property": rerank.take("property"), "query": rerank.take("query")}
+        message.update(rerank.take_new())
+        return message
 
 
 def generate_message(field: Field) -> messages.GenerativeSearch:

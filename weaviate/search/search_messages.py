@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.floats import pack_floats
 from weaviate.exceptions import GraphQLRequiredError, QueryValueError
-from weaviate.search.fields import Content, Untranslated, translated
+from weaviate.search.fields import Content, translated
 from weaviate.search.filters import filter_message, geo_range_message
 from weaviate.types import is_list
 
@@ -151,7 +151,7 @@ def _targets(search: Content) -> Any:
 def _combination(targets: Content) -> messages.Targets:
     names, method = targets.take_list("targetVectors"), targets.take_choice("combinationMethod", _COMBINATIONS)
     given: JsonObject = targets.take("weights") or {}
-    if method not in _WEIGHTED and not (given and isinstance(method, Untranslated)):
+    if method not in _WEIGHTED and (not given or method in {None, *_COMBINATIONS.values()}):  # a new one may weigh
         return {"targetVectors": names, "combination": method}
     weights = translated(f"{targets.name}.weights", given, lambda by_name: _weights(by_name, names))
     return {"targetVectors": names, "combination": method, "weightsForTargets": weights}
@@ -213,7 +213,9 @@ def _property_value(function: Content) -> messages.BoostPropertyValueFunction:
 
 def mmr_message(mmr: Content) -> messages.Selection:
     """Return the `selection` of a vector search for `mmr`."""
-    return {"mmr": {"limit": mmr.take_count("limit"), "balance": mmr.take("balance"), **mmr.take_new()}}
+    message: messages.SelectionMMR = {"limit": mmr.take_count("limit"), "balance": mmr.take("balance")}
+    message.update(mmr.take_new())
+    return {"mmr": message}
 
 
 def sort_message(sort: Content) -> messages.SortBy:

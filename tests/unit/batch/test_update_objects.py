@@ -160,6 +160,7 @@ def test_objects_that_match_through_a_changed_object_are_all_updated(client):
         ({"title": "new"}, {"where": ANY_TITLE, "upsert": True}, "are for rows"),
         ({"title": "new"}, {"where": ANY_TITLE, "dry_run": "no"}, "dry_run"),
         ([{"id": A, "title": "new"}], {"where": ANY_TITLE}, "one dict"),
+        ({"title": "new"}, {"where": ANY_TITLE | {"operand": []}}, "no key 'operand'"),
         ({}, {"all_objects": True}, "empty"),
         ({"word_count": 1}, {"all_objects": True}, "no property 'word_count'"),
         ({"wordCount": float("nan")}, {"all_objects": True}, "wordCount"),

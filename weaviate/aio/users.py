@@ -1,5 +1,5 @@
 # Made by `scripts/codegen`. Not to be edited: change the source and run it again.
-# Source: rbac/roles.py, rbac/users.py
+# Source: rbac/users.py
 # pyright: reportPrivateUsage=false
 """`client.users`: database users with their API keys, and the roles of users and OIDC groups."""
 
@@ -10,8 +10,7 @@ from typing import TYPE_CHECKING
 from weaviate.arguments import check_type
 from weaviate.connect import operations
 from weaviate.connect.operations import require_server, typed_or_none, typed_result
-from weaviate.rbac.permissions import permission_bodies
-from weaviate.rbac.roles import Role, RoleMember, T, _create, _has_all, read_role
+from weaviate.rbac.roles import read_role
 from weaviate.rbac.users import CurrentUser, T, User, _activate, _deactivate, _names, _type, _user
 from weaviate.types import resource
 
@@ -20,74 +19,6 @@ if TYPE_CHECKING:
 
     from weaviate.connect.connection import AsyncConnection
     from weaviate.connect.flow import Flow
-    from weaviate.rbac.permissions import PermissionList
-    from weaviate.types import JsonObject
-
-
-class AsyncRoles:
-    """Create, read, change and delete roles (server 1.29 and later, with AUTHORIZATION_RBAC_ENABLED).
-
-    `permissions` come from the methods of `Permissions`, alone or in a list. `client.users` assigns roles.
-    """
-
-    def __init__(self, connection: AsyncConnection) -> None:
-        self._connection = connection
-
-    async def create(self, role: str, permissions: PermissionList) -> None:
-        """Create a role. Raises `UnexpectedStatusCodeException` with status 409 if it exists."""
-        body = {"name": check_type(role, str, "role"), "permissions": self._bodies(permissions)}
-        await self._run(_create(body))
-
-    async def get(self, role: str) -> Role | None:
-        """Return a role, or None if it does not exist."""
-        found = await self._run(typed_or_none(operations.get_role.build(role), f"Get role {role}"))
-        return None if found is None else read_role(found.to_dict())
-
-    async def get_all(self) -> list[Role]:
-        """Return all roles, also the built-in ones, ordered by name."""
-        found = await self._run(typed_result(operations.get_roles.build(), "Get roles"))
-        return sorted((read_role(each.to_dict()) for each in found), key=lambda role: role.name)
-
-    async def exists(self, role: str) -> bool:
-        """Return True if a role has this name."""
-        return await self.get(role) is not None
-
-    async def delete(self, role: str) -> None:
-        """Delete a role, and revoke it from its users and groups. An unknown role is no error."""
-        await self._run(typed_result(operations.delete_role.build(role), f"Delete role {role}"))
-
-    async def add_permissions(self, role: str, permissions: PermissionList) -> None:
-        """Add permissions to a role."""
-        operation = operations.add_permissions.build(role, body={"permissions": self._bodies(permissions)})
-        await self._run(typed_result(operation, f"Add permissions to role {role}"))
-
-    async def remove_permissions(self, role: str, permissions: PermissionList) -> None:
-        """Remove permissions as they were added. Removing one for "Article" does not narrow one for "*"."""
-        operation = operations.remove_permissions.build(role, body={"permissions": self._bodies(permissions)})
-        await self._run(typed_result(operation, f"Remove permissions from role {role}"))
-
-    async def has_permissions(self, role: str, permissions: PermissionList) -> bool:
-        """Return True if a role allows all of these."""
-        return await self._run(_has_all(role, self._bodies(permissions)))
-
-    async def get_users(self, role: str) -> list[RoleMember]:
-        """Return the users who were assigned a role (server 1.30 and later)."""
-        require_server("1.30", "roles.get_users", self._connection.server_version)
-        found = await self._run(typed_result(operations.get_users_for_role.build(role), f"Get users of role {role}"))
-        return sorted(RoleMember(each.user_id or "", each.user_type == "oidc") for each in found)
-
-    async def get_groups(self, role: str) -> list[str]:
-        """Return the OIDC groups that were assigned a role (server 1.32 and later)."""
-        require_server("1.32", "roles.get_groups", self._connection.server_version)
-        found = await self._run(typed_result(operations.get_groups_for_role.build(role), f"Get groups of role {role}"))
-        return sorted(each.group_id or "" for each in found)
-
-    def _bodies(self, permissions: PermissionList) -> list[JsonObject]:
-        return permission_bodies(permissions, self._connection.server_version)
-
-    async def _run(self, flow: Flow[T]) -> T:
-        require_server("1.29", "client.roles", self._connection.server_version)
-        return await self._connection.run(flow)
 
 
 class AsyncGroups:
@@ -114,7 +45,8 @@ class AsyncGroups:
 
     async def get_all(self) -> list[str]:
         """Return the names of the groups that have roles (server 1.32 and later)."""
-        return sorted(await self._run("1.32", typed_result(operations.get_groups.build("oidc"), "Get groups")))
+        flow = typed_result(operations.get_groups.build("oidc"), "Get groups")
+        return sorted(await self._run("1.32", flow))
 
     async def _run(self, since: str, flow: Flow[T]) -> T:
         require_server(since, "this method of client.users.groups", self._connection.server_version)
@@ -144,7 +76,8 @@ class AsyncUsers:
     async def get(self, user: str, *, with_last_used: bool = False) -> User | None:
         """Return a user, or None if there is none. `with_last_used` asks all nodes when the key was last used."""
         operation = operations.get_user_info.build(user, include_last_used_time=with_last_used)
-        found = await self._run(typed_or_none(operation, f"Get user {user}"))
+        flow = typed_or_none(operation, f"Get user {user}")
+        found = await self._run(flow)
         return None if found is None else _user(found.to_dict())
 
     async def get_all(self, *, with_last_used: bool = False) -> list[User]:
