@@ -1,7 +1,8 @@
-"""The mark of a class whose old name `schema.apply` turned into an alias.
+"""The marks of a class that `schema.apply` made: as the copy for a request, and as the class behind its alias.
 
 Names prove nothing, because users also call their classes "Article_v2". An alias has no field for a mark, and the
-description of a class is the user's. So the mark is a word in `stopwords.removals`, where it has no effect.
+description of a class is the user's. So a mark is a word in `stopwords.removals`, where it has no effect. It ends with
+the name of its class, and does not count in another class that was created from the same definition.
 """
 
 from __future__ import annotations
@@ -12,26 +13,38 @@ from typing import TYPE_CHECKING, Any
 from weaviate.class_parts import section
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterable, Mapping
 
     from weaviate.types import JsonObject
 
-# Servers have this stored, and weaviate-codegen reads it too.
-_PREFIX = "schema-apply-alias:"
+# Servers have these stored, and weaviate-codegen reads them too.
+_ALIAS, _COPY = "schema-apply-alias:", "schema-apply-copy:"
+
+
+def alias_mark(alias: str, name: str) -> str:
+    """Return the mark of the class behind an alias."""
+    return f"{_ALIAS}{alias}={name}"
+
+
+def copy_mark(request: str, name: str) -> str:
+    """Return the mark of the copy for the digest of a wanted class."""
+    return f"{_COPY}{request[:12]}={name}"
+
+
+def marks_of(definition: Mapping[str, Any]) -> list[str]:
+    """Return the marks of a class."""
+    return [word for word in _removals(definition) if _is_mark(word) and word.endswith(f"={definition.get('class')}")]
 
 
 def marked_alias(definition: Mapping[str, Any]) -> str | None:
-    """Return the alias that `schema.apply` made for a class. A class that was created from its definition has none."""
-    ending = f"={definition.get('class')}"
-    marks = [word for word in _removals(definition) if _is_mark(word) and word.endswith(ending)]
-    return marks[0].removeprefix(_PREFIX).removesuffix(ending) if marks else None
+    """Return the alias that `schema.apply` made for a class, or is about to."""
+    marks = [word for word in marks_of(definition) if word.startswith(_ALIAS)]
+    return marks[0].removeprefix(_ALIAS).partition("=")[0] if marks else None
 
 
-def with_mark(definition: JsonObject, alias: str | None) -> JsonObject:
-    """Return a class with the mark for an alias, or with None without any mark."""
-    words = [word for word in _removals(definition) if not _is_mark(word)]
-    if alias is not None:
-        words.append(f"{_PREFIX}{alias}={definition['class']}")
+def with_marks(definition: JsonObject, marks: Iterable[str]) -> JsonObject:
+    """Return a class with these marks and no others."""
+    words = [*(word for word in _removals(definition) if not _is_mark(word)), *marks]
     if words == _removals(definition):
         return definition
     index = section(definition, "invertedIndexConfig")
@@ -40,8 +53,8 @@ def with_mark(definition: JsonObject, alias: str | None) -> JsonObject:
 
 
 def under_alias(definition: JsonObject) -> JsonObject:
-    """Return a class as programs know it: under the alias that `schema.apply` made, if any, and without the mark."""
-    return with_mark(definition, None) | {"class": marked_alias(definition) or definition["class"]}
+    """Return a class as programs know it: under the alias that `schema.apply` made, if any, and without marks."""
+    return with_marks(definition, ()) | {"class": marked_alias(definition) or definition["class"]}
 
 
 def split_version(name: str) -> tuple[str, int]:
@@ -61,4 +74,4 @@ def _removals(definition: Mapping[str, Any]) -> list[str]:
 
 
 def _is_mark(word: object) -> bool:
-    return str(word).startswith(_PREFIX)
+    return str(word).startswith((_ALIAS, _COPY))

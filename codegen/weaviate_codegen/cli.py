@@ -188,6 +188,7 @@ def _add_classes(parser: argparse.ArgumentParser) -> None:
 
 
 def _classes(args: Namespace) -> int:
+    from weaviate_codegen.classes.aliased import under_aliases
     from weaviate_codegen.classes.diagram import diagram
     from weaviate_codegen.classes.schema import check_introspection, chosen_names, read_schema
     from weaviate_codegen.classes.stub import check_module, write_module
@@ -200,7 +201,8 @@ def _classes(args: Namespace) -> int:
         raise CodegenError("--out must be a module: a name that Python can import, with the ending .py", out)
     chosen = chosen_names(args.name)
     schema = fetch_json(endpoint(args.url, "/v1/schema"), access(args)) if args.url else read_json(args.schema)
-    classes = read_schema(schema, chosen)
+    aliases = (lambda: fetch_json(endpoint(args.url, "/v1/aliases"), access(args))) if args.url else None
+    classes = read_schema(under_aliases(schema, aliases), chosen)
     if args.introspection is not None:
         check_introspection(read_json(args.introspection), classes, args.introspection)
     lines: list[str] = []

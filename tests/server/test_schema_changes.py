@@ -219,3 +219,57 @@ def test_a_writer_that_races_for_the_free_name_loses_nothing(client, name, weavi
     vectors = stored(client, name, "vector")
     assert [uuid for uuid in acknowledged if vectors.get(uuid) != [1.0, 2.0]] == []
     assert len(classes_like(client, name)) == 1
+
+
+@pytest.mark.parametrize("tenant", [None, "a"])
+def test_references_keep_their_order(client, name, tenant):
+    tenancy = {"multiTenancyConfig": {"enabled": bool(tenant)}}
+    client.schema.create_class({"class": name, "properties": typed(words="text", steps=name), **tenancy})
+    if tenant:
+        client.schema.add_class_tenants(name, [Tenant(tenant)])
+    for uuid in (ONE, TWO, THREE):
+        client.data_object.create({}, name, uuid, tenant=tenant)
+    for uuid in (THREE, ONE, THREE, TWO, ONE):
+        client.data_object.reference.add(TWO, "steps", uuid, name, name, tenant=tenant)
+    before = stored(client, name, tenant=tenant)
+
+    client.schema.apply({"class": name, "properties": typed(words="int")})
+
+    assert stored(client, name, tenant=tenant) == before
+
+
+@pytest.mark.filterwarnings("ignore:The property .* has the integer")
+def test_what_the_plan_does_not_name_stays(client, name, back_end):
+    details = {"name": "details", "dataType": ["object"], "nestedProperties": typed(isbn="text", pages="int")}
+    properties = [*typed(words="text"), details, *typed(least="int", most="int")]
+    client.schema.create_class({"class": name, "description": "Articles", "properties": properties})
+    isbn = None if back_end.version >= "1.30" else "3"
+    client.data_object.create({"most": 2**63 - 1, "least": -(2**63), "details": {"isbn": isbn, "pages": 1}}, name, ONE)
+    client.schema.update_class_shard(name, "READONLY")
+    definition, objects = client.schema.get(name), stored(client, name)
+
+    client.schema.apply({"class": name}, drop=[f"{name}.words"], alias=False)
+
+    assert client.schema.get(name) == definition | {"properties": definition["properties"][1:]}
+    assert stored(client, name) == objects
+    assert [shard["status"] for shard in client.schema.get_class_shards(name)] == ["READONLY"]
+
+
+def test_indexes_of_properties_change_in_place(server):
+    old = [{"name": "url", "dataType": ["text"], "indexSearchable": False}, *typed(title="text", words="int")]
+    new = [{"tokenization": "field", "indexSearchable": True}, {"indexFilterable": False}, {"indexRangeFilters": True}]
+    wanted = {"class": "InPlace", "properties": [item | change for item, change in zip(old, new, strict=True)]}
+    with weaviate.Client(server("1.39").url) as client:
+        client.schema.create_class({"class": "InPlace", "properties": old})
+        for url in ("docs/intro", "docs/intro/more"):
+            client.data_object.create({"url": url, "title": "Tides", "words": 1}, "InPlace")
+        before = list(client.data_object.iterate("InPlace"))
+
+        client.schema.apply(wanted)
+
+        where = {"path": ["url"], "operator": "Equal", "valueText": "docs/intro"}
+        found = client.query.get("InPlace", ["url"]).with_where(where).do()["data"]["Get"]["InPlace"]
+        assert found == [{"url": "docs/intro"}]
+        assert list(client.data_object.iterate("InPlace")) == before
+        assert not client.schema.diff(wanted)
+        client.schema.delete_class("InPlace")

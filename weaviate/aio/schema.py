@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate.alias_mark import marked_alias, with_mark
+from weaviate.alias_mark import is_later_version, marks_of, with_marks
 from weaviate.arguments import check_type, class_name_of, release_numbers
 from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, with_aliases
 from weaviate.connect.json_source import json_object_async
@@ -148,7 +148,9 @@ class AsyncSchema:
         if is_contained(wanted, stored):
             return True
         names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
-        return is_contained(wanted, await self._connection.run(with_aliases(stored, names)))
+        listed = [item.get("class", "") for item in stored.get("classes") or ()]
+        moved = [name for name in names if any(is_later_version(each, name) for each in listed)]
+        return is_contained(wanted, await self._connection.run(with_aliases(stored, moved)))
 
     async def update_config(self, class_name: ClassName, config: ClassSettings | Mapping[str, Any]) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
@@ -160,8 +162,8 @@ class AsyncSchema:
         definition = merged(stored, changes)
         if stored.get("class", name) != name:
             name = definition["class"] = stored["class"]
-        if alias := marked_alias(stored):
-            definition = with_mark(definition, alias)
+        if marks := marks_of(stored):
+            definition = with_marks(definition, marks)
         await self._connection.run(_replace(name, definition))
 
     async def diff(

@@ -15,7 +15,7 @@ from weaviate.cli.connection_options import UsageError, add_connection_options, 
 from weaviate.cli.file_options import add_file_options, file_options
 from weaviate.cli.run_report import RunReport, printable
 from weaviate.cli.schema_changes import add_apply_options, add_diff_options, run_apply, run_diff
-from weaviate.console import CommandParser, escape_unknown_characters, write_document
+from weaviate.console import CommandParser, escape_unknown_characters
 from weaviate.exceptions import AuthenticationFailedException, WeaviateBaseError
 
 if TYPE_CHECKING:
@@ -225,6 +225,10 @@ def _add_copy(parser: argparse.ArgumentParser) -> None:
         action="store_true",
         help="also copy into classes of the target whose definition is different",
     )
+    parser.add_argument(
+        "--delete", action="store_true", help="delete the objects and tenants of copied classes that the source lacks"
+    )
+    parser.add_argument("--objects-per-minute", metavar="N", type=float, help="write no faster than this")
     _add_failed(parser)
     add_connection_options(parser, "from")
     add_connection_options(parser, "to")
@@ -241,16 +245,16 @@ def _copy(args: Namespace) -> int:
         connect(args.target, args, "to") as target,
         RunReport("copied", args.failed) as report,
     ):
-        copy = ServerCopy(source, target, ObjectWriter(target, report), report)
-        for definition in copy.create_classes(args.classes, any_definition=args.any_definition):
-            copy.copy_objects(definition)
+        copy = ServerCopy(source, target, ObjectWriter(target, report, args.objects_per_minute), report)
+        classes = copy.create_classes(args.classes, any_definition=args.any_definition)
+        sys.stdout.write(f"{copy.copy_objects(classes, delete=args.delete)}\n")
         return report.status
 
 
 _COPY_NOTES = """\
 notes:
   Objects keep their uuids, vectors and references. After an interruption, run the
-  same command again: objects that the target has already are skipped.
+  same command again: objects that are equal at the target are skipped.
 """
 
 
@@ -276,12 +280,17 @@ def _schema(args: Namespace) -> int:
 def _show_schema(args: Namespace) -> int:
     import orjson
 
+    from weaviate.cli.object_copy import connection_of
+    from weaviate.connect.alias_resolution import as_programs_know
+
     with connect(args.url, args, must_exist=True) as client:
-        schema = client.schema.get(args.class_name)
+        schema: JsonObject = client.schema.get(args.class_name)
+        stored: list[JsonObject] = [schema] if args.class_name else schema.get("classes") or []
+        classes = list(connection_of(client).run(as_programs_know(stored)).values())
     if args.json:
-        write_document(orjson.dumps(schema, None, orjson.OPT_INDENT_2).decode() + "\n")
+        shown = classes[0] if args.class_name else schema | {"classes": classes}
+        sys.stdout.write(orjson.dumps(shown, None, orjson.OPT_INDENT_2).decode() + "\n")
         return 0
-    classes: list[JsonObject] = [schema] if args.class_name else schema.get("classes") or []
     sys.stdout.write("\n".join(_shown(definition) for definition in classes))
     return 0
 

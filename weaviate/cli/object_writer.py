@@ -31,14 +31,17 @@ _MOST_FAILURES = 1_000
 class ObjectWriter:
     """Writes objects in batches. An object that exists is replaced, so that writing twice does no harm.
 
-    References are sent after the object that they start from. The object that they lead to may come later.
+    References are sent after the object that they start from. The object that they lead to may come later, except
+    with tenants: their references are left to the caller.
 
     `definition` returns the definition of a class, or None if it does not exist. `references` returns the definitions
     of its reference properties.
     """
 
-    def __init__(self, client: Client, report: RunReport) -> None:
-        self._batch = client.batch.configure(batch_size=100, num_workers=_WORKERS, callback=None)
+    def __init__(self, client: Client, report: RunReport, objects_per_minute: float | None = None) -> None:
+        self._batch = client.batch.configure(
+            batch_size=100, num_workers=_WORKERS, callback=None, objects_per_minute=objects_per_minute
+        )
         self._schema = client.schema
         self._report = report
         self.definition: Callable[[str], JsonObject | None] = cache(self._read_definition)
@@ -87,7 +90,7 @@ class ObjectWriter:
             return
         if targets:
             linked[item[:3]] = item
-        for name, to_class, to_uuid in targets:
+        for name, to_class, to_uuid in targets if item.tenant is None else ():
             self._batch.add_reference(item.uuid, item.class_name, name, to_uuid, to_class, item.tenant)
 
     def _report_failures(self, linked: dict[Key, NewObject], *, is_early: bool = False) -> None:

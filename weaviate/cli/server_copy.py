@@ -2,63 +2,70 @@
 
 from __future__ import annotations
 
+from contextlib import ExitStack, contextmanager
 from functools import partial
 from itertools import islice
 from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate.arguments import class_name_of, target_of
-from weaviate.class_parts import has_tenants, replication_factor, vectorizers, without_named_vectors
+from weaviate.alias_mark import is_later_version, split_version
+from weaviate.arguments import class_name_of
+from weaviate.class_parts import has_tenants, reference_targets, replication_factor, vectorizers, without_named_vectors
 from weaviate.cli.class_definitions import as_allowed, differences, names_of_hashes, portable
 from weaviate.cli.connection_options import UsageError
-from weaviate.cli.object_rows import NewObject, new_object
+from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, connection_of
+from weaviate.connect.alias_resolution import as_programs_know, resolve, with_aliases
 from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.migration.schema_calls import create_alias, read_catalog
 from weaviate.schema.crud_schema import Tenant, TenantActivityStatus
 from weaviate.schema.definitions import references_of, without_references
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Sequence
+    from collections.abc import Callable, Collection, Generator, Mapping, Sequence
 
     from weaviate.cli.object_writer import ObjectWriter
     from weaviate.cli.run_report import RunReport
     from weaviate.client import Client
     from weaviate.types import JsonObject
 
-_PAGE = 1_000
-"""The number of objects that are compared at once, without their vectors."""
-
-_PAGE_WITH_VECTORS = 200
 _TENANTS_PER_REQUEST = 1_000
 
 _ACTIVE = frozenset({TenantActivityStatus.HOT, TenantActivityStatus.ACTIVE})
 _INACTIVE = frozenset({TenantActivityStatus.COLD, TenantActivityStatus.INACTIVE})
 
 
-class CopiedClass(NamedTuple):
-    """A class with the names of its references, and of its properties with hashes of blobs."""
+class _Part(NamedTuple):
+    """A class under its names at both ends, or one of its tenants, with the uuids that this run created."""
 
-    name: str
-    references: list[str]
-    hashes: list[str]
+    source: str
+    target: str
+    tenant: Tenant | None
+    created: set[str]
 
 
 class ServerCopy:
-    """Copies what the target lacks, and what changed at the source after it was copied."""
+    """Copies what the target lacks, or has differently."""
 
     def __init__(self, source: Client, target: Client, writer: ObjectWriter, report: RunReport) -> None:
         self._source = source
         self._target = target
         self._writer = writer
         self._report = report
+        self._inactive: set[tuple[str, str]] = set()
+        """The classes and names of the tenants that are inactive at the target."""
+        self._surplus_tenants: list[tuple[str, str]] = []
 
-    def create_classes(self, class_names: Sequence[str] | None, *, any_definition: bool) -> list[JsonObject]:
-        """Create these or all classes at the target unless they exist. Return their definitions at the source.
+    def create_classes(self, class_names: Sequence[str] | None, *, any_definition: bool) -> dict[str, JsonObject]:
+        """Create these or all classes at the target unless they exist. Return them by their names at the source.
 
         Raises `UsageError` if an existing class is different.
         """
-        definitions = self._definitions(class_names)
-        existing: dict[str, JsonObject] = {item["class"]: item for item in self._target.schema.get()["classes"] or ()}
-        names = {*existing, *(item["class"] for item in definitions)}
+        schema = self._target.schema.get()
+        classes = self._definitions(class_names, {item["class"] for item in schema["classes"] or ()})
+        definitions, wanted_names = list(classes.values()), [item["class"] for item in classes.values()]
+        found = connection_of(self._target).run(with_aliases(schema, wanted_names))
+        existing: dict[str, JsonObject] = {item["class"]: item for item in found["classes"]}
+        names = {*existing, *wanted_names}
         is_replicated = any(replication_factor(item) > 1 for item in definitions)
         nodes = len(self._target.cluster.get_nodes_status()) if is_replicated else 1
         modules: JsonObject = self._target.get_meta().get("modules") or {}
@@ -75,7 +82,8 @@ class ServerCopy:
                     text = f"the target has no {module}, so new objects there need to bring their vectors"
                     self._report.say(f"{wanted['class']}: {text}")
         self._create(missing)
-        return definitions
+        self._create_aliases({name for name, item in classes.items() if item["class"] == name})
+        return classes
 
     def _create(self, definitions: Sequence[JsonObject]) -> None:
         """Create classes. References, and named vectors beside one without a name, can only be added afterwards."""
@@ -104,36 +112,67 @@ class ServerCopy:
             self._report.say(f"{definition['class']}: the target allows only {allowed} as {kind}, and uses its default")
             self._send(send, changed)
 
-    def _definitions(self, class_names: Sequence[str] | None) -> list[JsonObject]:
-        definitions: dict[str, JsonObject] = {
-            item["class"]: item for item in self._source.schema.get()["classes"] or ()
-        }
-        if class_names is None:
-            return list(definitions.values())
-        names = [class_name_of(name) for name in class_names]
-        for name in names:
-            if name not in definitions:
-                raise UsageError(f"--class: the source has no class {name}, it has {', '.join(definitions) or 'none'}")
-        return [definitions[name] for name in dict.fromkeys(names)]
+    def _definitions(self, class_names: Sequence[str] | None, at_target: Collection[str]) -> dict[str, JsonObject]:
+        """Return the classes by their names at the source. Each has the name that it gets at the target."""
+        source = connection_of(self._source)
+        known = source.run(as_programs_know(self._source.schema.get()["classes"] or []))
+        if class_names is None:  # an earlier copy under the stored name is continued
+            return {
+                name: item | {"class": name}
+                if name in at_target and not self._target.schema.exists(item["class"])
+                else item
+                for name, item in known.items()
+            }
+        referenced = {name for item in known.values() for names in reference_targets(item).values() for name in names}
+        chosen: dict[str, JsonObject] = {}
+        for given in map(class_name_of, class_names):
+            name = given if given in known else source.run(resolve(given))
+            if name not in known:
+                raise UsageError(f"--class: the source has no class {given}, it has {', '.join(known) or 'none'}")
+            chosen[name] = known[name] | {"class": name if name in referenced else given}
+        return chosen
 
-    def copy_objects(self, definition: JsonObject) -> None:
-        """Copy the objects of a class that both servers have, with its tenants."""
-        name: str = definition["class"]
-        references = [item["name"] for item in references_of(definition)]
-        copied = CopiedClass(name, references, names_of_hashes(definition))
-        for property_name in copied.hashes:
-            self._report.say(f"{name}.{property_name} stays empty: the server has only the hashes of these blobs")
-        if not has_tenants(definition):
-            self._write(copied, None)
+    def _create_aliases(self, names: Collection[str]) -> None:
+        """Keep "Article" working where a class is copied as "Article_v2": without a mark, or for its references."""
+        if all(split_version(name)[1] == 1 for name in names):
             return
-        tenants = self._source.schema.get_class_tenants(name)
-        is_active = self._create_tenants(name, tenants)
-        for tenant in tenants:
-            if tenant.name in is_active:
-                self._copy_tenant(copied, tenant, is_active_at_target=is_active[tenant.name])
+        source, target = (connection_of(each).run(read_catalog()) for each in (self._source, self._target))
+        for alias, name in source.aliases.items():
+            if name in names and is_later_version(name, alias) and alias not in {*target.classes, *target.aliases}:
+                try:
+                    connection_of(self._target).run(create_alias(alias, name))
+                except UnexpectedStatusCodeException as error:
+                    self._report.say(f"{name} lacks its alias {alias} at the target: {error}")
 
-    def _create_tenants(self, name: str, tenants: Sequence[Tenant]) -> dict[str, bool]:
-        """Create the tenants that the target lacks. Return for all that can be read if they are active there."""
+    def copy_objects(self, classes: Mapping[str, JsonObject], *, delete: bool) -> CopyCheck:
+        """Copy the tenants and objects of classes that both servers have, and then check them all."""
+        parts = [part for name, definition in classes.items() for part in self._parts(name, definition)]
+        for part in parts:
+            with self._opened(part) as objects:
+                objects.write(self._writer, part.created)
+        result = CopyCheck()
+        for part in parts:
+            with self._opened(part) as objects:
+                objects.check(result, part.created, delete=delete)
+        for name, tenant in self._surplus_tenants:
+            if delete:
+                self._target.schema.remove_class_tenants(name, [tenant])
+                self._report.say(f"{name}: deleted the tenant {tenant}, which the source does not have")
+            else:
+                result.surplus_tenants += 1
+        return result
+
+    def _parts(self, source: str, definition: JsonObject) -> list[_Part]:
+        target = definition["class"]
+        for property_name in names_of_hashes(definition):
+            self._report.say(f"{target}.{property_name} stays empty: the server has only the hashes of these blobs")
+        if not has_tenants(definition):
+            return [_Part(source, target, None, set())]
+        tenants = self._create_tenants(target, self._source.schema.get_class_tenants(source))
+        return [_Part(source, target, tenant, set()) for tenant in tenants]
+
+    def _create_tenants(self, name: str, tenants: Sequence[Tenant]) -> list[Tenant]:
+        """Create the tenants that the target lacks. Return all that can be read."""
         for tenant in tenants:
             if tenant.activity_status not in _ACTIVE | _INACTIVE:
                 status = tenant.activity_status.value
@@ -145,67 +184,30 @@ class ServerCopy:
         missing = iter([tenant for tenant in readable if tenant.name not in existing])
         while part := list(islice(missing, _TENANTS_PER_REQUEST)):
             self._target.schema.add_class_tenants(name, part)
-        return {tenant.name: existing.get(tenant.name, tenant).activity_status in _ACTIVE for tenant in readable}
+        statuses = {tenant.name: tenant for tenant in readable} | existing
+        self._inactive |= {(name, key) for key, tenant in statuses.items() if tenant.activity_status not in _ACTIVE}
+        for surplus in sorted(existing.keys() - {tenant.name for tenant in tenants}):
+            self._surplus_tenants.append((name, surplus))
+        return readable
 
-    def _copy_tenant(self, copied: CopiedClass, tenant: Tenant, *, is_active_at_target: bool) -> None:
-        """Copy the objects of a tenant. If it is inactive, it is active at both ends for the time of the copy."""
-        is_active = tenant.activity_status in _ACTIVE
-        try:
-            if not is_active:
-                _set_status(self._source, copied.name, tenant, TenantActivityStatus.HOT)
-            if not is_active_at_target:
-                _set_status(self._target, copied.name, tenant, TenantActivityStatus.HOT)
-            self._write(copied, tenant.name)
-        finally:
-            if not is_active:
-                _set_status(self._source, copied.name, tenant, TenantActivityStatus.COLD)
-                _set_status(self._target, copied.name, tenant, TenantActivityStatus.COLD)
-
-    def _write(self, copied: CopiedClass, tenant: str | None) -> None:
-        activity = copied.name if tenant is None else f"{copied.name}, tenant {tenant}"
-        self._writer.write(self._new_objects(copied, tenant), activity)
-
-    def _new_objects(self, copied: CopiedClass, tenant: str | None) -> Iterator[NewObject]:
-        for item in self._changed_objects(copied, tenant):
-            for name in copied.hashes:
-                item["properties"].pop(name, None)
-            yield new_object(item, tenant)
-
-    def _changed_objects(self, copied: CopiedClass, tenant: str | None) -> Iterator[JsonObject]:
-        """Yield the objects that the target lacks, or stored before their last change at the source.
-
-        Both servers list objects in the order of their uuids. Pages without vectors show which objects are needed,
-        until the target has no more. An interrupted copy stored the first ones, so the rest is not compared.
-        """
-        name, after = copied.name, None
-        while stored := _page(self._target, name, tenant, after):
-            page = _page(self._source, name, tenant, after)
-            if not page:
-                return
-            end: str = min(page[-1]["id"], stored[-1]["id"])
-            known = {item["id"]: item for item in stored}
-            compared = [item for item in page if item["id"] <= end]
-            changed = {
-                item["id"] for item in compared if not _is_copied(item, known.get(item["id"]), copied.references)
-            }
-            self._report.unchanged += len(compared) - len(changed)
-            if changed:
-                for item in self._with_vectors(name, tenant, after):
-                    if item["id"] > end:
-                        break
-                    if item["id"] in changed:
-                        yield item
-            after = end
-        yield from self._with_vectors(name, tenant, after)
-
-    def _with_vectors(self, name: str, tenant: str | None, after: str | None) -> Iterator[JsonObject]:
-        return self._source.data_object.iterate(
-            name, tenant=tenant, include=["vector"], batch_size=_PAGE_WITH_VECTORS, after=after
-        )
-
-
-def _page(client: Client, name: str, tenant: str | None, after: str | None) -> list[JsonObject]:
-    return list(islice(client.data_object.iterate(name, tenant=tenant, batch_size=_PAGE, after=after), _PAGE))
+    @contextmanager
+    def _opened(self, part: _Part) -> Generator[ObjectCopy]:
+        """Make an inactive tenant active for a while: at both ends, and in the classes that its references lead to."""
+        tenant = part.tenant.name if part.tenant else None
+        source, target = ClassEnd(self._source, part.source, tenant), ClassEnd(self._target, part.target, tenant)
+        with ExitStack() as stack:
+            if part.tenant is not None:
+                key = part.tenant.name
+                if part.tenant.activity_status not in _ACTIVE:
+                    _activate(stack, self._source, part.source, key)
+                    self._inactive.add((part.target, key))
+                elif (part.target, key) in self._inactive:
+                    self._target.schema.update_class_tenants(part.target, [Tenant(key)])
+                    self._inactive.remove((part.target, key))
+                for name in {part.target}.union(*reference_targets(target.definition).values()):
+                    if (name, key) in self._inactive:
+                        _activate(stack, self._target, name, key)
+            yield ObjectCopy(source, target, self._report)
 
 
 def _check_references(definition: JsonObject, names: Collection[str]) -> None:
@@ -219,26 +221,13 @@ def _check_references(definition: JsonObject, names: Collection[str]) -> None:
 
 def _check_same(wanted: JsonObject, existing: JsonObject) -> None:
     """Raise `UsageError` if the definitions are different."""
-    if found := list(differences(wanted, existing)):
+    if found := differences(wanted, existing):
         raise UsageError(
             f"{wanted['class']} has another definition at the target: {'; '.join(found)}. "
             "Delete it there, or add --any-definition to copy the objects into it"
         )
 
 
-def _is_copied(item: JsonObject, stored: JsonObject | None, references: Sequence[str]) -> bool:
-    """Return True if the target has an object with its references, and wrote it after its last change."""
-    return (
-        stored is not None
-        and stored["lastUpdateTimeUnix"] >= item["lastUpdateTimeUnix"]
-        and all(_targets(item, name) == _targets(stored, name) for name in references)
-    )
-
-
-def _targets(item: JsonObject, name: str) -> list[str]:
-    """Return the uuids that a property refers to."""
-    return [target_of(reference["beacon"])[1] for reference in item["properties"].get(name) or ()]
-
-
-def _set_status(client: Client, name: str, tenant: Tenant, status: TenantActivityStatus) -> None:
-    client.schema.update_class_tenants(name, [Tenant(tenant.name, status)])
+def _activate(stack: ExitStack, client: Client, name: str, tenant: str) -> None:
+    stack.callback(client.schema.update_class_tenants, name, [Tenant(tenant, TenantActivityStatus.COLD)])
+    client.schema.update_class_tenants(name, [Tenant(tenant)])

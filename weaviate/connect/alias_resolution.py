@@ -8,12 +8,13 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from weaviate.alias_mark import is_later_version
+from weaviate.alias_mark import marked_alias, under_alias
+from weaviate.class_parts import reference_targets
 from weaviate.connect import operations
 from weaviate.connect.operations import object_or_none, unexpected_status
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
+    from collections.abc import Callable, Iterable, Mapping, Sequence
 
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
@@ -54,10 +55,23 @@ def send_to_class(name: str, build: Callable[[str], Operation[Any]]) -> Flow[Res
 
 
 def with_aliases(schema: Mapping[str, Any], names: Iterable[str]) -> Flow[JsonObject]:
-    """Return a schema that also lists those of `names` that are aliases of a later version, such as "Article_v2"."""
+    """Return a schema that also lists those of `names` that are aliases."""
     classes: dict[str, JsonObject] = {item.get("class", ""): item for item in schema.get("classes") or ()}
-    moved = [name for name in names if name not in classes and any(is_later_version(each, name) for each in classes)]
-    for name, stored in (yield from resolve_all(moved)).items():
+    for name, stored in (yield from resolve_all([name for name in names if name not in classes])).items():
         if stored in classes:
             classes[name] = classes[stored] | {"class": name}
     return {"classes": list(classes.values())}
+
+
+def as_programs_know(classes: Sequence[JsonObject]) -> Flow[dict[str, JsonObject]]:
+    """Return classes by their stored names. Their definitions have the name of the alias that `schema.apply` made.
+
+    A class that references lead to keeps its name, because these can't lead to an alias.
+    """
+    referenced = {name for item in classes for names in reference_targets(item).values() for name in names}
+    known: dict[str, JsonObject] = {}
+    for item in classes:
+        name, alias = item["class"], marked_alias(item)
+        holds = alias is not None and name not in referenced and (yield from resolve(alias)) == name
+        known[name] = under_alias(item) | {"class": alias if holds else name}
+    return known

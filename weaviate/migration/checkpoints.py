@@ -8,6 +8,7 @@ from uuid import uuid4
 
 import orjson
 
+from weaviate.alias_mark import alias_mark, copy_mark, marked_alias, marks_of, with_marks
 from weaviate.class_parts import has_tenants
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect_success
@@ -66,14 +67,18 @@ class CopyOrder:
         """The name of an alias that exists only for a moment."""
         return f"{self.copy}_migration_alias"
 
-    @property
-    def mark(self) -> str:
-        """The description of the copy until the end."""
-        return f"The copy of {self.source} for an unfinished `weaviate schema apply` ({self.request[:12]})."
+    def marked(self, definition: JsonObject) -> JsonObject:
+        """Return the copy or the successor with its marks. An alias that the user made does not become ours."""
+        name = definition["class"]
+        alias = marked_alias(self.source_definition) or (self.name if self.name == self.source else None)
+        marks = [copy_mark(self.request, name)] if name == self.copy else []
+        if alias is not None and name == self.successor != alias:
+            marks.append(alias_mark(alias, name))
+        return with_marks(definition, marks)
 
     def is_copy(self, definition: JsonObject | None) -> bool:
         """Return True if a class has the mark of this order."""
-        return definition is not None and definition.get("description") == self.mark
+        return definition is not None and copy_mark(self.request, self.copy) in marks_of(definition)
 
 
 @dataclass(frozen=True)

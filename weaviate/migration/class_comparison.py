@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, cast
 
 import orjson
 
-from weaviate.alias_mark import with_mark
+from weaviate.alias_mark import with_marks
 from weaviate.class_parts import (
     COMPUTED_SETTINGS,
     STOPWORDS,
@@ -93,7 +93,7 @@ def compare_class(
 
     `in_place` is True if the server can rebuild the indexes of properties.
     """
-    return _ClassComparer(wanted, with_mark(stored, None), version, in_place=in_place).compare()
+    return _ClassComparer(wanted, with_marks(stored, ()), version, in_place=in_place).compare()
 
 
 def mismatches(expected: JsonObject, stored: JsonObject) -> tuple[Mismatch, ...]:
@@ -116,7 +116,7 @@ class _ClassComparer:
         self._modules_with_new_input: set[str] = set()
 
     def compare(self) -> ClassDifference:
-        stored, wanted = self._stored, with_mark(self._wanted.definition, None)
+        stored, wanted = self._stored, with_marks(self._wanted.definition, ())
         if stored.get("vectorizer") in section(wanted, "moduleConfig") and not wanted.get("vectorConfig"):
             wanted = {"vectorizer": stored["vectorizer"], **wanted}
         self._obstacles += self._wrong_renames()

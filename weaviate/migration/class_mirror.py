@@ -63,10 +63,12 @@ class ClassMirror:
         _raise_failures(self._order, self._failed)
         return changes
 
-    def is_source_read_only(self) -> Flow[bool]:
+    def is_source_read_only(self, version: tuple[int, ...]) -> Flow[bool]:
         """Return True if the source has the tenants of the last round, and takes no writes."""
         tenants = yield from schema_calls.active_tenants(self._converter.old)
-        return set(tenants) == self._verified.keys() and (yield from shard_states.is_read_only(self._converter.old))
+        return set(tenants) == self._verified.keys() and (
+            yield from shard_states.is_read_only(self._converter.old, version)
+        )
 
     def follow_schema(self) -> Flow[list[str | None]]:
         """Give the copy the properties and tenants of the source. All stay active: only so they can be read-only."""

@@ -8,13 +8,13 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from weaviate.alias_mark import marked_alias, with_mark
-from weaviate.class_parts import has_tenants, omit
+from weaviate.alias_mark import marked_alias, with_marks
+from weaviate.class_parts import has_tenants
 from weaviate.connect.flow import Pause
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateConnectionError
 from weaviate.migration import schema_calls, shard_states
 from weaviate.migration.checkpoints import FORMAT, REFILL_MARK, TakenOverError, is_source_in_use
-from weaviate.migration.class_mirror import ClassMirror
+from weaviate.migration.class_mirror import ClassMirror, activate_tenants
 from weaviate.migration.class_refill import ClassRefill
 from weaviate.migration.class_settings import change_by_calls, check_settings, without_default_compression
 from weaviate.migration.evidence import is_unmarked_copy
@@ -79,7 +79,7 @@ class ClassReplacement:
         is_switched = not (yield from is_source_in_use(state, catalog))
         exists = order.copy in catalog.classes and not (yield from delete_if_half_created(order.copy, catalog))
         if exists and (yield from is_unmarked_copy(order, catalog, is_switched=is_switched)):
-            yield from schema_calls.update_class(catalog.classes[order.copy] | {"description": order.mark})
+            yield from schema_calls.update_class(order.marked(catalog.classes[order.copy]))
         read_only = [name for name, status in state.shards.items() if status == "READONLY"]
         yield from self._keeper.save(format=FORMAT, read_only_shards=read_only)
 
@@ -164,6 +164,8 @@ class ClassReplacement:
         order, catalog = self.order, (yield from schema_calls.read_catalog(self._version))
         has_old = order.source in catalog.classes and order.source not in {order.name, order.successor}
         is_wanted = self._keeper.state.keeps_source or self._options.keep_old
+        for name in (order.source, order.successor) if has_old else ():  # for the gate to compare them
+            yield from activate_tenants(catalog.classes[name], self._keeper)
         is_kept = has_old and (is_wanted or not (yield from self._gate.delete_old_class()))
         if is_kept:
             yield from self._keep_old_class(catalog.classes[order.source])
@@ -237,7 +239,11 @@ class ClassReplacement:
         """Create the copy unless it exists. If the server does not take its definition, nothing is left behind."""
         order, catalog = self.order, (yield from schema_calls.read_catalog(self._version))
         is_new = (yield from delete_if_half_created(order.copy, catalog)) or order.copy not in catalog.classes
-        definition = order.definition | {"description": order.mark}
+        if is_new and not (yield from is_source_in_use(self._keeper.state, catalog)):
+            yield from self._gate.delete_checkpoint()
+            self._is_discarded = True
+            raise MigrationError(f"{order.source} was replaced after the plan: apply the schema again")
+        definition = order.marked(order.definition)
         try:
             if is_new:
                 yield from self._keeper.check()
@@ -249,7 +255,7 @@ class ClassReplacement:
             yield from schema_calls.add_vectors(order.copy, definition)
             if not is_new:  # the source may have got other settings since the last run
                 yield from change_by_calls(definition, self._version)
-            yield from check_settings(omit(wanted, "description"), order.copy, self._version)
+            yield from check_settings(wanted, order.copy, self._version)
             yield from self._switch.rehearse()
             yield from self._gate.check_classes()
         except (UnexpectedStatusCodeException, MigrationError):
@@ -300,19 +306,17 @@ class ClassReplacement:
         yield from self._steps(refill.compare())
 
     def _describe_successor(self) -> Flow[None]:
-        """Replace the mark of an unfinished class by its description, and by the mark of our alias."""
-        order, successor = self.order, (yield from schema_calls.read_class(self.order.successor))
-        if successor.get("description") not in {REFILL_MARK, order.mark}:
+        """Give a refilled class its description in place of the mark that it is incomplete."""
+        successor = yield from schema_calls.read_class(self.order.successor)
+        if successor.get("description") != REFILL_MARK:
             return
-        alias = marked_alias(order.source_definition) or (order.name if order.name == order.source else None)
-        described = successor | {"description": order.definition.get("description", "")}
-        yield from schema_calls.update_class(with_mark(described, None if alias == order.successor else alias))
+        yield from schema_calls.update_class(successor | {"description": self.order.definition.get("description", "")})
         yield from shard_states.wait_until_ready(successor)  # an update makes shards read-only for a moment
 
     def _keep_old_class(self, old: JsonObject) -> Flow[None]:
         yield from self._set_shards("READY")
         if marked_alias(old) and not self._keeper.state.read_only_shards:
-            yield from schema_calls.update_class(with_mark(old, None))
+            yield from schema_calls.update_class(with_marks(old, ()))
         if has_tenants(old):
             yield from self._deactivate_tenants(old["class"])
 
@@ -326,3 +330,4 @@ class ClassReplacement:
                 shards = list((yield from schema_calls.read_shards(name)))
             yield from schema_calls.set_shards(name, shards, "READONLY")
         yield from self._deactivate_tenants(name)
+        yield from self._keeper.save(inactive_tenants=(), read_only_shards=())

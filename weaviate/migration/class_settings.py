@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.alias_mark import marked_alias, with_mark
+from weaviate.alias_mark import marks_of, with_marks
 from weaviate.class_parts import (
     omit,
     properties_by_name,
@@ -46,7 +46,7 @@ def change_by_calls(wanted: JsonObject, version: tuple[int, ...]) -> Flow[None]:
         definition = difference.definition | {"properties": difference.definition["properties"] or stored["properties"]}
         if not section(wanted, "moduleConfig") and "moduleConfig" in stored:
             definition["moduleConfig"] = stored["moduleConfig"]
-        yield from schema_calls.update_class(with_mark(definition, marked_alias(stored)))
+        yield from schema_calls.update_class(with_marks(definition, marks_of(stored)))
 
 
 def check_settings(wanted: JsonObject, name: str, version: tuple[int, ...]) -> Flow[None]:

@@ -75,7 +75,7 @@ class Gate:
         """Open the gate if the read-only source and its copy are equal on all replicas. False asks for another try."""
         self._is_open = False
         copy = yield from self.check_classes()
-        was_read_only = yield from mirror.is_source_read_only()
+        was_read_only = yield from mirror.is_source_read_only(self._version)
         if was_read_only:
             yield from replicas.check(self._order.source_definition)
         yield from replicas.repair(copy)
@@ -89,7 +89,7 @@ class Gate:
     def is_still_open(self, mirror: ClassMirror) -> Flow[bool]:
         """Repeat the quick checks. A node that restarts forgets that a shard is read-only."""
         yield from self.check_classes()
-        self._is_open = self._is_open and (yield from mirror.is_source_read_only())
+        self._is_open = self._is_open and (yield from mirror.is_source_read_only(self._version))
         return self._is_open
 
     def free_name(self) -> Flow[None]:
@@ -133,13 +133,11 @@ class Gate:
         """Delete the class that an alias led to. Return False, and keep it, if it may have been written since."""
         order, state, catalog = self._order, self._keeper.state, (yield from self._catalog())
         old, new = catalog.classes[order.source], catalog.classes.get(order.successor)
-        if (
-            new is None
-            or catalog.resolve(order.name) != order.successor
-            or not (yield from has_shards(old, state.shards))
-        ):
+        is_same = yield from has_shards(old, state.shards)
+        if not is_same or new is None or catalog.resolve(order.name) != order.successor:
             return False
-        if not (yield from shard_states.is_read_only(old)) and not (yield from evidence.is_in(old, new, order)):
+        is_untouched = yield from shard_states.is_read_only(old, self._version)
+        if not is_untouched and not (yield from evidence.is_in(old, new, order)):
             return False
         yield from _delete_class(order.source)
         return True

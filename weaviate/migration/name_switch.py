@@ -110,7 +110,9 @@ class NameSwitch:
             is_last = not self._is_freeing
             try:
                 if order.refills:
-                    yield from schema_calls.create_class(copy | {"class": order.name, "description": REFILL_MARK})
+                    yield from schema_calls.create_class(
+                        order.marked(copy | {"class": order.name, "description": REFILL_MARK})
+                    )
                 else:
                     yield from schema_calls.create_alias(order.name, order.copy)
             except (UnexpectedStatusCodeException, MigrationError) as error:
@@ -189,7 +191,7 @@ class NameSwitch:
         for uuid, content in contents.items():
             if stray["class"] == self._order.spare_alias:  # programs write to the copy already
                 stored = yield from target.read([uuid])
-                if stored and stored[uuid]["lastUpdateTimeUnix"] > objects[uuid]["lastUpdateTimeUnix"]:
+                if stored and stored[uuid]["lastUpdateTimeUnix"] >= objects[uuid]["lastUpdateTimeUnix"]:
                     continue
             failed |= (yield from target.write_verified({uuid: content}))[1]
         return failed

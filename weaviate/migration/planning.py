@@ -240,7 +240,9 @@ def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, catalog:
 def _can_continue(old: CopyOrder, new: CopyOrder, catalog: Catalog) -> bool:
     """Return True if the same is asked for, and calls can give the copy what has changed in the source since."""
     difference = compare_class(WantedClass(new.definition, {}), old.definition, catalog.version)
-    return (old.request, old.source) == (new.request, new.source) and not difference.taking("copy")
+    return (old.request, old.name, old.refills) == (new.request, new.name, new.refills) and not difference.taking(
+        "copy"
+    )
 
 
 def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Catalog) -> ClassPlan:
@@ -257,6 +259,9 @@ def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Catalog
             f"{order.source} was deleted or replaced while it was copied. To start anew, delete the classes "
             f"{checkpoint_class(name)} and {order.copy}, which has the objects that were copied until then"
         )
+        return ClassPlan(name, catalog.resolve(name), (), obstacles=(text,))
+    if order.copy not in catalog.classes and (checkpoint.phase != "clean up" or order.successor not in catalog.classes):
+        text = f"{order.copy} was deleted, so its migration can't be finished: delete {checkpoint_class(name)} too"
         return ClassPlan(name, catalog.resolve(name), (), obstacles=(text,))
     later = "" if order.request == wanted.digest else ", then compare again"
     change = SchemaChange(f"finish the interrupted switch to the objects of {order.copy}{later}", "copy")

@@ -12,16 +12,16 @@ if TYPE_CHECKING:
 
     from weaviate.types import JsonObject
 
-_CHOSEN_BY_THE_SERVER = frozenset({"bucketGeneration", "searchableBlockmax", "shardingConfig", "usingBlockMaxWAND"})
+CHOSEN_BY_THE_SERVER = frozenset({"bucketGeneration", "searchableBlockmax", "shardingConfig", "usingBlockMaxWAND"})
 
-_COMPRESSION = frozenset({"bq", "pq", "rq", "sq", "skipDefaultQuantization", "trackDefaultQuantization"})
+COMPRESSION = frozenset({"bq", "pq", "rq", "sq", "skipDefaultQuantization", "trackDefaultQuantization"})
 _ANY_INDEX = frozenset({"distance", "multivector"})
 """The settings of a vector index that decide what it finds."""
 
 
 def portable(definition: JsonObject, nodes: int, modules: Collection[str]) -> JsonObject:
     """Return a definition for a server with this number of nodes and these modules."""
-    copy = cast("JsonObject", omit_everywhere(_CHOSEN_BY_THE_SERVER, definition))
+    copy = cast("JsonObject", omit_everywhere(CHOSEN_BY_THE_SERVER, definition))
     factor = min(replication_factor(definition), nodes)
     if factor > 1:
         copy["replicationConfig"]["factor"] = factor
@@ -64,4 +64,4 @@ def _with_allowed_index(allowed: Collection[str], vector: JsonObject) -> JsonObj
 def _without_compression(vector: JsonObject) -> JsonObject:
     if "vectorIndexConfig" not in vector:
         return vector
-    return {**vector, "vectorIndexConfig": omit_everywhere(_COMPRESSION, vector["vectorIndexConfig"])}
+    return {**vector, "vectorIndexConfig": omit_everywhere(COMPRESSION, vector["vectorIndexConfig"])}

@@ -53,12 +53,13 @@ def read_replicas(name: str) -> Flow[list[Replica] | None]:
     ]
 
 
-def is_read_only(definition: JsonObject) -> Flow[bool]:
+def is_read_only(definition: JsonObject, version: tuple[int, ...]) -> Flow[bool]:
     """Return True if no replica of a class takes writes. An inactive tenant would, once it is active."""
     if set((yield from schema_calls.read_tenants(definition)).values()) - {"HOT"}:
         return False
     shards = yield from schema_calls.read_shards(definition["class"])
-    replicas = yield from read_replicas(definition["class"])
+    # Older servers set the status on one replica only. They refill, so the gate stops at any write that it sees.
+    replicas = (yield from read_replicas(definition["class"])) if version >= (1, 25) else None
     return {*shards.values(), *(each.status for each in replicas or ())} <= {"READONLY"}
 
 

@@ -7,7 +7,7 @@ from enum import Enum
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate.alias_mark import marked_alias, with_mark
+from weaviate.alias_mark import is_later_version, marked_alias, marks_of, with_marks
 from weaviate.arguments import check_type, class_name_of, is_at_least, release_numbers
 from weaviate.connect import operations
 from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, resolve, send_to_class, with_aliases
@@ -154,7 +154,9 @@ class Schema:
         if is_contained(wanted, stored):
             return True
         names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
-        return is_contained(wanted, self._connection.run(with_aliases(stored, names)))
+        listed = [item.get("class", "") for item in stored.get("classes") or ()]
+        moved = [name for name in names if any(is_later_version(each, name) for each in listed)]
+        return is_contained(wanted, self._connection.run(with_aliases(stored, moved)))
 
     def update_config(self, class_name: ClassName, config: ClassSettings | Mapping[str, Any]) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are.
@@ -174,8 +176,8 @@ class Schema:
         definition = merged(stored, changes)
         if stored.get("class", name) != name:  # an alias
             name = definition["class"] = stored["class"]
-        if alias := marked_alias(stored):
-            definition = with_mark(definition, alias)
+        if marks := marks_of(stored):
+            definition = with_marks(definition, marks)
         self._connection.run(_replace(name, definition))
 
     def diff(

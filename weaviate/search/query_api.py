@@ -28,6 +28,7 @@ from weaviate.exceptions import (
     WeaviateTimeoutError,
 )
 from weaviate.gql.execute import QueryText, post_graphql
+from weaviate.search.aliased_classes import complete_for_aliases
 from weaviate.search.answer_vectors import KeyPath, convert_vectors, vector_paths
 from weaviate.search.fields import selected_fields
 from weaviate.search.introspection import answer_introspection, is_introspection
@@ -153,6 +154,12 @@ class QueryApi:
         return (yield from self._answer(query, operation_name, reason))
 
     def _post(self, query: QueryLike, operation_name: str | None) -> Flow[JsonObject]:
+        answer = yield from self._post_once(query, operation_name)
+        if answer.get("errors"):
+            return (yield from complete_for_aliases(query, answer, lambda rest: self._post_once(rest, operation_name)))
+        return answer
+
+    def _post_once(self, query: QueryLike, operation_name: str | None) -> Flow[JsonObject]:
         response = yield from post_graphql(query, operation_name)
         reason = graphql_refusal(response)
         if reason is not None or response.status_code == 200:

@@ -194,3 +194,60 @@ def test_offloaded_tenants_are_skipped(command: Command, library: Path, target: 
     assert "skipped: tenant bob of CopiedNote is offloaded (FROZEN): activate it, then copy again\n" in done.err
     with weaviate.Client(path=target) as client:
         assert [tenant.name for tenant in client.schema.get_class_tenants("CopiedNote")] == ["ada", "cleo"]
+
+
+def test_a_quiet_second_copy_completes_one_during_which_the_source_changed(command: Command) -> None:
+    source, target = Server(), Server()
+
+    def write_first(request: Request) -> Response:
+        if "batch" in request.target.lower() and old.data_object.exists(UUIDS[1], "Article"):
+            old.data_object.replace({}, "Article", UUIDS[0], [9.0])
+            old.data_object.delete(UUIDS[1], "Article")
+        return target.respond(request)
+
+    with serving(source.respond) as first, serving(write_first) as second, weaviate.Client(first) as old:
+        for uuid in UUIDS[:2]:
+            old.data_object.create({}, "Article", uuid, [1.0])
+
+        runs = [command("copy", "--from", first, "--to", second) for _ in range(2)]
+
+        with weaviate.Client(second) as new:
+            assert [item["vector"] for item in new.data_object.iterate("Article", include=["vector"])] == [[9.0]]
+    assert "1 different" in runs[0].out
+    assert runs[1].out == "Copy checked, 1 object: all are equal at the target.\n"
+
+
+def test_what_only_the_target_has_stays_without_delete(command: Command, library: Path, target: Path) -> None:
+    command("copy", "--from", library, "--to", target)
+    with weaviate.Client(path=target) as client:
+        client.data_object.create({}, "CopiedAuthor")
+        client.schema.add_class_tenants("CopiedNote", [weaviate.Tenant("new")])
+
+    kept = command("copy", "--from", library, "--to", target)
+    deleted = command("copy", "--from", library, "--to", target, "--delete")
+
+    assert "1 only at the target (--delete removes them); 1 of the tenants" in kept.out
+    assert "all are equal at the target. Deleted 1 object" in deleted.out
+    with weaviate.Client(path=library) as old, weaviate.Client(path=target) as new:
+        assert copied_library.contents(new) == copied_library.contents(old)
+
+
+def test_references_of_inactive_tenants_to_a_later_class(command: Command, tmp_path: Path, target: Path) -> None:
+    source, tenancy = tmp_path / "source.db", {"multiTenancyConfig": {"enabled": True}}
+    beacons = [f"weaviate://localhost/B/{UUIDS[number]}" for number in (1, 0, 1)]
+    with weaviate.Client(path=source) as client:
+        first = {"class": "A", "properties": [{"name": "to", "dataType": ["B"]}], **tenancy}
+        client.schema.create({"classes": [first, {"class": "B", **tenancy}]})
+        for name, values in {"B": {}, "A": {"to": [{"beacon": beacon} for beacon in beacons]}}.items():
+            client.schema.add_class_tenants(name, [weaviate.Tenant("a")])
+            for uuid in UUIDS[:2]:
+                client.data_object.create(values, name, uuid, tenant="a")
+        client.schema.update_class_tenants("B", [weaviate.Tenant("a", weaviate.TenantActivityStatus.COLD)])
+
+    done = command("copy", "--from", source, "--to", target)
+
+    assert (done.status, done.out) == (0, "Copy checked, 4 objects: all are equal at the target.\n")
+    with weaviate.Client(path=target) as client:
+        copied = next(iter(client.data_object.iterate("A", tenant="a")))
+        assert [item["beacon"] for item in copied["properties"]["to"]] == beacons
+        assert client.schema.get_class_tenants("B")[0].activity_status == "COLD"

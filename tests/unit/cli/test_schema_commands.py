@@ -2,11 +2,14 @@
 
 import io
 import json
+import runpy
 from pathlib import Path
 
 import pytest
+from weaviate_codegen.cli import main as generate
 
 import weaviate
+from weaviate.local import serve
 
 LIBRARY = Path(__file__).parents[3] / "examples" / "typed_library"
 ARGUMENTS = ("wanted.json", "--url", "a.db", "--rename", "Article.count=words", "--drop", "Article.title")
@@ -85,3 +88,46 @@ def test_a_module_of_typed_classes_is_a_wanted_schema(command):
     assert command("schema", "diff", LIBRARY / "library.py", "--url", "b.db").out == "Nothing to change.\n"
     assert "add hasAuthors (Author)" in command("schema", "apply", LIBRARY / "library.py", "--url", "a.db", "--yes").out
     assert command("schema", "diff", LIBRARY / "library.py", "--url", "a.db").status == 0
+
+
+def test_the_question_offers_a_backup(command, monkeypatch):
+    monkeypatch.setattr("sys.stdin", io.StringIO("b\n"))
+
+    finished = command("schema", "apply", *ARGUMENTS)
+
+    assert (finished.status, finished.out.count("Apply this plan?"), finished.err) == (0, 1, "")
+    assert "weaviate import backup.jsonl" in finished.out
+    assert json.loads(Path("backup.jsonl").read_text())["title"] == "Tides"
+
+
+def test_no_switch_says_how_to_finish(command):
+    before = objects("a.db")
+
+    finished = command("schema", "apply", *ARGUMENTS, "--yes", "--no-switch")
+
+    assert (finished.status, objects("a.db")) == (0, before)
+    assert finished.out.endswith("run the command without --no-switch to finish.\n")
+
+
+def test_other_commands_know_the_class_by_its_old_name(command):
+    command("schema", "apply", *ARGUMENTS, "--yes")
+
+    shown = command("schema", "show", "--json", "--url", "a.db").out
+    command("copy", "--from", "a.db", "--to", "b.db")
+    again = command("copy", "--from", "b.db", "--to", "a.db", "--class", "Article")
+
+    assert '"class": "Article"' in shown
+    assert "Article_v2" not in shown
+    assert objects("b.db") == objects("a.db")
+    assert again.out == "Copy checked, 1 object: all are equal at the target.\n"
+
+
+def test_typed_classes_are_generated_and_verified_under_the_old_name(command):
+    command("schema", "apply", *ARGUMENTS, "--yes")
+
+    with serve(path="a.db", grpc_port=None) as server, weaviate.Client(server.url) as client:
+        generate(["classes", "--url", server.url, "--out", "made.py"])
+        made = runpy.run_path("made.py")
+
+        assert made["verify"](client) == weaviate.classes.differences(client.schema.get(), [made["Article"]]) == []
+    assert "Article_v2" not in Path("made.py").read_text()

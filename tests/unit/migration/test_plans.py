@@ -178,3 +178,68 @@ def test_a_mistake_changes_nothing(wanted, options, error, text):
         client.schema.apply(wanted, **options)
 
     assert client.schema.get() == before
+
+
+def test_a_time_to_live_that_would_start_again_stops_the_run_unless_that_is_accepted(caplog):
+    ttl = {"enabled": True, "deleteOn": "_creationTimeUnix", "defaultTtl": 3600}
+    client = client_with(article(objectTtlConfig=ttl), {})
+
+    with pytest.raises(MigrationError, match="nothing was changed.*--accept ttl"):
+        client.schema.apply(article(vectorIndexType="flat"))
+    client.schema.apply(article(vectorIndexType="flat"), accept=["ttl"])
+
+    assert "Article: The time to live (TTL) of each object starts again." in caplog.messages
+
+
+def test_a_time_to_live_follows_the_rename_of_its_property_and_refuses_its_drop():
+    client = client_with(article(*typed(end="date"), objectTtlConfig={"enabled": True, "deleteOn": "end"}), {})
+
+    client.schema.apply(article(*typed(until="date")), rename={"Article.end": "until"})
+
+    assert client.schema.get("Article")["objectTtlConfig"]["deleteOn"] == "until"
+    assert "counts from until" in client.schema.diff(article(), drop=["Article.until"]).obstacles[0]
+
+
+@pytest.mark.parametrize(
+    ("wanted", "options", "text"),
+    [
+        (article(), {"drop": ["Article.tilte"]}, "There is no tilte to drop. Did you mean title?"),
+        (article(vectorConfig={"a": {"vectorizer": {"text2vec-openai": {}}}}), {}, "in the vector are discarded"),
+        (article(vectorIndexType="flat"), {"keep_old": True}, "Not possible: --keep-old can't keep Article"),
+    ],
+)
+def test_what_a_plan_points_out(wanted, options, text):
+    client = client_with(article(*typed(title="text")), {"title": "Tides"}, [1.0])
+
+    assert text in str(client.schema.diff(wanted, **options))
+
+
+@pytest.mark.parametrize("options", [{"accept": ["all"]}, {"backup": "old.csv"}, {"backup": "missing/old.jsonl"}])
+def test_wrong_options_are_refused(options):
+    with pytest.raises(ValueError, match=next(iter(options))):
+        weaviate.Client(":memory:").schema.apply(article(), **options)
+
+
+def test_a_reference_to_a_deleted_class_has_to_be_dropped():
+    client = client_with(article(), {})
+    client.schema.apply({"classes": [{"class": "Book"}, article(*typed(about="Book"))]})
+    client.schema.delete_class("Book")
+
+    assert "--drop Article.about" in client.schema.diff(article(vectorIndexType="flat")).obstacles[0]
+
+
+def test_a_copy_does_not_take_the_name_of_another_wanted_class():
+    client = client_with(article(), {})
+
+    client.schema.apply({"classes": [article(vectorIndexType="flat"), {"class": "Article_v2"}]})
+
+    assert the_object(client)["class"] == "Article_v3"
+
+
+def test_delete_all_removes_the_alias_too():
+    client = client_with(article(), {})
+    client.schema.apply(article(vectorIndexType="flat"))
+
+    client.schema.delete_all()
+
+    assert (client.schema.get()["classes"], client.rest.aliases.get().aliases) == ([], [])

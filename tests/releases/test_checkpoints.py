@@ -1,0 +1,96 @@
+"""A migration that the code of version 0.3.0 began is finished, wherever that was interrupted."""
+
+import io
+import os
+import shutil
+import subprocess
+import sys
+import zipfile
+from pathlib import Path
+
+import pytest
+
+import weaviate
+from tests.unit.migration.test_interruptions import CONVERTED, ONE, THREE, TWO, WANTED
+
+pytestmark = pytest.mark.tools
+
+COMMIT = "ea5e825"
+PROGRAM = """
+from itertools import count
+from tests.unit.migration import test_interruptions as old
+
+assert old.weaviate.__version__ == "0.3.0"
+transport = old.LocalTransport
+for way, tenant in [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("alias to class", "")]:
+    for number in count(1):
+        old.LocalTransport = lambda: transport(f"{way},{tenant},{number:02}.db")
+        scene = old.Scene(way, tenant or None)
+        old.crash_from(scene, number)
+        with scene.lock:
+            scene.server.close()
+        if scene.writes < number:
+            break
+"""
+
+
+@pytest.fixture(scope="module")
+def interrupted(tmp_path_factory):
+    """A folder with a local file for each write of each kind of migration."""
+    folder = tmp_path_factory.mktemp("checkpoints")
+    command = ["git", "archive", "--format=zip", COMMIT, "weaviate", "generated", "tests/unit/migration"]
+    archive = subprocess.run(command, cwd=Path(__file__).parents[2], capture_output=True, check=False)
+    if archive.returncode:
+        pytest.skip("this clone lacks the commit of version 0.3.0")
+    zipfile.ZipFile(io.BytesIO(archive.stdout)).extractall(folder)
+    if not hasattr(os, "register_at_fork"):
+        pytest.skip("version 0.3.0 can't open files on Windows")
+    subprocess.run(
+        [sys.executable, "-c", PROGRAM], cwd=folder, env=os.environ | {"PYTHONPATH": "generated"}, check=True
+    )
+    return folder
+
+
+def opened(file, folder):
+    return weaviate.Client(path=shutil.copy(file, folder))
+
+
+def objects(client, name="Article", tenant=None):
+    items = client.data_object.iterate(name, include=["vector"], tenant=tenant)
+    return {item["id"]: (item["properties"], item.get("vector")) for item in items}
+
+
+def test_every_checkpoint_continues(interrupted, tmp_path):
+    files = sorted(interrupted.glob("*.db"))
+    assert len(files) > 50
+    for file in files:
+        way, tenant, _ = file.stem.split(",")
+        name = {"new alias": "Article_v2", "moved alias": "Article_v3"}.get(way, "Article")
+        with opened(file, tmp_path) as client:
+            client.schema.apply(WANTED, alias=way.endswith("alias"))
+
+            assert objects(client, tenant=tenant or None) == CONVERTED, file.name
+            assert [item["class"] for item in client.schema.get()["classes"]] == [name], file.name
+            if tenant:
+                statuses = {each.name: each.activity_status for each in client.schema.get_class_tenants("Article")}
+                assert statuses == {"a": "HOT", "z": "COLD"}, file.name
+
+
+def test_its_copy_follows_a_delete(interrupted, tmp_path):
+    with opened(interrupted / "new alias,,08.db", tmp_path) as client:
+        assert objects(client, "Article_v2") == CONVERTED
+        client.data_object.delete(TWO, "Article")
+
+        assert "continue the unfinished copy" in str(client.schema.apply(WANTED))
+        assert objects(client) == {ONE: CONVERTED[ONE]}
+
+
+def test_a_class_of_the_user_in_place_of_its_copy_is_left_alone(interrupted, tmp_path):
+    with opened(interrupted / "new alias,,08.db", tmp_path) as client:
+        client.schema.delete_class("Article_v2")
+        client.schema.create_class(WANTED | {"class": "Article_v2"})
+        client.data_object.create({}, "Article_v2", THREE)
+
+        client.schema.apply(WANTED)
+
+        assert (objects(client), list(objects(client, "Article_v2"))) == (CONVERTED, [THREE])

@@ -1,0 +1,339 @@
+"""A migration deletes nothing that it has not proved, and a known harm stops it."""
+
+import json
+import re
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+
+import weaviate
+from tests.unit.migration.test_interruptions import (
+    CONVERTED,
+    FORBIDDEN,
+    OLD,
+    ONE,
+    THREE,
+    TWO,
+    WANTED,
+    Crash,
+    Scene,
+    each_way,
+    once,
+)
+from weaviate import Tenant
+from weaviate.connect.transport import Response
+from weaviate.exceptions import MigrationError, WeaviateBaseError
+
+UNCHANGED = {ONE: ({"words": "1"}, [1.0]), TWO: ({"words": "2"}, [2.0])}
+
+# The checkpoints that are written at these moments contain these texts.
+BEFORE_READ_ONLY = r"is_read_only\":true"
+BEFORE_SWITCH = r"phase\":\"switch"
+AFTER_REFILL = rf"refilled_to\":[\"\",\"{TWO}"
+
+
+def classes(scene):
+    return sorted(item["class"] for item in scene.client.schema.get()["classes"])
+
+
+def crash_at(scene, part, **options):
+    """Run a migration whose process is gone from the first write with this text on."""
+    crashed = []
+
+    def crash(text):
+        if crashed or part in text:
+            crashed.append(text)
+            raise Crash
+
+    with pytest.raises(Crash):
+        scene.apply(crash, **options)
+
+
+def test_only_the_gate_can_delete():
+    folder = Path(weaviate.__file__).parent / "migration"
+    deletes = {
+        (path.name, call)
+        for path in folder.glob("*.py")
+        for call in re.findall(r"operations\.\w*delete\w*|\b_delete_\w+|\"DELETE\"", path.read_text())
+        if path.name != "gate.py"
+    }
+
+    assert deletes == {("replicas.py", "operations.batch_objects_delete")}  # a dry run, which counts objects
+
+
+@pytest.mark.parametrize("way", ["refill", "alias to class"])
+@pytest.mark.parametrize("kind", ["changed", "deleted"])
+def test_writers_stop_a_refill_until_they_pause(way, kind):
+    scene = Scene(way)
+    writes = {"changed": lambda: scene.put(ONE, 7), "deleted": lambda: scene.client.data_object.delete(ONE, "Article")}
+
+    with pytest.raises(MigrationError, match=f"1 {kind}.*--accept writers.*takes writes. The copy Article_v. stays"):
+        scene.apply(after=once(BEFORE_READ_ONLY, writes[kind]))
+
+    assert scene.put(THREE, 3)
+    expected = scene.objects() | {TWO: CONVERTED[TWO]}
+    scene.apply()
+    assert scene.objects() == expected
+    assert scene.is_tidy()
+
+
+@pytest.mark.parametrize("moment", [BEFORE_READ_ONLY, AFTER_REFILL])
+def test_new_objects_on_one_node_do_not_stop_a_refill(moment):
+    scene = Scene("refill")
+
+    scene.apply(after=once(moment, lambda: scene.put(THREE, 3)))
+
+    assert scene.objects().keys() == {ONE, TWO, THREE}
+
+
+@pytest.mark.parametrize("kind", ["changed", "deleted"])
+def test_after_writes_during_a_refill_the_copy_stays_until_they_are_accepted(kind):
+    scene = Scene("refill")
+    writes = {"changed": lambda: scene.put(ONE, 7), "deleted": lambda: scene.client.data_object.delete(ONE, "Article")}
+
+    for after in (once(AFTER_REFILL, writes[kind]), lambda _: None):
+        with pytest.raises(MigrationError, match=f"while it was filled.*1 {kind}.*Article_v2 is kept"):
+            scene.apply(after=after)
+
+    assert scene.objects()[TWO] == CONVERTED[TWO]
+    assert len(list(scene.client.data_object.iterate("Article_v2"))) == 2
+    scene.apply(accept=["writers"])
+    assert scene.is_tidy()
+
+
+def test_the_copy_stays_if_the_refilled_class_was_replaced():
+    scene = Scene("refill")
+    crash_at(scene, "DELETE /v1/schema/Article_v2")
+    scene.client.schema.delete_class("Article")
+    scene.client.schema.create_class(WANTED)
+
+    with pytest.raises(MigrationError, match="not the class that was filled"):
+        scene.apply(accept=["writers"])
+
+    assert "Article_v2" in classes(scene)
+
+
+def test_deletes_may_be_lost_if_auto_schema_took_the_name():
+    scene = Scene("new alias")
+    delete = once(BEFORE_READ_ONLY, lambda: scene.client.data_object.delete(ONE, "Article"))
+    take_name = once("DELETE /v1/schema/Article ", lambda: scene.put(THREE, 3))
+
+    with pytest.raises(MigrationError, match="has the new schema.*may be lost"):
+        scene.apply(after=lambda text: delete(text) or take_name(text))
+
+    assert scene.objects().keys() == {TWO, THREE}
+
+
+def test_a_vector_that_changes_during_the_copy_is_kept():
+    scene = Scene("new alias")
+
+    scene.apply(after=once("/batch/", lambda: scene.client.data_object.replace({"words": "1"}, "Article", ONE, [9.0])))
+
+    assert scene.objects()[ONE] == ({"words": 1}, [9.0])
+
+
+@each_way
+def test_what_someone_does_to_the_copy_does_not_reach_the_class(way):
+    scene = Scene(way)
+
+    def spoil():
+        copy = classes(scene)[-1]
+        scene.client.data_object.replace({"words": 1}, copy, ONE, [9.0])
+        scene.client.data_object.delete(TWO, copy)
+        scene.client.data_object.create({}, copy, THREE)
+
+    scene.apply(after=once(BEFORE_READ_ONLY, spoil))
+
+    assert scene.objects() == CONVERTED
+
+
+def test_a_shard_that_takes_writes_again_is_compared_again():
+    scene = Scene("new alias")
+
+    def restart_and_write():
+        scene.client.schema.update_class_shard("Article", "READY")
+        scene.put(THREE, 3)
+
+    scene.apply(after=once(BEFORE_SWITCH, restart_and_write))
+
+    assert scene.objects().keys() == {ONE, TWO, THREE}
+
+
+@pytest.mark.parametrize("moment", ["during the run", "between two runs"])
+@pytest.mark.parametrize(
+    "change",
+    [{"description": "New"}, {"vectorIndexConfig": {"ef": 9}}, {"vectorConfig": {"b": {"vectorizer": {"none": {}}}}}],
+)
+def test_a_later_change_of_the_source_is_kept(moment, change):
+    scene = Scene("new alias")
+
+    if moment == "during the run":
+        with pytest.raises(MigrationError, match="Article was changed after the plan"):
+            scene.apply(after=once("/batch/", lambda: scene.client.schema.update_config("Article", change)))
+    else:
+        scene.apply(switch=False)
+        scene.client.schema.update_config("Article", change)
+    scene.apply()
+
+    assert not scene.client.schema.diff({"class": "Article", "vectorizer": "none", **change})
+    assert (classes(scene), scene.objects()) == (["Article_v2"], CONVERTED)
+
+
+def test_a_setting_of_the_copy_that_the_plan_does_not_name_stops_the_switch():
+    scene = Scene("new alias")
+    change = once("/batch/", lambda: scene.client.schema.update_config("Article_v2", {"vectorIndexConfig": {"ef": 9}}))
+
+    with pytest.raises(MigrationError, match="ef is 9, not -1"):
+        scene.apply(after=change)
+
+    assert scene.objects() == UNCHANGED
+
+
+@pytest.mark.parametrize("wanted", [WANTED, OLD])
+@pytest.mark.parametrize("moment", ["during the run", "between two runs"])
+def test_a_class_of_the_user_with_the_name_of_the_copy_is_left_alone(wanted, moment):
+    scene = Scene("new alias")
+
+    def replace_copy():
+        scene.client.schema.delete_class("Article_v2")
+        scene.client.schema.create_class(WANTED | {"class": "Article_v2"})
+        scene.client.data_object.create({"words": 3}, "Article_v2", THREE)
+
+    if moment == "during the run":
+        with pytest.raises(MigrationError, match="replaced by another class"):
+            scene.apply(after=once(BEFORE_READ_ONLY, replace_copy))
+    else:
+        scene.apply(switch=False)
+        replace_copy()
+    scene.client.schema.apply(wanted)
+
+    assert [item["id"] for item in scene.client.data_object.iterate("Article_v2")] == [THREE]
+    assert scene.objects() == (CONVERTED if wanted == WANTED else UNCHANGED)
+
+
+def test_a_class_with_tenants_that_a_program_created_after_a_crash_is_not_taken_for_the_source():
+    scene = Scene("new alias", "a")
+    crash_at(scene, "DELETE /v1/schema/Article ")
+    scene.client.schema.delete_class("Article")
+    scene.client.schema.create_class(OLD | {"multiTenancyConfig": {"enabled": True}})
+    scene.client.schema.add_class_tenants("Article", [Tenant("a")])
+
+    with pytest.raises(MigrationError, match="another program has created Article"):
+        scene.apply()
+    scene.client.schema.delete_class("Article")
+    scene.apply()
+
+    assert scene.objects() == CONVERTED
+
+
+def test_an_old_class_that_was_written_after_the_switch_is_kept():
+    scene = Scene("moved alias")
+    crash_at(scene, "DELETE /v1/schema/Article_v2")
+    scene.client.schema.update_class_shard("Article_v2", "READY")
+    scene.client.data_object.create({}, "Article_v2", THREE)
+
+    with pytest.raises(MigrationError, match="Article_v2 is kept"):
+        scene.apply()
+
+    assert classes(scene) == ["Article_v2", "Article_v3"]
+
+
+@pytest.mark.parametrize("refused", ['{"objects":[{"class":"Book_v2"', "PUT /v1/schema/Book/shards", "PUT /v1/aliases"])
+def test_no_class_is_switched_until_all_have_passed(refused):
+    scene = Scene("new alias")
+    scene.client.data_object.create({"words": "1"}, "Book")
+    scene.before, scene.after = lambda text: FORBIDDEN if refused in text else None, lambda _: None
+
+    with pytest.raises(WeaviateBaseError, match="forbidden"):
+        weaviate.Client(":memory:", transport=scene).schema.apply({"classes": [WANTED, WANTED | {"class": "Book"}]})
+
+    assert scene.objects() == UNCHANGED
+    assert scene.put(THREE, 3)
+
+
+def test_a_value_that_does_not_fit_leaves_no_copy():
+    scene = Scene("new alias")
+    scene.client.data_object.create({"words": "n/a"}, "Article")
+
+    with pytest.raises(MigrationError, match="can't be converted"):
+        scene.apply()
+
+    assert scene.writes == 0
+
+
+@pytest.mark.parametrize("moment", ["POST /v1/schema ", '"class":"Article_v2"', "/batch/"])
+def test_a_run_that_another_one_overtakes_leaves_nothing_behind(moment):
+    scene = Scene("refill")
+
+    with pytest.raises(MigrationError, match="another run|was replaced"):
+        scene.apply(once(moment, lambda: scene.client.schema.apply(WANTED, alias=False)))
+
+    assert scene.objects() == CONVERTED
+    assert scene.is_tidy()
+
+
+def test_of_two_runs_at_the_same_instant_one_says_so():
+    scene = Scene("new alias")
+
+    with pytest.raises(MigrationError, match="another run has just begun"):
+        scene.apply(once("POST /v1/schema ", lambda: scene.client.schema.apply(WANTED, switch=False)))
+
+
+def test_the_limit_of_collections_is_explained():
+    scene = Scene("new alias")
+    refusal = Response(429, {}, b'{"errorCode": "USAGE_LIMIT_EXCEEDED", "limit": "collections"}')
+
+    with pytest.raises(MigrationError, match="needs two more"):
+        scene.apply(lambda text: refusal if text.startswith("POST /v1/schema ") and "_v2" in text else None)
+
+    assert classes(scene) == ["Article"]
+
+
+@each_way
+def test_without_the_switch_the_class_stays_in_use_and_the_same_call_finishes(way):
+    scene = Scene(way, "a")
+
+    scene.apply(switch=False)
+    assert (scene.objects(), scene.tenants()) == (UNCHANGED, {"a": "HOT", "z": "COLD"})
+    scene.client.data_object.delete(ONE, "Article", tenant="a")
+    scene.apply(lambda text: FORBIDDEN if "/batch/" in text and "_v" in text else None)  # nothing is copied again
+
+    assert scene.objects() == {TWO: CONVERTED[TWO]}
+    assert scene.is_tidy()
+
+
+def test_the_old_class_is_kept_as_a_way_back_also_after_a_crash():
+    scene = Scene("moved alias")
+    crash_at(scene, "clean up", keep_old=True)
+
+    scene.apply()
+    scene.client.rest.aliases.update("Article", body={"class": "Article_v2"})
+
+    assert scene.objects() == UNCHANGED
+    assert scene.put(THREE, 3)
+
+
+def test_a_backup_has_all_tenants_and_the_times(tmp_path):
+    scene = Scene("moved alias", "a")
+    created = scene.client.data_object.get_by_id(ONE, class_name="Article", tenant="a")["creationTimeUnix"]
+    scene.client.schema.update_class_tenants("Article", [Tenant("a", "COLD")])
+
+    scene.apply(backup=tmp_path / "old.jsonl")
+
+    first, _ = map(json.loads, (tmp_path / "old.jsonl").read_text().splitlines())
+    about = {"class": "Article", "tenant": "a", "creationTimeUnix": created, "lastUpdateTimeUnix": created}
+    assert first == {"id": ONE, "words": "1", "vector": [1.0], "_additional": about}
+
+
+def test_a_tenant_that_was_read_only_stays_so():
+    scene = Scene("new alias", "a")
+    scene.client.schema.update_class_tenants("Article", [Tenant("z")])
+    scene.client.schema.update_class_shard("Article", "READONLY", "a")
+
+    with suppress(WeaviateBaseError):
+        scene.apply(lambda text: FORBIDDEN if BEFORE_SWITCH in text else None)
+    scene.apply()
+
+    statuses = {shard["name"]: shard["status"] for shard in scene.client.schema.get_class_shards("Article")}
+    assert statuses == {"a": "READONLY", "z": "READY"}

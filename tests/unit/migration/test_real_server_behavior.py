@@ -1,0 +1,281 @@
+"""Migrations on local mode behind stand-ins for what only real servers have: replicas, slow indexes, roles, races."""
+
+import json
+import re
+from dataclasses import replace
+from uuid import UUID
+
+import httpx
+import pytest
+
+from tests.unit.migration.test_gate import BEFORE_READ_ONLY, UNCHANGED, classes
+from tests.unit.migration.test_interruptions import CONVERTED, OLD, ONE, THREE, TWO, WANTED, Scene, once
+from tests.unit.support import answer, client_of, connection_over
+from weaviate.exceptions import MigrationError
+from weaviate.schema import Schema
+
+
+class Remote(Scene):
+    """A server whose pauses take no time. `respond` stands in front of local mode."""
+
+    def __init__(self, way="new alias"):
+        super().__init__(way)
+        self.lines = []
+
+    def apply(self, wanted=WANTED, after=lambda _: None, **options):
+        self.before, self.after = lambda _: None, after
+        connection = connection_over(self)
+        connection.server_version, connection.apis.choice = "1.39.0", "graphql"
+        return Schema(connection).apply(wanted, alias=self.alias, **options)
+
+    def send(self, request, deadline):
+        line, send = f"{request.method} {request.target}", super().send
+        if not self.lines or self.lines[-1] != line:
+            self.lines.append(line)
+        return self.respond(line, request.content or b"", lambda **changes: send(replace(request, **changes), deadline))
+
+
+class Cluster(Remote):
+    """Three replicas. Local mode is the one that lists objects, and `newer` has what only the others have."""
+
+    def __init__(self, way="new alias", newer=(), nodes=3, repairs=True):
+        super().__init__(way)
+        self.newer, self.nodes, self.repairs = dict(newer), nodes, repairs
+
+    def respond(self, line, body, send):
+        uuid = line.removeprefix("GET /v1/objects/Article/").partition("?")[0]
+        if uuid in self.newer and "consistency_level=ALL" in line:
+            if not self.repairs or not self.put(uuid, self.newer[uuid]):
+                return answer(500, {"error": [{"message": "read repair error"}]})
+            del self.newer[uuid]
+        if line.startswith("DELETE /v1/batch"):
+            return self.find_on_any(json.loads(body))
+        for_one_node = re.sub(rb"isConsistent|consistencyLevel: ?ALL", b"", body).replace(b'"factor":3', b'"factor":1')
+        response = send(content=for_one_node or None)
+        if line.startswith("GET /v1/nodes"):
+            return answer(200, {"nodes": response.json()["nodes"] * self.nodes})
+        if b"isConsistent" in body:
+            assert b"ALL" in body
+            ((name, rows),) = response.json()["data"]["Get"].items()
+            for row in rows:
+                row["_additional"]["isConsistent"] = name != "Article" or row["_additional"]["id"] not in self.newer
+            return answer(200, {"data": {"Get": {name: rows}}})
+        return replace(response, content=response.content.replace(b'"factor":1', b'"factor":3'))
+
+    def find_on_any(self, body):
+        assert body["dryRun"] is True
+        name, (first, last) = body["match"]["class"], (each["valueText"] for each in body["match"]["where"]["operands"])
+        uuids = {item["id"] for item in self.client.data_object.iterate(name)} | set(
+            self.newer if name == "Article" else ()
+        )
+        found = [{"id": uuid} for uuid in sorted(uuids) if first <= uuid <= last]
+        return answer(200, {"results": {"matches": len(found), "objects": found[:2]}})
+
+
+FAR = str(UUID(int=2**127))
+
+
+@pytest.mark.parametrize("uuid", [ONE, FAR], ids=["overwritten", "added"])
+@pytest.mark.parametrize("moment", ["POST /v1/schema", BEFORE_READ_ONLY])
+def test_a_write_that_only_other_replicas_have_is_kept(uuid, moment):
+    scene = Cluster()
+
+    scene.apply(after=once(moment, lambda: scene.newer.update({uuid: 7})))
+
+    assert scene.objects() == CONVERTED | {uuid: ({"note": "new"}, [7.0])}
+
+
+def test_objects_are_written_to_all_replicas():
+    scene = Cluster("refill")
+
+    scene.apply()
+
+    writes = [line for line in scene.lines if line.startswith("POST /v1/batch")]
+    assert writes == ["POST /v1/batch/objects?consistency_level=ALL"] * 2
+
+
+@pytest.mark.parametrize(
+    ("cluster", "text"),
+    [({"newer": {FAR: 7}, "repairs": False}, "differ in 1 object"), ({"nodes": 2}, "not all 3 replicas")],
+)
+def test_replicas_that_may_differ_stop_the_run_unless_that_is_accepted(cluster, text):
+    scene = Cluster(**cluster)
+
+    with pytest.raises(MigrationError, match=f"{text}.*--accept replicas"):
+        scene.apply(accept=["writers", "ttl"])
+    assert scene.objects() == UNCHANGED
+    scene.apply(accept=["replicas"])
+
+    assert scene.objects() == CONVERTED
+
+
+def test_new_objects_on_several_nodes_stop_a_refill_before_writes_are_refused():
+    scene = Cluster("refill")
+
+    with pytest.raises(MigrationError, match="1 added.*--accept writers"):
+        scene.apply(after=once("/batch/", lambda: scene.put(THREE, 3)))
+
+    assert not any(line.startswith("PUT /v1/schema/Article/shards") for line in scene.lines)
+
+
+class SlowIndex(Remote):
+    """The copy is indexed after some requests for its status, and compressed after an update."""
+
+    polls, trains = 20, True
+
+    def respond(self, line, body, send):
+        if not line.startswith("GET /v1/nodes/"):
+            assert line != "DELETE /v1/schema/Article" or self.polls <= 0
+            return send()
+        content, is_copy = send().json(), "_v2" in line
+        (shard,) = content["nodes"][0]["shards"]
+        shard["compressed"] = not is_copy or (self.trains and "PUT /v1/schema/Article_v2" in self.lines)
+        self.polls -= is_copy
+        if is_copy and self.polls > 0:
+            shard["vectorIndexingStatus"] = "INDEXING"
+        return answer(200, content)
+
+
+def test_the_switch_waits_for_the_index():
+    scene = SlowIndex()
+
+    scene.apply()
+
+    assert scene.polls <= 0
+    assert "PUT /v1/schema/Article_v2" not in scene.lines  # an update would sort the properties
+
+
+def test_the_switch_needs_the_compression_that_the_source_has():
+    scene = SlowIndex()
+    scene.client.schema.update_config("Article", {"vectorIndexConfig": {"pq": {"enabled": True}}})
+    scene.trains = False
+
+    with pytest.raises(MigrationError, match="does not compress"):
+        scene.apply()
+    scene.trains, scene.lines = True, []
+    scene.apply()
+
+    assert scene.lines.index("PUT /v1/schema/Article_v2") < scene.lines.index("DELETE /v1/schema/Article")
+
+
+class DefaultQuantization(Remote):
+    def respond(self, line, body, send):
+        if line != "POST /v1/schema" or b'"skipDefaultQuantization":false' not in body:
+            return send()
+        definition = json.loads(body)
+        definition["vectorIndexConfig"]["rq"]["enabled"] = True
+        return send(content=json.dumps(definition).encode())
+
+
+@pytest.mark.parametrize("way", ["new alias", "refill"])
+def test_the_default_compression_of_the_server_does_not_reach_an_older_class(way):
+    scene = DefaultQuantization(way)
+    wanted = scene.client.schema.get("Article") | WANTED
+
+    scene.apply(wanted)
+
+    assert not scene.client.schema.get("Article")["vectorIndexConfig"]["rq"]["enabled"]
+    assert not scene.client.schema.diff(wanted)
+
+
+class RefusedIndex(Remote):
+    def respond(self, line, body, send):
+        return answer(200, {}) if line.endswith("/indexes") else answer(400) if "/index/" in line else send()
+
+
+def test_a_copy_in_place_of_a_refused_change_of_an_index_is_confirmed_anew():
+    scene, plans = RefusedIndex(), []
+    wanted = {"class": "Article", "properties": [OLD["properties"][0] | {"tokenization": "field"}]}
+
+    scene.apply(wanted, confirm=lambda plan: not plans.append(plan))
+
+    assert [plan.classes[0].changes[0].takes for plan in plans] == ["call", "copy"]
+    assert scene.client.schema.get("Article")["properties"][0]["tokenization"] == "field"
+
+
+def role(pattern, without=()):
+    actions = [
+        f"{verb}_{kind}"
+        for verb in ("create", "read", "update", "delete")
+        for kind in ("collections", "data", "aliases")
+    ]
+    permissions = [{"action": action, action.partition("_")[2]: {"collection": pattern}} for action in actions]
+    permissions.append({"action": "read_roles", "roles": {"role": "*", "scope": "all"}})
+    return {"name": pattern, "permissions": [item for item in permissions if item["action"] not in without]}
+
+
+class Roles(Remote):
+    def __init__(self, own, *others):
+        super().__init__()
+        self.answers = {"GET /v1/users/own-info": {"roles": [own]}, "GET /v1/authz/roles": [own, *others]}
+
+    def respond(self, line, body, send):
+        return answer(200, self.answers[line]) if line in self.answers else send()
+
+
+@pytest.mark.parametrize(
+    ("roles", "name"),
+    [
+        ([role("*"), role("Article*"), role("Book")], "Article_v2"),
+        ([role("*"), role("Article")], "Article"),
+        ([role("Article*")], "Article"),
+        ([role("*", without=["read_aliases"])], "Article"),
+        ([role("*", without=["read_roles"])], "Article"),
+    ],
+)
+def test_the_class_keeps_its_name_if_an_alias_may_break_roles_or_references(roles, name):
+    scene = Roles(*roles)
+
+    scene.apply()
+
+    assert (classes(scene), scene.objects()) == ([name], CONVERTED)
+
+
+def test_a_missing_permission_shows_before_any_change():
+    scene = Roles(role("*", without=["update_aliases"]))
+
+    with pytest.raises(MigrationError, match="add update_aliases for Article_v2"):
+        scene.apply()
+
+    assert scene.writes == 0
+
+
+class HiddenClass(Remote):
+    """Auto-schema creates Article at the same instant as the alias, which hides it. Local mode calls it Hidden."""
+
+    def respond(self, line, body, send):
+        if not self.client.schema.exists("Hidden") and line != "GET /v1/aliases":
+            return send()
+        method, target = line.split()
+        if method != "GET" and target.split("/")[2:4] == ["schema", "Article"]:
+            return send(target=target.replace("Article", "Hidden"))
+        response = send(content=body.replace(b'"class":"Article"', b'"class":"Hidden"') or None)
+        return replace(response, content=response.content.replace(b'"Hidden"', b'"Article"'))
+
+
+def test_of_two_writes_at_the_switch_the_later_one_wins():
+    scene = HiddenClass()
+
+    def write_to_both():
+        for uuid in (ONE, TWO):
+            scene.client.data_object.create({"words": "5"}, "Hidden", uuid, [5.0])
+        scene.client.data_object.replace({"words": 6}, "Article", ONE, [6.0])
+
+    scene.apply(after=once("PUT /v1/aliases/Article ", write_to_both))
+
+    assert scene.objects() == {ONE: ({"words": 6}, [6.0]), TWO: ({"words": 5}, [5.0])}
+    assert scene.is_tidy()
+
+
+def test_only_the_part_of_a_query_that_failed_for_an_alias_is_asked_again():
+    error = {"path": ["Get", "Article"], "message": 'class "Article" does not exist in schema'}
+    client, server = client_of(
+        httpx.Response(200, json={"data": {"Get": {"Article": None, "Book": [{"a": 1}]}}, "errors": [error]}),
+        httpx.Response(200, json={"alias": "Article", "class": "Article_v2"}),
+        httpx.Response(200, json={"data": {"Get": {"Article": [{"a": 2}]}}}),
+    )
+
+    result = client.query.raw("{Get {Article {a} Book {a}}}")
+
+    assert result == {"data": {"Get": {"Article": [{"a": 2}], "Book": [{"a": 1}]}}}
+    assert "Article:Article_v2{a}Book:Book@skip(if:true){a}" in "".join(server.bodies[-1]["query"].split())
