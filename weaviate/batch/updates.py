@@ -385,8 +385,11 @@ class _Update:
             error = BatchError(result.failed)
         if error is not None:
             vars(error)["result"] = result
-            counts = f"{result.updated + result.created} were written, {len(result.failed)} were not"
-            error.add_note(f"The update ended after {count_text(result.matches)}: {counts}. See error.result.failed")
+            counts = f"{result.updated + result.created} were written, {len(result.failed)} failed"
+            if result.matches and not result.dry_run:
+                error.add_note(
+                    f"The update ended after {count_text(result.matches)}: {counts}. See error.result.failed"
+                )
             raise error
         if result.failed:
             first, verb = result.failed[0], "would not be" if result.dry_run else "were not"

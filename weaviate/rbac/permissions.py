@@ -90,7 +90,7 @@ class Permissions:
         update: bool = False,
         delete: bool = False,
     ) -> list[Permission]:
-        """Objects and their references. Queries need `read`; batch imports need `create` and `update`."""
+        """Objects and their references. Queries need `read` here and in `classes`, imports `create` and `update`."""
         actions = {"create": create, "read": read, "update": update, "delete": delete}
         return _allowed("data", actions, class_name=class_name_of(class_name), tenant=tenant)
 

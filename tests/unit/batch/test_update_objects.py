@@ -207,6 +207,15 @@ def test_a_server_that_stays_unavailable_ends_the_update_and_no_row_is_lost(clie
     assert result.matches < 2000
 
 
+def test_a_value_that_no_match_takes_ends_the_update(client, server):
+    client.batch.import_objects([{"title": "old"}] * 1200, "Article")
+
+    with pytest.raises(UnexpectedStatusCodeException, match="wordCount"):
+        client.batch.update_objects("Article", {"wordCount": "many"}, all_objects=True)
+
+    assert 1000 <= len(server.patches) < 1200
+
+
 def test_the_rows_before_an_error_of_the_iterable_are_sent(client):
     rows = ({"id": uuid, "wordCount": 10 // number} for uuid, number in [(A, 1), (B, 2), (C, 0)])
 
