@@ -8,13 +8,14 @@ from pathlib import Path
 
 import jedi
 import pytest
+from weaviate_codegen.cli import main as codegen
 
 ROOT = Path(__file__).parents[2]
 PROGRAM = """\
 import weaviate
 from tests.typing.typed_library import Article, ArticleDetails, Author
-
-def complete(client: weaviate.Client, row: Article) -> None:
+from library import TypedClient
+def complete(client: weaviate.Client, typed: TypedClient, row: Article) -> None:
     Article.|class
     row.|object
     Article.has_authors.on(Author).|behind
@@ -25,6 +26,21 @@ def complete(client: weaviate.Client, row: Article) -> None:
     client.query.get("Article", ["title"]).with_near_text({"|near text
     client.schema.create_class({"|class definition
     client.classification.schedule().with_source_where_filter({"|filter of a classification
+    client.schema.create_class({"class": "A", "vectorIndexConfig": {"|index settings
+    client.schema.create_class({"class": "A", "moduleConfig": {"text2vec-openai": {"|vectorizer settings
+    client.get_meta()["|meta
+    client.query.get(Article).with_near_text("a", target="|vector names
+    Article.title.|text property
+    Article.has_authors.|reference
+    typed.query.get("|class names
+    typed.query.get("Category", ["|selection
+    typed.query.get("Category").with_where({"path": ["|path
+    typed.query.get("Category").with_where({"operator": "Or", "operands": [{"path": ["|operand
+    typed.query.get("Category").with_sort({"path": ["|sort
+    typed.query.get("Category").with_additional(["|additional fields
+    typed.query.get("Category").with_where({"|checked filter
+    typed.query.get("Category").do()["data"]["Get"]["|response
+    typed.query.get("Category").do()["data"]["Get"]["Category"][0]["|row
 """
 OFFERED = {
     "class": {"title", "word_count", "has_authors", "additional"},
@@ -37,6 +53,24 @@ OFFERED = {
     "near text": {"concepts", "certainty", "moveTo"},
     "filter of a classification": {"path", "operator", "operands", "valueText"},
     "class definition": {"class", "properties", "vectorizer"},
+    "index settings": {"distance", "efConstruction", "pq"},
+    "vectorizer settings": {"model", "dimensions"},
+    "meta": {"version", "modules"},
+    "operand": {"name", "rank"},
+    "sort": {"name", "rank"},
+    "additional fields": {"id", "distance"},
+    "path": {"name", "rank"},
+    "checked filter": {"path", "operator", "valueInt"},
+}
+ONLY = {
+    "text property": {"agg", "asc", "boost", "desc", "is_null", "length", "like"}
+    | {"contains_all", "contains_any", "contains_none"},
+    "reference": {"count", "is_null", "on"},
+    "vector names": {"body_vector", "title_vector"},
+    "class names": {"Article", "Author", "Category", "Journal"},
+    "selection": {"name", "rank"},
+    "response": {"Category"},
+    "row": {"name", "rank"},
 }
 
 
@@ -86,27 +120,37 @@ class LanguageServer:
 
 
 @pytest.fixture(scope="module")
-def server():
+def folder(tmp_path_factory):
+    """A folder with the module `library` and its stub."""
+    path, schema = tmp_path_factory.mktemp("program"), ROOT / "tests/data/introspection/library.schema.json"
+    codegen(["classes", "--client", "--schema", str(schema), "--out", str(path / "library.py")])
+    paths = [str(ROOT), str(ROOT / "generated")]
+    path.joinpath("pyrightconfig.json").write_text(json.dumps({"extraPaths": paths}))
+    return path
+
+
+@pytest.fixture(scope="module")
+def server(folder):
     command = Path(sys.executable).with_name("basedpyright-langserver")
     if not command.exists():
         pytest.skip("basedpyright-langserver is not installed next to this Python")
     server = LanguageServer([command, "--stdio"])
-    folder = {"uri": ROOT.as_uri(), "name": "root"}
+    root = {"uri": folder.as_uri(), "name": "root"}
     server.ask(
         "initialize",
-        {"processId": os.getpid(), "rootUri": folder["uri"], "capabilities": {}, "workspaceFolders": [folder]},
+        {"processId": os.getpid(), "rootUri": root["uri"], "capabilities": {}, "workspaceFolders": [root]},
     )
     server.notify("initialized", {})
     yield server
     server.close()
 
 
-@pytest.mark.parametrize("place", OFFERED)
-def test_completions(place, server):
+@pytest.mark.parametrize("place", OFFERED | ONLY)
+def test_completions(place, server, folder):
     lines = PROGRAM.splitlines()
     number = next(index for index, line in enumerate(lines) if line.endswith(f"|{place}"))
     line = lines[number].partition("|")[0]
-    uri = (ROOT / "tests" / "typing" / f"completion_{number}.py").as_uri()
+    uri = (folder / f"completion_{number}.py").as_uri()
     text = "\n".join([*lines[:4], line])
     document = {"uri": uri, "languageId": "python", "version": 1, "text": text}
 
@@ -118,7 +162,10 @@ def test_completions(place, server):
 
     items = answer["items"] if isinstance(answer, dict) else answer
     labels = {item["label"].strip('"') for item in items}
-    assert OFFERED[place] <= labels
+    if place in ONLY:
+        assert {label for label in labels if label[0] != "_" and label[-1] != "="} == ONLY[place]
+    else:
+        assert OFFERED[place] <= labels
 
 
 @pytest.mark.parametrize(

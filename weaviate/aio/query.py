@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 
     from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet, AsyncTypedMultiGet
     from weaviate.classes.expressions import Selectable
+    from weaviate.classes.queries import HasRows
     from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import AsyncConnection
     from weaviate.gql.execute import QuerySettings
@@ -85,14 +86,11 @@ class AsyncQuery:
     def multi_get(self, get_builder: list[AsyncTypedGet[Any, Any, First]]) -> AsyncTypedMultiGet[list[list[First]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[AsyncTypedGet[Any, Any, First], AsyncTypedGet[Any, Any, Second]]
+        self, get_builder: tuple[HasRows[First], HasRows[Second]]
     ) -> AsyncTypedMultiGet[tuple[list[First], list[Second]]]: ...
     @overload
     def multi_get(
-        self,
-        get_builder: tuple[
-            AsyncTypedGet[Any, Any, First], AsyncTypedGet[Any, Any, Second], AsyncTypedGet[Any, Any, Third]
-        ],
+        self, get_builder: tuple[HasRows[First], HasRows[Second], HasRows[Third]]
     ) -> AsyncTypedMultiGet[tuple[list[First], list[Second], list[Third]]]: ...
     @overload
     def multi_get(
@@ -100,6 +98,8 @@ class AsyncQuery:
     ) -> AsyncTypedMultiGet[tuple[list[Any], ...]]: ...
     @overload
     def multi_get(self, get_builder: list[AsyncTypedGet[Any, Any, Any]]) -> AsyncTypedMultiGet[list[list[Any]]]: ...
+    @overload
+    def multi_get(self, get_builder: Sequence[HasRows[First]]) -> AsyncTypedMultiGet[Sequence[list[First]]]: ...
     def multi_get(self, get_builder: Any) -> AsyncMultiGetBuilder | AsyncTypedMultiGet[Any]:
         """Send several queries for objects in one request.
 

@@ -6,7 +6,7 @@
 
 from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any, Generic, Literal, NotRequired, Required, TypeAlias, TypedDict, TypeVar, overload
+from typing import Any, Generic, Literal, Never, NotRequired, Required, TypeAlias, TypedDict, TypeVar, overload
 
 from weaviate_graphql import types as graphql
 from weaviate_rest import settings
@@ -27,13 +27,14 @@ Vectors: TypeAlias = Vector | Mapping[_Name, Vector]
 
 # Definitions
 
-ClassDefinition: TypeAlias = settings.Class[_Name] | responses.Class
+ClassDefinition: TypeAlias = settings.Class[_Name]
 PropertyDefinition: TypeAlias = settings.Property[_Name]
 
-class Classes(TypedDict, Generic[_Name]):
+class SchemaDefinition(TypedDict, Generic[_Name]):
     classes: Sequence[ClassDefinition[_Name]]
 
-SchemaDefinition: TypeAlias = Classes[_Name] | responses.Schema
+StoredDefinition: TypeAlias = responses.Class
+StoredSchema: TypeAlias = responses.Schema
 
 # Filters. Each has another key for its value, by which type checkers choose one and report what is wrong in it.
 
@@ -103,6 +104,33 @@ class BooleanListFilter(_ListFilter[_Name], total=False):
 
 class Operands(TypedDict):
     operator: Literal["And", "Not", "Or"]
+
+class AnyFilter(TypedDict, total=False):
+    operator: graphql.WhereOperator
+    valueBoolean: graphql.BooleanOrList
+    valueBooleanArray: list[bool]
+    valueBooleanList: list[bool]
+    valueDate: graphql.DateOrList
+    valueDateArray: list[str | date]
+    valueDateList: list[str | date]
+    valueInt: graphql.IntOrList
+    valueIntArray: list[int]
+    valueIntList: list[int]
+    valueNumber: graphql.FloatOrList
+    valueNumberArray: list[float]
+    valueNumberList: list[float]
+    valueString: graphql.TextOrList
+    valueStringArray: list[UUID]
+    valueStringList: list[UUID]
+    valueText: graphql.TextOrList
+    valueTextArray: list[UUID]
+    valueTextList: list[UUID]
+    valueGeoRange: graphql.GeoRange
+
+_Unfit = TypedDict("_Unfit", {"(an operator and a value that fit the path)": Never})
+
+class Unfit(_Unfit):
+    """No dict is one. pyright names the wrong key or value for a single TypedDict, and not for a union of them."""
 
 # Searches
 

@@ -2,10 +2,10 @@
 
 # These classes take less than their bases, on purpose.
 # mypy: disable-error-code="override, misc"
-# pyright: reportIncompatibleMethodOverride=false, reportIncompatibleVariableOverride=false
+# pyright: reportIncompatibleMethodOverride=false, reportIncompatibleVariableOverride=false, reportRedeclaration=false
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Generic, Literal, Self, TypeAlias, TypeVar, Unpack
+from typing import Any, Generic, Literal, Self, TypeAlias, TypeVar, Unpack, overload
 
 from weaviate_graphql import types as graphql
 
@@ -26,6 +26,15 @@ class TenantMissing:
 class Ready(TenantMissing):
     """There is a tenant, or the class needs none."""
 
+class NeedsTenant(Generic[_Other]):
+    """Appears in the error for a call that names a multi-tenant class and no tenant."""
+
+class Unchecked:
+    """Stands for `unchecked(name)`, a class name that is computed."""
+
+class UnknownClassOrProperty:
+    """The result of `get` with a name that the schema or this class lacks."""
+
 _State_co = TypeVar("_State_co", bound=TenantMissing, covariant=True)
 _Class = TypeVar("_Class", bound=Model)
 _Name = TypeVar("_Name", bound=str)
@@ -34,6 +43,8 @@ _Vector = TypeVar("_Vector", bound=str)
 _Keywords = TypeVar("_Keywords")
 _Text = TypeVar("_Text")
 _Where = TypeVar("_Where")
+_Unfit = TypeVar("_Unfit")
+_Sort = TypeVar("_Sort")
 _Row = TypeVar("_Row")
 _Other = TypeVar("_Other")
 
@@ -87,22 +98,47 @@ _Additional: TypeAlias = (
 )
 _TextOf: TypeAlias = TextExpression[_Class] | ListExpression[_Class, str]
 
-class _Searches(Generic[_Where, _Vector]):
-    def with_where(self, content: _Where | None) -> Self: ...
+MYPY = False  # mypy takes this name for True
+
+class _Filters(Generic[_Where, _Unfit]):
+    if MYPY:  # it names the wrong key or value only without overloads, and if the union has nothing but TypedDicts
+        def with_where(self, content: _Where) -> Self: ...
+    else:
+        @overload
+        def with_where(self, content: _Where) -> Self: ...
+        @overload
+        def with_where(self, content: _Unfit) -> Self: ...
+
+# A dict has an overload of its own, the last one, whose errors pyright reports.
+
+class _Searches(Generic[_Vector]):
+    @overload
+    def with_near_vector(self, content: Vector, **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
+    @overload
     def with_near_vector(
-        self, content: dicts.NearVector[_Vector] | Vector, **options: Unpack[SearchOptions[_Vector]]
+        self, content: dicts.NearVector[_Vector], **options: Unpack[SearchOptions[_Vector]]
     ) -> Self: ...
-    def with_near_text(
-        self, content: dicts.NearText[_Vector] | Sequence[str], **options: Unpack[SearchOptions[_Vector]]
-    ) -> Self: ...
+    @overload
+    def with_near_text(self, content: Sequence[str], **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
+    @overload
+    def with_near_text(self, content: dicts.NearText[_Vector], **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
+    @overload
+    def with_near_object(self, content: UUID, **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
+    @overload
     def with_near_object(
-        self, content: dicts.NearObject[_Vector] | UUID, **options: Unpack[SearchOptions[_Vector]]
+        self, content: dicts.NearObject[_Vector], **options: Unpack[SearchOptions[_Vector]]
     ) -> Self: ...
+    @overload
     def with_near_image(
-        self, content: dicts.NearImage[_Vector] | Media, encode: bool = True, **options: Unpack[SearchOptions[_Vector]]
+        self, content: Media, encode: bool = True, **options: Unpack[SearchOptions[_Vector]]
+    ) -> Self: ...
+    @overload
+    def with_near_image(
+        self, content: dicts.NearImage[_Vector], encode: bool = True, **options: Unpack[SearchOptions[_Vector]]
     ) -> Self: ...
 
-class _TypedSearches(_Searches[Condition[_Class], _Vector]):
+class _TypedSearches(_Searches[_Vector], Generic[_Class, _Vector]):
+    def with_where(self, content: Condition[_Class] | None) -> Self: ...
     def with_near_object(
         self, content: dicts.NearObject[_Vector] | UUID | Model | Ref[Model], **options: Unpack[SearchOptions[_Vector]]
     ) -> Self: ...
@@ -153,12 +189,16 @@ class _AggregateClauses(Generic[_Other, _Keywords, _Vector]):
     ) -> Self: ...
 
 class _ByName(
-    _Searches[_Where, _Vector],
+    _Filters[_Where, _Unfit],
+    _Searches[_Vector],
     _GetClauses[_Text, _Keywords, _Vector],
     _PropertyClauses[_Property],
-    Generic[_Where, _Property, _Text, _Keywords, _Vector],
+    Generic[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
 ):
-    def with_sort(self, content: dicts.Sort[_Property] | Sequence[dicts.Sort[_Property]]) -> Self: ...
+    @overload
+    def with_sort(self, content: Sequence[_Sort]) -> Self: ...
+    @overload
+    def with_sort(self, content: _Sort) -> Self: ...
     def with_additional(self, properties: _Additional) -> Self: ...
 
 class _ByClass(
@@ -170,23 +210,32 @@ class _ByClass(
     def with_additional(self, properties: Selectable[_Class] | Sequence[Selectable[_Class]] | _Additional) -> Self: ...
 
 class Get(
-    _ByName[_Where, _Property, _Text, _Keywords, _Vector],
+    _ByName[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
     GetBuilder,
-    Generic[_State_co, _Name, _Row, _Where, _Property, _Text, _Keywords, _Vector],
+    Generic[_State_co, _Name, _Row, _Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
 ):
-    def with_tenant(self, tenant: str) -> Get[Ready, _Name, _Row, _Where, _Property, _Text, _Keywords, _Vector]: ...
-    def with_alias(self, alias: str) -> Get[_State_co, Any, _Row, _Where, _Property, _Text, _Keywords, _Vector]: ...
-    def do(self: Get[Ready, Any, Any, Any, Any, Any, Any, Any]) -> dicts.Response[Literal["Get"], _Name, _Row]: ...
+    def with_tenant(
+        self, tenant: str
+    ) -> Get[Ready, _Name, _Row, _Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector]: ...
+    def with_alias(
+        self, alias: str
+    ) -> Get[_State_co, Any, _Row, _Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector]: ...
+    def do(
+        self: Get[Ready, Any, Any, Any, Any, Any, Any, Any, Any, Any],
+    ) -> dicts.Response[Literal["Get"], _Name, _Row]: ...
 
 class Aggregate(
-    _Searches[_Where, _Vector],
+    _Filters[_Where, _Unfit],
+    _Searches[_Vector],
     _AggregateClauses[_Property, _Keywords, _Vector],
     AggregateBuilder,
-    Generic[_State_co, _Name, _Row, _Where, _Property, _Keywords, _Vector],
+    Generic[_State_co, _Name, _Row, _Where, _Unfit, _Property, _Keywords, _Vector],
 ):
-    def with_tenant(self, tenant: str) -> Aggregate[Ready, _Name, _Row, _Where, _Property, _Keywords, _Vector]: ...
+    def with_tenant(
+        self, tenant: str
+    ) -> Aggregate[Ready, _Name, _Row, _Where, _Unfit, _Property, _Keywords, _Vector]: ...
     def do(
-        self: Aggregate[Ready, Any, Any, Any, Any, Any, Any],
+        self: Aggregate[Ready, Any, Any, Any, Any, Any, Any, Any],
     ) -> dicts.Response[Literal["Aggregate"], _Name, _Row]: ...
 
 class GetObjects(_ByClass[_Class, _Vector], TypedGet[_Class, _Vector, _Row], Generic[_State_co, _Class, _Vector, _Row]):
@@ -204,29 +253,32 @@ class AggregateObjects(
     def do(self: AggregateObjects[Ready, Any, Any]) -> list[Aggregated[_Class]]: ...
 
 class AsyncGet(
-    _ByName[_Where, _Property, _Text, _Keywords, _Vector],
+    _ByName[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
     AsyncGetBuilder,
-    Generic[_State_co, _Name, _Row, _Where, _Property, _Text, _Keywords, _Vector],
+    Generic[_State_co, _Name, _Row, _Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
 ):
     def with_tenant(
         self, tenant: str
-    ) -> AsyncGet[Ready, _Name, _Row, _Where, _Property, _Text, _Keywords, _Vector]: ...
+    ) -> AsyncGet[Ready, _Name, _Row, _Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector]: ...
     def with_alias(
         self, alias: str
-    ) -> AsyncGet[_State_co, Any, _Row, _Where, _Property, _Text, _Keywords, _Vector]: ...
+    ) -> AsyncGet[_State_co, Any, _Row, _Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector]: ...
     async def do(
-        self: AsyncGet[Ready, Any, Any, Any, Any, Any, Any, Any],
+        self: AsyncGet[Ready, Any, Any, Any, Any, Any, Any, Any, Any, Any],
     ) -> dicts.Response[Literal["Get"], _Name, _Row]: ...
 
 class AsyncAggregate(
-    _Searches[_Where, _Vector],
+    _Filters[_Where, _Unfit],
+    _Searches[_Vector],
     _AggregateClauses[_Property, _Keywords, _Vector],
     AsyncAggregateBuilder,
-    Generic[_State_co, _Name, _Row, _Where, _Property, _Keywords, _Vector],
+    Generic[_State_co, _Name, _Row, _Where, _Unfit, _Property, _Keywords, _Vector],
 ):
-    def with_tenant(self, tenant: str) -> AsyncAggregate[Ready, _Name, _Row, _Where, _Property, _Keywords, _Vector]: ...
+    def with_tenant(
+        self, tenant: str
+    ) -> AsyncAggregate[Ready, _Name, _Row, _Where, _Unfit, _Property, _Keywords, _Vector]: ...
     async def do(
-        self: AsyncAggregate[Ready, Any, Any, Any, Any, Any, Any],
+        self: AsyncAggregate[Ready, Any, Any, Any, Any, Any, Any, Any],
     ) -> dicts.Response[Literal["Aggregate"], _Name, _Row]: ...
 
 class AsyncGetObjects(

@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Self, TypeAlias, TypeVar, Unpack, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Protocol, Self, TypeAlias, TypeVar, Unpack, cast, overload
 
 from weaviate.arguments import beacon_of
 from weaviate.classes.additional import AdditionalField
@@ -222,6 +222,14 @@ class TypedGet(TypedGetQuery[A, VectorName, Row], GraphQL["list[Row]"]):
         """Run the query and return the objects. `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return super().do()
+
+
+class HasRows(Protocol[T]):
+    """A query for a typed class whose results are of type `T`."""
+
+    def rows(self, answer: JsonObject) -> list[T]:
+        """Return the results in the server's response."""
+        ...
 
 
 class TypedMultiGetQuery(MultiGetQuery[Answer]):

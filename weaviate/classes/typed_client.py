@@ -12,11 +12,27 @@ if TYPE_CHECKING:
     from weaviate.async_client import AsyncClient
     from weaviate.client import Client
 
+    class _AnyText(str, Any):  # type: ignore[misc]
+        """Fits every type. With `Any` itself among its arguments, mypy would not know the result of `get`."""
+
+
+MYPY = False  # mypy takes this name for True
+
 
 @overload
 def unchecked(value: Client) -> Client: ...
 @overload
 def unchecked(value: AsyncClient) -> AsyncClient: ...
+
+
+if not MYPY:
+
+    @overload
+    def unchecked(value: str) -> Any: ...
+
+
+@overload
+def unchecked(value: str) -> _AnyText: ...  # pyright: ignore[reportOverlappingOverload]
 @overload
 def unchecked(value: object) -> Any: ...
 def unchecked(value: object) -> Any:

@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from typing import TypeVar
 
     from weaviate.classes.expressions import Selectable
-    from weaviate.classes.queries import TypedAggregate, TypedGet, TypedMultiGet
+    from weaviate.classes.queries import HasRows, TypedAggregate, TypedGet, TypedMultiGet
     from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import Connection
     from weaviate.gql.execute import QuerySettings
@@ -68,16 +68,18 @@ class Query:
     def multi_get(self, get_builder: list[TypedGet[Any, Any, First]]) -> TypedMultiGet[list[list[First]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[TypedGet[Any, Any, First], TypedGet[Any, Any, Second]]
+        self, get_builder: tuple[HasRows[First], HasRows[Second]]
     ) -> TypedMultiGet[tuple[list[First], list[Second]]]: ...
     @overload
     def multi_get(
-        self, get_builder: tuple[TypedGet[Any, Any, First], TypedGet[Any, Any, Second], TypedGet[Any, Any, Third]]
+        self, get_builder: tuple[HasRows[First], HasRows[Second], HasRows[Third]]
     ) -> TypedMultiGet[tuple[list[First], list[Second], list[Third]]]: ...
     @overload
     def multi_get(self, get_builder: tuple[TypedGet[Any, Any, Any], ...]) -> TypedMultiGet[tuple[list[Any], ...]]: ...
     @overload
     def multi_get(self, get_builder: list[TypedGet[Any, Any, Any]]) -> TypedMultiGet[list[list[Any]]]: ...
+    @overload
+    def multi_get(self, get_builder: Sequence[HasRows[First]]) -> TypedMultiGet[Sequence[list[First]]]: ...
     def multi_get(self, get_builder: Any) -> MultiGetBuilder | TypedMultiGet[Any]:
         """Send several queries for objects in one request.
 

@@ -17,8 +17,10 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _PROPERTY = '{"name": "title", "dataType": ["text"]}'
-_OPEN = frozenset(name for name in KEYS if "Module" in name or "Vectorizer" in name)
-"""Servers may have other modules, with other settings. Here, only a key that is close to a known one is a mistake."""
+_CLOSED = frozenset(
+    {"Class", "InvertedIndexConfig", "MultiTenancyConfig", "NestedProperty", "Property", "ReplicationConfig"}
+)
+"""Other objects get new keys with most versions and modules. There, only a key close to a known one is a mistake."""
 
 
 def checked_class(definition: Mapping[str, Any]) -> JsonObject:
@@ -83,8 +85,9 @@ def _unknown(value: Any, kind: str, owner: str, path: str) -> Iterator[tuple[str
     elif is_mapping(value):
         known = dict.fromkeys(value, kind[1:]) if kind.startswith("*") else KEYS[kind]
         for key in (key for key in value if key not in known):
-            close = _closest(str(key), known, 0.85 if kind in _OPEN else 0.6)
-            if close or kind not in _OPEN:
+            is_module = "-" in str(key)  # their names are all alike
+            close = _closest(str(key), known, 0.6 if kind in _CLOSED else 0.92 if is_module else 0.72)
+            if close or kind in _CLOSED:
                 yield f"{key!r} in {path and f'{path} of '}{owner}", close
         for key, inner in known.items():
             if inner and key in value:

@@ -5,14 +5,15 @@ from __future__ import annotations
 import hashlib
 import re
 from dataclasses import replace
+from textwrap import indent
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.classes.class_settings import stored_name
 from weaviate_codegen.classes.module import class_sources, literal, module, read_module
 from weaviate_codegen.classes.module_check import differences
 from weaviate_codegen.classes.signatures import Sources
-from weaviate_codegen.classes.stub_dicts import Dicts, kind_of
-from weaviate_codegen.classes.stub_methods import Group, Methods
+from weaviate_codegen.classes.stub_dicts import Dicts, is_plain, kind_of
+from weaviate_codegen.classes.stub_methods import Group, Methods, last_resort
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import header, replace_file
 
@@ -30,6 +31,7 @@ _TOP = '''\
 # mypy: ignore-errors
 # pyright: basic, reportIncompatibleMethodOverride=false, reportIncompatibleVariableOverride=false
 # pyright: reportOverlappingOverload=false, reportInvalidTypeVarUse=false, reportPrivateImportUsage=false
+# pyright: reportRedeclaration=false
 # ruff: noqa
 # fmt: off
 
@@ -44,6 +46,7 @@ from weaviate.classes import checked_queries as queries
 _IMPORTS = {
     "collections.abc": ("Sequence",),
     "os": ("PathLike",),
+    "typing_extensions": ("ReadOnly", "TypedDict"),
     "weaviate.async_client": ("AsyncRestT_co",),
     "weaviate.client": ("RestT_co",),
     "weaviate.gql.get": ("LinkTo",),
@@ -134,6 +137,8 @@ def _schema_names(classes: Sequence[Class], groups: Sequence[Group]) -> Iterator
     yield "verify: wv.Verifier"
     yield f"_KnownName: typing.TypeAlias = {literal(item.name for item in classes)}"
     yield "_KnownClass: typing.TypeAlias = _KnownName | type[wv.Model]"
+    properties = (stored_name(each.name) for item in classes for each in item.properties if is_plain(each))
+    yield f"_KnownProperty: typing.TypeAlias = {literal(properties)}"
     yield f"_ReferenceName: typing.TypeAlias = {literal(references)}"
     yield from (f"{name}: typing.TypeAlias = dicts.{name}[_KnownName]" for name in _DEFINITIONS if name not in taken)
     yield '_State = typing.TypeVar("_State", bound=queries.TenantMissing, covariant=True)'
@@ -143,13 +148,17 @@ def _schema_names(classes: Sequence[Class], groups: Sequence[Group]) -> Iterator
 def _resource(name: str, prefix: str, sources: Sources, groups: Sequence[Group], dicts: Dicts) -> Iterator[str]:
     owner = f"_{prefix}{name}"
     methods = Methods(name, owner, groups, dicts)
-    yield f"class {owner}({owner}_, typing.Generic[_State]):"
-    yield from _attributes(name, prefix, "_State")
-    for method, definitions in sources.methods(_RESOURCES[name][bool(prefix)], f"{prefix}{name}").items():
-        signatures = methods.overloads(definitions)
-        yield from _method(signatures)
-        if method == "configure":
-            yield from _method([replace(each, name="__call__") for each in signatures])
+    declared = sources.methods(_RESOURCES[name][bool(prefix)], f"{prefix}{name}")
+    changed = [signatures for definitions in declared.values() if (signatures := methods.overloads(definitions))]
+    changed += [[replace(each[0], name="__call__")] for each in changed if each[0].name == "configure"]
+    start = [f"class {owner}({owner}_, typing.Generic[_State]):", *_attributes(name, prefix, "_State")]
+    lines = [*start, *(line for each in changed for line in _method(each))]
+    if name != "Query":
+        yield from lines
+        return
+    # With the last resort, editors would offer the properties of all classes.
+    for_mypy = [*start, *(line for each in changed for line in _method([*each, last_resort(each[1])]))]
+    yield from ["if queries.MYPY:", indent("\n".join(for_mypy), "    "), "else:", indent("\n".join(lines), "    ")]
 
 
 def _attributes(owner: str, prefix: str, state: str) -> Iterator[str]:

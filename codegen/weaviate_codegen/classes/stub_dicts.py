@@ -44,11 +44,13 @@ _FILTERS = {
     "Date": ("DateFilter", "DateListFilter"),
     "Boolean": ("BooleanFilter", "BooleanListFilter"),
     "Geo": ("GeoFilter",),
-    "Null": ("NullFilter",),
+    "Null": (),
 }
 _TIMES = ("_creationTimeUnix", "_lastUpdateTimeUnix")
 _BOOSTS = (2, 3, 4, 5, 10)
 _REFERENCE_DEPTH = 2
+_WRITTEN = ("Data", "Input")
+"""The dicts of writes: for variables, and for parameters, which are read-only so that they take what was read too."""
 _PUBLIC = frozenset({"Data", "NearObject", "NearText", "NearVector", "Property", "Row", "Sort", "Where"})
 """The types that programs import. `weaviate.classes.client_name` knows them too."""
 
@@ -57,6 +59,11 @@ def kind_of(item: Property) -> str:
     """Return the data type without brackets, or "reference"."""
     name = item.data_types[0].removesuffix("[]")
     return "text" if name == "string" else name if name in _DATA_TYPES else "reference"
+
+
+def is_plain(item: Property) -> bool:
+    """Return True if a query selects a property by its name alone. The others need their fields in braces."""
+    return kind_of(item) not in {"geoCoordinates", "object", "phoneNumber", "reference"}
 
 
 class Dicts:
@@ -78,13 +85,11 @@ class Dicts:
         """Yield the definitions for a class."""
         kinds = {stored_name(each.name): kind_of(each) for each in item.properties}
         texts = [name for name, kind in kinds.items() if kind == "text"]
-        with_fields = {"geoCoordinates", "object", "phoneNumber", "reference"}
         aliases = {
-            "Property": literal(name for name, kind in kinds.items() if kind not in with_fields),
+            "Property": literal(stored_name(each.name) for each in item.properties if is_plain(each)),
             "Names": literal(kinds),
             "Texts": literal(texts),
             "Keywords": literal([*texts, *(f"{name}^{factor}" for name in texts for factor in _BOOSTS)]),
-            "Sort": f"dicts.Sort[{self.name(item, 'Names')}]",
             **{
                 search: f"dicts.{search}[{literal(item.vectors)}]"
                 for search in ("NearObject", "NearText", "NearVector")
@@ -93,19 +98,31 @@ class Dicts:
         }
         yield f"class {self.name(item, 'Operands')}(dicts.Operands):"
         yield f"    operands: _Sequence_[{self.name(item, 'Where')}]"
+        yield from self._completed(item)
         yield from (f"{self.name(item, what)}: typing.TypeAlias = {type_}" for what, type_ in aliases.items())
         yield from self._objects(item)
+
+    def _completed(self, item: Class) -> Iterator[str]:
+        """Yield the dicts in which editors complete names. pyright does that in no generic TypedDict."""
+        any_filter = self.name(item, "AnyFilter")
+        yield f"class {any_filter}(dicts.AnyFilter, total=False):"
+        yield f"    path: list[{self.name(item, 'Paths')}]"
+        yield f"    operands: list[{any_filter}]"
+        yield f"class {self.name(item, 'Filter')}({any_filter}, dicts.Unfit): ..."
+        yield f"class {self.name(item, 'NullFilter')}(dicts.NullFilter[{self.name(item, 'NullPaths')}]): ..."
+        yield f"class {self.name(item, 'Sort')}(dicts.Sort[{self.name(item, 'Names')}]): ..."
 
     def _filters(self, item: Class) -> dict[str, str]:
         """A list has one type for all its items, so the steps of a path through references are valid in any order."""
         steps, reached = self._reachable(item)
-        aliases: dict[str, str] = {}
+        aliases: dict[str, str] = {"NullPaths": literal(())}
         filters: list[str] = []
         for kind, names in _FILTERS.items():
             if paths := [path for each in reached for path in self._paths[each].get(kind, ())]:
                 aliases[f"{kind}Paths"] = literal([*paths, *steps])
                 filters += [f"dicts.{name}[{self.name(item, f'{kind}Paths')}]" for name in names]
-        return aliases | {"Where": " | ".join([*filters, self.name(item, "Operands")])}
+        aliases["Paths"] = " | ".join(self.name(item, what) for what in aliases)
+        return aliases | {"Where": " | ".join([*filters, self.name(item, "NullFilter"), self.name(item, "Operands")])}
 
     def _reachable(self, item: Class) -> tuple[list[str], list[str]]:
         """Return the references and classes that paths of filters go through, and the classes that they end in."""
@@ -123,21 +140,25 @@ class Dicts:
         vectors = {name: "list[list[float]]" if name in item.multi_vectors else "list[float]" for name in item.vectors}
         yield _typed_dict(self.name(item, "Vectors"), vectors)
         added = {"_additional": f"dicts.Additional[{self.name(item, 'Vectors')}]", "__typename": "str"}
-        for form in "Data", "Row", "Stored":
+        for form in "Data", "Input", "Row", "Stored":
             for nested in item.nested:
                 inner = {each.name: self._value(each, form) for each in nested.properties}
-                yield _typed_dict(f"_{nested.identifier}_{form}", inner, total=form != "Data")
+                yield _typed_dict(f"_{nested.identifier}_{form}", inner, total=form not in _WRITTEN)
             keys = {stored_name(each.name): self._value(each, form) for each in item.properties}
-            if form == "Data":  # the server takes both spellings
+            if form in _WRITTEN:  # the server takes both spellings
                 keys |= {each.name: keys[stored_name(each.name)] for each in item.properties}
-            yield _typed_dict(self.name(item, form), keys | added if form == "Row" else keys, total=form != "Data")
+            if form == "Row":  # a class, because pyright lets no other TypedDict contain itself
+                yield _typed_dict(self.name(item, "Fields"), keys | added)
+                yield f"class {self.name(item, form)}({self.name(item, 'Fields')}): ..."
+            else:
+                yield _typed_dict(self.name(item, form), keys, total=form not in _WRITTEN)
         metrics = {stored_name(each.name): f"dicts.{_DATA_TYPES[kind_of(each)].metrics}" for each in item.properties}
         yield _typed_dict(self.name(item, "Metrics"), metrics | {"meta": "dicts.Count", "groupedBy": "dicts.GroupedBy"})
 
     def _value(self, item: Property, form: str) -> str:
-        """Return the type of a value in a write ("Data"), a query ("Row") or a response of the REST API ("Stored")."""
+        """Return the type of a value in a write, a query ("Row") or a response of the REST API ("Stored")."""
         kind = kind_of(item)
-        type_ = _DATA_TYPES[kind].written if form == "Data" else _DATA_TYPES[kind].read
+        type_ = _DATA_TYPES[kind].written if form in _WRITTEN else _DATA_TYPES[kind].read
         if kind == "object":
             type_ = f"_{item.arguments[0]}_{form}"
         elif kind == "reference" and form == "Row":
@@ -145,8 +166,9 @@ class Dicts:
             type_ = f"list[{self.name(only, 'Row') if only else 'dict[str, typing.Any]'}]"
         if item.data_types[0].endswith("[]"):
             is_text = type_.startswith(("str", "_UUID_"))
-            type_ = f"{'list' if form != 'Data' else '_SequenceNotStr_' if is_text else '_Sequence_'}[{type_}]"
-        return type_ if form == "Stored" else f"{type_} | None"
+            container = "list" if form not in _WRITTEN else "_SequenceNotStr_" if is_text else "_Sequence_"
+            type_ = f"{container}[{type_}]"
+        return {"Stored": type_, "Input": f"_ReadOnly_[{type_} | None]"}.get(form, f"{type_} | None")
 
 
 def _paths(item: Class) -> dict[str, list[str]]:
@@ -167,4 +189,4 @@ def _paths(item: Class) -> dict[str, list[str]]:
 def _typed_dict(name: str, keys: Mapping[str, str], *, total: bool = True) -> str:
     """With this syntax, keys may be keywords of Python."""
     entries = ", ".join(f'{json.dumps(key)}: "{type_}"' for key, type_ in keys.items())
-    return f'{name} = typing.TypedDict("{name}", {{{entries}}}{"" if total else ", total=False"})'
+    return f'{name} = _TypedDict_("{name}", {{{entries}}}{"" if total else ", total=False"})'

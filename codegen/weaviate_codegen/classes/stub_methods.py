@@ -26,12 +26,13 @@ _ENUMS = {
 """What takes the place of `str` in the parameters of all methods."""
 
 _DEFINITIONS = {
-    "Schema.create": {"schema": f"dicts.SchemaDefinition[_KnownName] | {_FILE}"},
-    "Schema.create_class": {"schema_class": f"dicts.ClassDefinition[_KnownName] | {_FILE}"},
-    "Schema.update_config": {"config": "dicts.ClassDefinition[_KnownName]"},
-    "Schema.exists": {"class_name": "_ClassName_"},
-    "Property.create": {"schema_property": f"dicts.PropertyDefinition[_KnownName] | {_FILE}"},
+    "Schema.create": ("schema", f"dicts.StoredSchema | {_FILE}", "dicts.SchemaDefinition[_KnownName]"),
+    "Schema.create_class": ("schema_class", f"dicts.StoredDefinition | {_FILE}", "dicts.ClassDefinition[_KnownName]"),
+    "Schema.update_config": ("config", "dicts.StoredDefinition", "dicts.ClassDefinition[_KnownName]"),
+    "Schema.exists": ("class_name", "_ClassName_"),
+    "Property.create": ("schema_property", _FILE, "dicts.PropertyDefinition[_KnownName]"),
 }
+"""A parameter, and its type in each overload. pyright names the wrong key of a dict that is alone in the last one."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,24 +73,27 @@ class Methods:
             "DataObject.get_by_id": self._get,
             "DataObject.iterate": self._many,
             "DataObject.export": self._many,
-            "DataObject.delete": self._by_uuid,
-            "DataObject.exists": self._by_uuid,
+            "DataObject.delete": self._by_class,
+            "DataObject.exists": self._by_class,
             "Batch.add_data_object": self._write,
             "Batch.delete_objects": self._many,
             "Batch.update_objects": self._many,
             "Batch.import_objects": self._by_class,
         }
         key = f"{self._resource}.{definitions[0].name}"
-        if key in writers:
-            return list(writers[key](_strict(definitions[-1])))
         declared = list(definitions[:-1] or definitions)
-        changed = [_strict(each).typed(**_DEFINITIONS.get(key, {})) for each in declared]
+        if key in writers:
+            return [*_for_computed_names([*map(_strict, declared)]), *writers[key](_strict(definitions[-1]))]
+        if key in _DEFINITIONS:
+            name, *types = _DEFINITIONS[key]
+            return [_strict(definitions[-1]).typed(**{name: type_}) for type_ in types]
+        changed = [_strict(each) for each in declared]
         return [] if changed == declared else changed
 
     def _query(self, method: Signature) -> Iterator[Signature]:
         is_get = method.name == "get"
         builder = f"queries.{self._prefix}{method.name.title()}"
-        parts = ("Row", "Where", "Names", "Texts", "Keywords") if is_get else ("Metrics", "Where", "Names", "Keywords")
+        parts = ("Row" if is_get else "Metrics", "Where", "Filter", "Names", *["Sort", "Texts"] * is_get, "Keywords")
         for item in self._classes:
             name, one = literal([item.name]), f"{self._name(item, 'Property')} | _LinkTo_"
             types = ", ".join([_state(item), name, *(self._name(item, part) for part in parts), literal(item.vectors)])
@@ -106,16 +110,17 @@ class Methods:
             method.typed(uuid="_UUID_").required_up_to("uuid") if is_change else method.required_up_to("class_name")
         )
         others = "_PydanticModel_" + " | str" * (self._resource == "DataObject")
-        for item in self._classes:
-            data = f"{self._name(item, 'Data')} | {self._name(item, 'Stored')} | {others}"
-            name = f"{literal([item.name])} | type[{item.identifier}]"
-            yield from self._with_tenant(by_name.typed(data_object=data, class_name=name, vector=_vectors(item)), item)
         for group in self._groups:
             typed = method.without("class_name").typed(data_object=group.objects, vector=_vectors(group.classes[0]))
             yield from [typed] if is_change else self._with_tenant(typed, group.classes[0])  # it may know its tenant
+            other = by_name.typed(data_object=others, class_name=group.names, vector=_vectors(group.classes[0]))
+            yield from self._with_tenant(other, group.classes[0])
+        for item in self._classes:
+            data = self._name(item, "Input")
+            name = f"{literal([item.name])} | type[{item.identifier}]"
+            yield from self._with_tenant(by_name.typed(data_object=data, class_name=name, vector=_vectors(item)), item)
 
     def _get(self, method: Signature) -> Iterator[Signature]:
-        yield method.typed("dict[str, typing.Any] | None", class_name="None")
         one = method.typed(uuid="_UUID_").required_up_to("uuid")
         for item, name, result, _ in self._readings():
             yield from self._with_tenant(one.typed(f"{result} | None", class_name=name), item)
@@ -140,10 +145,6 @@ class Methods:
         for group in self._groups:
             yield group.classes[0], f"type[{group.variable}]", group.variable, f"wv.Condition[{group.variable}]"
 
-    def _by_uuid(self, method: Signature) -> Iterator[Signature]:
-        yield method.typed(class_name="None")
-        yield from self._by_class(method)
-
     def _by_class(self, method: Signature) -> Iterator[Signature]:
         for group in self._groups:
             typed = method.typed(class_name=group.names).required_up_to("class_name")
@@ -156,8 +157,32 @@ class Methods:
             return
         yield method.required_keyword("tenant", "str")
         yield replace(method, self_type=f"{self._owner}[queries.Ready]")
+        subject = "class_name" if method.type_of("class_name") else "data_object"
+        yield method.typed(**{subject: f"queries.NeedsTenant[{method.type_of(subject)}]"})  # for pyright's error
         if any(each.name == "tenant" and not each.is_keyword for each in method.parameters[:5]):
             yield method.typed(tenant="str").required_up_to("tenant")
+
+
+def last_resort(query: Signature) -> Signature:
+    """Return an overload of `get` or `aggregate` for all classes, with which mypy names a misspelled class or property.
+
+    mypy reports the errors of the first overload that fits if literals are strings and type arguments are ignored.
+    """
+    one = "_KnownProperty | _LinkTo_"
+    return query.typed(
+        "queries.UnknownClassOrProperty",
+        class_name="_KnownName | _Sequence_[typing.Never]",
+        properties=f"_Sequence_[{one}] | None",
+    )
+
+
+def _for_computed_names(declared: Sequence[Signature]) -> list[Signature]:
+    """Return the client's own signatures for a class name, which take only `unchecked(name)` here."""
+    by_name = [each for each in declared if re.search(r"\b(str|_KnownClass)\b", each.type_of("class_name"))]
+    return [
+        each.typed(class_name="queries.Unchecked" + " | None" * each.type_of("class_name").endswith("None"))
+        for each in by_name
+    ]
 
 
 def _strict(method: Signature) -> Signature:

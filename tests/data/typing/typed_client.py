@@ -1,5 +1,6 @@
 """A program for `TypedClient`. Type checkers report the marked lines and no others. `library` and `odd` are generated."""
 
+import json
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -106,6 +107,12 @@ def variables_and_computed_values(client: TypedClient, name: str, loaded: dict[s
     linked = client.query.get("Article", ["title", unchecked("hasAuthors { ... on Author { name } }")])
     assert_type(linked.do()["data"]["Get"]["Article"][0], ArticleRow)
     assert_type(unchecked(client).query.get(name, [name]), GetBuilder)
+    client.query.get(unchecked(name), [name]).with_where(loaded).do()["data"]["Get"][name]
+    client.data_object.create(loaded, unchecked(name), consistency_level=unchecked(name))
+    query.with_where({"path": [unchecked(name)], "operator": unchecked(name), "valueInt": 1}).with_bm25(
+        "a", [unchecked(name)]
+    )
+    query.with_where(unchecked(json.loads(name))).with_sort(unchecked(loaded)).do()
     client.query.get(name)  # mistake
 
 
