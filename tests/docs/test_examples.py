@@ -15,6 +15,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from tests import local_mode
@@ -77,7 +78,9 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
     if any(module in text for module in ("import ray", "import aiohttp", "from library import")):
         server = request.getfixturevalue("local_server")
     if "from library import" in text:
-        monkeypatch.syspath_prepend(LIBRARY)
+        codegen(["classes", "--client", "--schema", str(LIBRARY / "library.schema.json"), "--out", "library.py"])
+        monkeypatch.syspath_prepend(tmp_path)
+        monkeypatch.delitem(sys.modules, "library", raising=False)
         with weaviate.Client(server) as client:
             client.schema.create(str(LIBRARY / "library.schema.json"))
 

@@ -10,6 +10,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from tests.docs.test_examples import PAGES, ROOT, blocks
@@ -74,7 +75,8 @@ def folder(tmp_path_factory):
     folder = tmp_path_factory.mktemp("programs")
     for path in PROGRAMS:
         shutil.copy(path, folder)
-    shutil.copy(ROOT / "tests" / "typing" / "typed_library.py", folder / "library.py")
+    schema = ROOT / "tests" / "data" / "introspection" / "library.schema.json"
+    codegen(["classes", "--client", "--schema", str(schema), "--out", str(folder / "library.py")])
     (folder / "my_rest.py").write_text("from weaviate_rest import RestApi as RestApi\n")
     (folder / "my_graphql.py").write_text("from weaviate_graphql import tables as tables\n")
     (folder / "pyspark").mkdir()  # not part of the development packages

@@ -57,6 +57,7 @@ OFFERED = {
     "vectorizer settings": {"model", "dimensions"},
     "meta": {"version", "modules"},
     "operand": {"name", "rank"},
+    "selection": {"name", "rank"},
     "sort": {"name", "rank"},
     "additional fields": {"id", "distance"},
     "path": {"name", "rank"},
@@ -68,10 +69,17 @@ ONLY = {
     "reference": {"count", "is_null", "on"},
     "vector names": {"body_vector", "title_vector"},
     "class names": {"Article", "Author", "Category", "Journal"},
-    "selection": {"name", "rank"},
     "response": {"Category"},
     "row": {"name", "rank"},
 }
+
+
+def closed(line):
+    """The line with the closing quote and brackets that editors add. pyright completes nothing in an open list."""
+    pairs, closing = {"(": ")", "[": "]", "{": "}"}, ""
+    for char in line:
+        closing = pairs[char] + closing if char in pairs else closing.removeprefix(char)
+    return line + '"' * (line.count('"') % 2) + closing
 
 
 class LanguageServer:
@@ -151,7 +159,7 @@ def test_completions(place, server, folder):
     number = next(index for index, line in enumerate(lines) if line.endswith(f"|{place}"))
     line = lines[number].partition("|")[0]
     uri = (folder / f"completion_{number}.py").as_uri()
-    text = "\n".join([*lines[:4], line])
+    text = "\n".join([*lines[:4], closed(line)])
     document = {"uri": uri, "languageId": "python", "version": 1, "text": text}
 
     server.notify("textDocument/didOpen", {"textDocument": document})

@@ -1,10 +1,10 @@
 """Typed classes on servers: the module that a server's schema gives, and every data type written and read back."""
 
-from __future__ import annotations
-
+import dataclasses
 import datetime
 import importlib.util
 import json
+import re
 import sys
 import time
 import uuid
@@ -15,7 +15,7 @@ from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from tests.local_mode import IN_PROCESS
-from weaviate.classes import GeoCoordinates, PhoneNumber
+from weaviate.classes import GeoCoordinates, PhoneNumber, require
 
 ROOT = Path(__file__).parents[2]
 SCHEMA = ROOT / "tests" / "data" / "introspection" / "library.schema.json"
@@ -56,7 +56,7 @@ def library(expected):
     return load(expected)
 
 
-def test_a_server_gives_the_same_bytes_as_the_file(client, expected, tmp_path):
+def test_a_server_gives_the_classes_of_the_file_with_its_default_settings(client, expected, tmp_path):
     schema = client.schema.get()
     wanted = {definition["class"] for definition in json.loads(SCHEMA.read_text())["classes"]}
     schema["classes"] = [definition for definition in schema["classes"] if definition["class"] in wanted]
@@ -65,7 +65,11 @@ def test_a_server_gives_the_same_bytes_as_the_file(client, expected, tmp_path):
     status = codegen(["classes", "--schema", str(tmp_path / "schema.json"), "--out", str(tmp_path / "library.py")])
 
     assert status == 0
-    assert (tmp_path / "library.py").read_bytes() == expected.read_bytes()
+    modules = tmp_path / "library.py", expected
+    ours, of_file = (re.sub(r'__settings__ = r""".*?"""', "", path.read_text(), flags=re.DOTALL) for path in modules)
+    assert ours == of_file
+    assert codegen(["classes", "--schema", str(tmp_path / "schema.json"), "--out", str(expected), "--check"]) == 0
+    assert [str(client.schema.diff(load(path))) for path in modules] == [str(client.schema.diff(SCHEMA))] * 2
 
 
 @pytest.mark.not_for(*IN_PROCESS, reason="the command runs in another process")
@@ -332,3 +336,85 @@ def test_the_example_runs(address, capsys):
     with weaviate.Client(address) as client:
         client.schema.delete_class("Article")
         client.schema.delete_class("Author")
+
+
+def test_a_client_has_a_tenant_and_objects_remember_theirs(client, library):
+    Journal = library.Journal
+    client.schema.add_class_tenants(Journal, ["anna", "ben", "carl"])
+    client.schema.remove_class_tenants(Journal, [weaviate.Tenant("carl")])
+    anna, journal = client.with_options(tenant="anna"), Journal(title="a")
+    key = anna.data_object.create(journal)
+    anna.data_object.create(library.Category(name="shared"))
+    read = [
+        anna.data_object.get_by_id(key, class_name=Journal),
+        *anna.data_object.get(class_name=Journal),
+        *anna.data_object.iterate(Journal),
+        *anna.query.get(Journal).do(),
+        *(item for batch in anna.data_object.export(Journal) for item in batch),
+    ]
+    imported = Journal(title="c")
+    with anna.batch as batch:
+        batch.add_data_object({"title": "b"}, "Journal")
+        batch.add_data_object({"title": "b"}, "Journal", tenant="ben")
+    anna.batch.import_objects([imported], Journal)
+
+    assert [client.data_object.exists(item) for item in (journal, imported, *read)] == [True] * 7
+    journal.title = "changed"
+    client.data_object.update(journal)
+    client.data_object.delete(imported)
+    anna.batch.delete_objects(Journal, Journal.title == "b")
+    assert anna.query.get("Journal", "title").do()["data"]["Get"]["Journal"] == [{"title": "changed"}]
+    assert anna.query.aggregate(Journal).with_tenant("ben").with_meta_count().do()[0].count == 1
+    assert len(anna.query.get(library.Category).do()) == 1
+
+
+def test_replace_keeps_own_vectors(client, library):
+    article, category = library.Article(title="old"), library.Category(name="old")
+    client.data_object.create(article, vector={"body_vector": [1, 2], "title_vector": [3, 4]})
+    client.data_object.create(category, vector=[5, 6])
+
+    client.data_object.replace(next(client.data_object.iterate(library.Article)), vector={"title_vector": [7, 8]})
+    client.data_object.replace(next(client.data_object.iterate(library.Category)))
+
+    (article,) = client.query.get(library.Article).with_additional(library.Article.additional.vectors()).do()
+    (category,) = client.data_object.iterate(library.Category, include=["vector"])
+    assert article.additional.vectors == {"body_vector": [1, 2], "title_vector": [7, 8]}
+    assert category.additional.vector == [5, 6]
+
+
+def test_lists_have_filters_and_metrics_and_groups_have_typed_values(client, library):
+    Article, noon = library.Article, datetime.datetime(2024, 1, 1, 12, tzinfo=UTC)
+    values = {"word_count": 12_000_000, "published": False, "score": 0.5, "published_at": noon}
+    client.data_object.create(Article(title="sea tides", tags=["sea"], pages=[1, 5], **values))
+    top, last = Article.tags.agg.top_occurrences(), Article.pages.agg.maximum
+    where = Article.title.contains_all(["tides", "sea"]) & Article.tags.like("s*") & (Article.pages > 4)
+
+    (row,) = client.query.aggregate(Article).with_where(where).with_fields(top, last).do()
+
+    assert (row[top], repr(row[last])) == ([("sea", 1)], "5")
+    for name, value in values.items():
+        by = getattr(Article, name)
+        (group,) = client.query.aggregate(Article).with_group_by_filter([by]).with_meta_count().do()
+        assert repr(group[by]) == repr(value)
+
+
+def test_a_result_class_with_references(client, library):
+    @dataclasses.dataclass
+    class Subject:
+        rank: int
+
+    @dataclasses.dataclass
+    class Hit:
+        mentions: list[Subject]
+        in_category: list[Subject]
+        relevance: float = require(library.Article.additional.score)
+
+    linked = [library.Author(name="Ada"), library.Category(rank=2)]
+    for item in linked:
+        client.data_object.create(item)
+    client.data_object.create(library.Article(title="Tides", mentions=linked))
+
+    (hit,) = client.query.get(library.Article).with_bm25("tides").into(Hit).do()
+
+    assert (hit.mentions, hit.in_category) == ([Subject(2)], [])
+    assert hit.relevance > 0

@@ -335,13 +335,15 @@ class AsyncDataObject:
                 tenant=tenant,
             )
             return await self._connection.run(
-                objects.typed_list(class_name, page, arrays=self._connection.returns_arrays)
+                objects.typed_list(class_name, page, tenant, arrays=self._connection.returns_arrays)
             )
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
         found = objects.get_object(
             identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant
         )
-        return await self._connection.run(objects.typed(class_name, found, arrays=self._connection.returns_arrays))
+        return await self._connection.run(
+            objects.typed(class_name, found, tenant, arrays=self._connection.returns_arrays)
+        )
 
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> AsyncIterator[A]: ...
@@ -364,11 +366,11 @@ class AsyncDataObject:
         tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
         name, parts = class_name_of(class_name), objects.include_value(include, "include")
         cursor = Cursor(name, "" if after is None else get_valid_uuid(after), batch_size, parts, tenant)
-        return self._iterate(class_name, cursor)
+        return self._iterate(class_name, cursor, tenant)
 
-    async def _iterate(self, class_name: ClassName, cursor: Cursor) -> AsyncIterator[Any]:
+    async def _iterate(self, class_name: ClassName, cursor: Cursor, tenant: str | None) -> AsyncIterator[Any]:
         while page := await self._connection.run(cursor.next_page()):
-            for item in objects.typed_page(class_name, page, arrays=self._connection.returns_arrays):
+            for item in objects.typed_page(class_name, page, tenant, arrays=self._connection.returns_arrays):
                 yield item
 
     @overload

@@ -264,12 +264,12 @@ def from_row(kind: type[K], data: JsonObject, *, complete: bool = False, origin:
     return row
 
 
-def from_stored(model: type[A], stored: JsonObject) -> A:
+def from_stored(model: type[A], stored: JsonObject, tenant: str | None = None) -> A:
     """Create an object from the JSON of the REST API."""
     data: JsonObject = dict(stored.get("properties") or {})
     extra = {name: value for name, value in stored.items() if name not in {"class", "properties", "additional"}}
     data["_additional"] = extra | (stored.get("additional") or {})
-    return from_row(model, data, complete=True, origin=Origin(stored.get("tenant") or None, was_read=True))
+    return from_row(model, data, complete=True, origin=Origin(stored.get("tenant") or tenant, was_read=True))
 
 
 def origin_of(record: Record) -> Origin:

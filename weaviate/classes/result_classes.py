@@ -6,12 +6,13 @@
 from __future__ import annotations
 
 import datetime
+import inspect
 import uuid
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
-from weaviate.class_parts import section
+from weaviate.class_parts import omit, section
 from weaviate.classes.additional import AdditionalField
 from weaviate.classes.expressions import Selectable, field
 from weaviate.classes.property import PhoneNumber
@@ -65,8 +66,12 @@ class _Choice:
 
 
 def _choices(result_class: type[object]) -> dict[str, _Choice]:
-    bases = reversed(result_class.__mro__)
-    return {name: choice for base in bases for name, choice in vars(base).get("__weaviate_fields__", {}).items()}
+    """Return the choices of a class and its bases. A field that is declared again loses that of the base."""
+    choices: dict[str, _Choice] = {}
+    for base in reversed(result_class.__mro__):
+        declared = inspect.get_annotations(base) if choices else {}
+        choices = omit(choices, *declared) | vars(base).get("__weaviate_fields__", {})
+    return choices
 
 
 @dataclass(frozen=True, slots=True, eq=False)

@@ -15,6 +15,8 @@ if TYPE_CHECKING:
     class _AnyText(str, Any):  # type: ignore[misc]
         """Fits every type. With `Any` itself among its arguments, mypy would not know the result of `get`."""
 
+        __slots__ = ()
+
 
 MYPY = False  # mypy takes this name for True
 

@@ -36,10 +36,17 @@ class ObjectBatch(Generic[T]):
     """Objects of an export. Iterate over them, or convert them: all batches of an export have the same columns."""
 
     def __init__(
-        self, class_name: ClassName, objects: list[JsonObject], columns: ArrowColumns, *, arrays: bool = False
+        self,
+        class_name: ClassName,
+        objects: list[JsonObject],
+        columns: ArrowColumns,
+        *,
+        arrays: bool = False,
+        tenant: str | None = None,
     ) -> None:
         self._arrays = arrays
         self._class_name = class_name
+        self._tenant = tenant
         self._objects = objects
         self._columns = columns
 
@@ -47,7 +54,7 @@ class ObjectBatch(Generic[T]):
         return len(self._objects)
 
     def __iter__(self) -> Iterator[T]:
-        return iter(cast("list[T]", typed_page(self._class_name, self.to_dicts())))
+        return iter(cast("list[T]", typed_page(self._class_name, self.to_dicts(), self._tenant)))
 
     def __repr__(self) -> str:
         return f"<{type(self).__name__} of {count_text(len(self))}>"
@@ -134,7 +141,13 @@ class BaseExport(Generic[T, B]):
         if self._advance is not None:
             self._advance(len(page.objects))
         self._read_ahead()
-        return ObjectBatch(self._reader.class_name, page.objects, columns, arrays=self._reader.returns_arrays)
+        return ObjectBatch(
+            self._reader.class_name,
+            page.objects,
+            columns,
+            arrays=self._reader.returns_arrays,
+            tenant=self._reader.tenant,
+        )
 
     def _show_progress(self, total: int | None) -> None:
         """Show a progress bar, once the objects are counted."""

@@ -81,7 +81,7 @@ class ObjectReader:
         self._properties = None if properties is None else _names(properties, "properties")
         self._vectors = vectors if isinstance(vectors, bool) else _names(vectors, "vectors")
         self._only_uuids = False
-        self._tenant = tenant
+        self.tenant = tenant
         self._failed_message: Outcome | None = None
         self._batch_size = min(batch_size, _MOST_OBJECTS)
 
@@ -132,8 +132,8 @@ class ObjectReader:
         """Send a query to the API that the server has."""
         from weaviate.search.query_api import QueryApi
 
-        if self._tenant is not None:
-            query.with_tenant(self._tenant)
+        if self.tenant is not None:
+            query.with_tenant(self.tenant)
         return (yield from QueryApi(self._connection).execute(query))
 
     def _read_columns(self) -> Flow[ArrowColumns]:
@@ -221,7 +221,7 @@ class ObjectReader:
             return None
         message: messages.SearchRequest = {
             "collection": self.name,
-            "tenant": self._tenant or "",
+            "tenant": self.tenant or "",
             "uses127Api": True,
             "properties": {"nonRefProperties": [item["name"] for item in columns.properties]},
             "metadata": {
@@ -284,7 +284,7 @@ class ObjectReader:
     def _list(self, start: int, limit: int, include: str | None) -> Flow[list[JsonObject]]:
         """Return the first objects of the class from a uuid on."""
         after = uuid_text(start - 1) if start else ""
-        return (yield from next_objects(self.name, after, limit=limit, include=include, tenant=self._tenant))
+        return (yield from next_objects(self.name, after, limit=limit, include=include, tenant=self.tenant))
 
     def _selected(self, item: JsonObject) -> JsonObject:
         """Remove what was not selected, because the REST API returns all properties and vectors."""

@@ -401,22 +401,28 @@ def list_objects(
     return _found(response, "List objects")
 
 
-def typed(class_name: ClassName | None, flow: Flow[JsonObject | None], *, arrays: bool) -> Flow[Any]:
+def typed(
+    class_name: ClassName | None, flow: Flow[JsonObject | None], tenant: str | None, *, arrays: bool
+) -> Flow[Any]:
     """Return the object that a flow returns, as an object of `class_name` if that is a typed class."""
     found = yield from flow
-    return None if found is None else typed_page(class_name, [found], arrays=arrays)[0]
+    return None if found is None else typed_page(class_name, [found], tenant, arrays=arrays)[0]
 
 
-def typed_list(class_name: ClassName | None, flow: Flow[JsonObject | None], *, arrays: bool) -> Flow[Any]:
+def typed_list(
+    class_name: ClassName | None, flow: Flow[JsonObject | None], tenant: str | None, *, arrays: bool
+) -> Flow[Any]:
     """Return the page that a flow returns, as a list of objects if `class_name` is a typed class."""
     page = yield from flow
-    found = typed_page(class_name, (page or {}).get("objects") or [], arrays=arrays)
+    found = typed_page(class_name, (page or {}).get("objects") or [], tenant, arrays=arrays)
     if isinstance(class_name, type):
         return found
     return page | {"objects": found} if page and found else page
 
 
-def typed_page(class_name: ClassName | None, page: list[JsonObject], *, arrays: bool = False) -> list[Any]:
+def typed_page(
+    class_name: ClassName | None, page: list[JsonObject], tenant: str | None, *, arrays: bool = False
+) -> list[Any]:
     """Return the objects of a page, as objects of `class_name` if that is a typed class. `arrays` is for vectors."""
     if arrays:
         page = [with_arrays(item) for item in page]
@@ -424,7 +430,7 @@ def typed_page(class_name: ClassName | None, page: list[JsonObject], *, arrays: 
         return page
     from weaviate.classes.record import from_stored
 
-    return [from_stored(cast("type[Model]", class_name), item) for item in page]
+    return [from_stored(cast("type[Model]", class_name), item, tenant) for item in page]
 
 
 def next_objects(

@@ -56,8 +56,8 @@ def _plain(value: Any) -> Any:
         return [_plain(item) for item in cast("Iterable[object]", value)]
     if isinstance(value, bytes):
         return base64.b64encode(value).decode()
-    if isinstance(value, Decimal):
-        return value
+    if isinstance(value, Decimal):  # one that a float would change is refused, as in dicts
+        return float(value) if Decimal(str(float(value))) == value else value
     from pydantic_core import to_jsonable_python
 
     return to_jsonable_python(value)

@@ -8,13 +8,14 @@ import re
 from dataclasses import dataclass, field
 from typing import Any
 
-from weaviate_codegen.classes.class_settings import settings_differences
+from weaviate_codegen.classes.class_settings import settings_differences, stored_name
 
 
 @dataclass
 class _Declared:
     """What a module says about a class. Methods and types of `additional` depend on the generator's version."""
 
+    is_nested: bool
     types: dict[str, str] = field(default_factory=dict[str, str])
     attributes: set[tuple[str, str]] = field(default_factory=set[tuple[str, str]])
     settings: dict[str, Any] | None = None
@@ -24,6 +25,7 @@ class _Declared:
         """Read a statement of the class."""
         match line:
             case ast.AnnAssign(ast.Name(attribute), annotation, ast.Call(args=[ast.Constant(name), *others])):
+                name = name if self.is_nested else stored_name(str(name))
                 self.types[str(name)] = re.sub(r"wv\.|\b_Class", "", ast.unparse(annotation))
                 self.attributes.add((attribute, str(name)))
                 self.rest += map(ast.dump, others)
@@ -56,7 +58,10 @@ def differences(old: str, new: str) -> list[str]:
         ]
     if lines:
         return sorted(lines)
-    if any(item.rest != there[name].rest or item.attributes - there[name].attributes for name, item in here.items()):
+    if any(
+        sorted(item.rest) != sorted(there[name].rest) or item.attributes - there[name].attributes
+        for name, item in here.items()
+    ):
         lines.append("names, descriptions, named vectors or tenancy differ")
     for name, item in here.items():
         if item.settings is not None:  # modules of versions up to 0.3.0 have none
@@ -67,7 +72,7 @@ def differences(old: str, new: str) -> list[str]:
 def _public_classes(text: str) -> dict[str, _Declared]:
     try:
         bodies = {node.name: node.body for node in ast.parse(text).body if isinstance(node, ast.ClassDef)}
-        found = {name: _Declared() for name in bodies if not name.startswith("_")}
+        found = {name: _Declared(f"_{name}Properties" not in bodies) for name in bodies if not name.startswith("_")}
         for name, declared in found.items():
             for line in (*bodies[name], *bodies.get(f"_{name}Properties", ())):
                 declared.add(line)

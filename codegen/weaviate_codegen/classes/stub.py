@@ -32,6 +32,7 @@ _TOP = '''\
 # pyright: basic, reportIncompatibleMethodOverride=false, reportIncompatibleVariableOverride=false
 # pyright: reportOverlappingOverload=false, reportInvalidTypeVarUse=false, reportPrivateImportUsage=false
 # pyright: reportRedeclaration=false
+# ruff: noqa: PGH004
 # ruff: noqa
 # fmt: off
 
@@ -95,7 +96,7 @@ def _is_generated(path: Path) -> bool:
 def _digest(classes: Sequence[Class]) -> str:
     """Return a line that changes with what a stub says about the schema, and not with the generator's version."""
     facts = [
-        (item.name, item.vectors, item.multi_tenant, [(each.name, each.type) for each in part.properties])
+        (item.name, item.vectors, item.multi_tenant, sorted((each.attribute, each.type) for each in part.properties))
         for item in classes
         for part in item.parts
     ]

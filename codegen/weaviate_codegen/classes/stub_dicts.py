@@ -72,6 +72,7 @@ class Dicts:
     def __init__(self, classes: Sequence[Class]) -> None:
         self._classes = {item.name: item for item in classes}
         self._taken = {each.identifier for item in classes for each in item.parts}
+        self._linked = {each.data_types[0] for item in classes for each in item.properties}
         self._paths = {item.name: _paths(item) for item in classes}
 
     def name(self, item: Class, what: str) -> str:
@@ -82,7 +83,7 @@ class Dicts:
         return name
 
     def lines(self, item: Class) -> Iterator[str]:
-        """Yield the definitions for a class."""
+        """Yield the definitions for a class. Names come before their uses, which saves mypy passes over the file."""
         kinds = {stored_name(each.name): kind_of(each) for each in item.properties}
         texts = [name for name, kind in kinds.items() if kind == "text"]
         aliases = {
@@ -96,10 +97,12 @@ class Dicts:
             },
             **self._filters(item),
         }
+        where = aliases.pop("Where")
+        yield from (f"{self.name(item, what)}: typing.TypeAlias = {type_}" for what, type_ in aliases.items())
+        yield from self._completed(item)
         yield f"class {self.name(item, 'Operands')}(dicts.Operands):"
         yield f"    operands: _Sequence_[{self.name(item, 'Where')}]"
-        yield from self._completed(item)
-        yield from (f"{self.name(item, what)}: typing.TypeAlias = {type_}" for what, type_ in aliases.items())
+        yield f"{self.name(item, 'Where')}: typing.TypeAlias = {where}"
         yield from self._objects(item)
 
     def _completed(self, item: Class) -> Iterator[str]:
@@ -147,11 +150,14 @@ class Dicts:
             keys = {stored_name(each.name): self._value(each, form) for each in item.properties}
             if form in _WRITTEN:  # the server takes both spellings
                 keys |= {each.name: keys[stored_name(each.name)] for each in item.properties}
-            if form == "Row":  # a class, because pyright lets no other TypedDict contain itself
-                yield _typed_dict(self.name(item, "Fields"), keys | added)
-                yield f"class {self.name(item, form)}({self.name(item, 'Fields')}): ..."
-            else:
-                yield _typed_dict(self.name(item, form), keys, total=form not in _WRITTEN)
+            if form == "Row":
+                keys |= added
+            if form == "Row" and item.name in self._linked:  # pyright's stack overflows in a long chain of references
+                links = {
+                    stored_name(each.name): "typing.Any" for each in item.properties if kind_of(each) == "reference"
+                }
+                yield _typed_dict(self.name(item, "Linked"), keys | links)
+            yield _typed_dict(self.name(item, form), keys, total=form not in _WRITTEN)
         metrics = {stored_name(each.name): f"dicts.{_DATA_TYPES[kind_of(each)].metrics}" for each in item.properties}
         yield _typed_dict(self.name(item, "Metrics"), metrics | {"meta": "dicts.Count", "groupedBy": "dicts.GroupedBy"})
 
@@ -163,7 +169,7 @@ class Dicts:
             type_ = f"_{item.arguments[0]}_{form}"
         elif kind == "reference" and form == "Row":
             only = self._classes.get(item.data_types[0]) if len(item.data_types) == 1 else None
-            type_ = f"list[{self.name(only, 'Row') if only else 'dict[str, typing.Any]'}]"
+            type_ = f"list[{self.name(only, 'Linked') if only else 'dict[str, typing.Any]'}]"
         if item.data_types[0].endswith("[]"):
             is_text = type_.startswith(("str", "_UUID_"))
             container = "list" if form not in _WRITTEN else "_SequenceNotStr_" if is_text else "_Sequence_"
@@ -188,5 +194,5 @@ def _paths(item: Class) -> dict[str, list[str]]:
 
 def _typed_dict(name: str, keys: Mapping[str, str], *, total: bool = True) -> str:
     """With this syntax, keys may be keywords of Python."""
-    entries = ", ".join(f'{json.dumps(key)}: "{type_}"' for key, type_ in keys.items())
+    entries = ", ".join(f"{json.dumps(key)}: {type_}" for key, type_ in keys.items())
     return f'{name} = _TypedDict_("{name}", {{{entries}}}{"" if total else ", total=False"})'

@@ -77,7 +77,7 @@ class Methods:
             "DataObject.exists": self._by_class,
             "Batch.add_data_object": self._write,
             "Batch.delete_objects": self._many,
-            "Batch.update_objects": self._many,
+            "Batch.update_objects": self._updates,
             "Batch.import_objects": self._by_class,
         }
         key = f"{self._resource}.{definitions[0].name}"
@@ -137,6 +137,12 @@ class Methods:
             returns = method.returns.replace("typing.Any", result)
             yield from self._with_tenant(method.typed(returns, class_name=name, **types), item)
 
+    def _updates(self, method: Signature) -> Iterator[Signature]:
+        """Typed objects may know their tenant, so the call needs none."""
+        for _, name, result, where in self._readings():
+            changes = method.type_of("changes").replace("_A_", result if name.startswith("type[") else "wv.Model")
+            yield method.typed(class_name=name, changes=changes, where=f"{where} | None")
+
     def _readings(self) -> Iterator[tuple[Class, str, str, str]]:
         """Yield the ways to name a class, each with the types of its objects and filters."""
         for item in self._classes:
@@ -158,7 +164,8 @@ class Methods:
         yield method.required_keyword("tenant", "str")
         yield replace(method, self_type=f"{self._owner}[queries.Ready]")
         subject = "class_name" if method.type_of("class_name") else "data_object"
-        yield method.typed(**{subject: f"queries.NeedsTenant[{method.type_of(subject)}]"})  # for pyright's error
+        if method.type_of("data_object") or "type[" in method.type_of(subject):
+            yield method.typed(**{subject: f"queries.NeedsTenant[{method.type_of(subject)}]"})  # for pyright's error
         if any(each.name == "tenant" and not each.is_keyword for each in method.parameters[:5]):
             yield method.typed(tenant="str").required_up_to("tenant")
 

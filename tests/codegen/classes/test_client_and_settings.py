@@ -1,0 +1,130 @@
+"""Generated modules: their settings, their names, and the stub of `--client`. tests/typing checks what it declares."""
+
+import ast
+import json
+import types
+from pathlib import Path
+
+import pytest
+from weaviate_codegen.cli import main
+from weaviate_graphql import tables
+
+import weaviate
+
+ODD = json.loads(Path(__file__).parents[2].joinpath("data", "typing", "odd.schema.json").read_text())
+URL = {"name": "URL", "dataType": ["text"], "tokenization": "field", "description": 'A """ \\ ü'}
+PAGE = {"class": "Page", "vectorIndexConfig": {"distance": "dot"}, "properties": [URL]}
+
+
+@pytest.fixture
+def generate(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def generate(schema, *options):
+        Path("schema.json").write_text(json.dumps(schema))
+        return main(["classes", "--schema", "schema.json", "--out", "made.py", *options])
+
+    return generate
+
+
+def load():
+    module = types.ModuleType("made")
+    exec(Path("made.py").read_bytes(), vars(module))
+    return module
+
+
+def test_a_module_creates_the_class_of_its_file(generate):
+    generate(PAGE)
+
+    with weaviate.Client(":memory:") as by_module, weaviate.Client(":memory:") as by_file:
+        by_module.schema.apply(load())
+        by_file.schema.create_class(PAGE)
+
+        assert by_module.schema.get() == by_file.schema.get()
+        assert load().verify(by_file) == []
+        assert generate(by_file.schema.get(), "--check") == 0
+
+
+def test_verify_and_check_find_other_settings(generate, capsys):
+    other = {"class": "Page", "properties": [URL | {"tokenization": "word"}]}
+    generate(PAGE)
+
+    with weaviate.Client(":memory:") as client:
+        client.schema.create_class(other)
+        assert load().verify(client) == [
+            "Page.uRL has the tokenization word on the server, field here",
+            "Page has the distance cosine on the server, dot here",
+        ]
+    assert generate(other, "--check") == 1
+    assert 'uRL.tokenization is "word" in the schema, "field" in the module' in capsys.readouterr().out
+
+
+def test_acronyms_have_their_name_and_that_of_released_versions(generate):
+    generate(ODD)
+
+    error = load().Exception(self="a", url="b", h_tml_body="c", x_axis=1)
+
+    assert (error.self, error.u_rl, error.html_body) == ("a", "b", "c")
+    assert repr(error) == "Exception(self='a', url='b', html_body='c', x_axis=1.0)"
+
+
+def test_check_accepts_the_names_of_released_versions(generate):
+    generate(ODD)
+    text = Path("made.py").read_text().replace("    u_rl: wv.Text = url\n", "").replace("    url:", "    u_rl:")
+    Path("made.py").write_text(text.replace("[_ClassException]", "[Exception]"))
+
+    assert generate(ODD, "--check") == 0
+
+
+def test_the_client_adds_one_function_to_the_module(generate):
+    generate(ODD)
+    plain = Path("made.py").read_text()
+
+    generate(ODD, "--client")
+
+    (added,) = ast.parse(Path("made.py").read_text().removeprefix(plain)).body
+    assert added.name == "__getattr__"
+    assert (load().TypedClient, load().AsyncTypedClient) == (weaviate.Client, weaviate.AsyncClient)
+
+
+def test_every_public_name_of_the_stub_can_be_imported(generate):
+    generate(ODD, "--client")
+    body, module = ast.parse(Path("made.pyi").read_bytes()).body, load()
+
+    names = {node.name for node in body if isinstance(node, ast.ClassDef)}
+    names |= {node.target.id for node in body if isinstance(node, ast.AnnAssign)}
+    names |= {node.targets[0].id for node in body if isinstance(node, ast.Assign)}
+
+    assert {"ExceptionWhere", "ExceptionRow_", "TenantClient"} <= names
+    assert [name for name in names if name[0] != "_" and not hasattr(module, name)] == []
+    assert not hasattr(module, "OtherWhere")
+
+
+def test_the_stub_follows_the_module(generate, capsys):
+    generate(ODD)
+    assert generate(ODD, "--client", "--check") == 1
+    generate(ODD, "--client")
+    old = Path("made.pyi").read_bytes()
+
+    generate(PAGE)
+
+    assert generate(PAGE, "--client", "--check") == 0
+    Path("made.pyi").write_bytes(old)
+    assert generate(PAGE, "--check") == 1
+    assert capsys.readouterr().out == "missing  made.pyi\ndiffers  made.pyi\n"
+
+
+def test_a_stub_that_was_not_generated_is_left_alone(generate):
+    Path("made.pyi").write_text("mine: int\n")
+
+    assert (generate(PAGE, "--client"), generate(PAGE)) == (1, 0)
+    assert Path("made.pyi").read_text() == "mine: int\n"
+
+
+def test_the_names_in_the_stub_of_the_builders_are_those_of_the_server():
+    stub = ast.parse(Path(weaviate.__file__).with_name("classes").joinpath("checked_queries.pyi").read_bytes())
+    aliases = [node for node in stub.body if isinstance(node, ast.AnnAssign) and node.target.id[0] != "_"]
+    names = {node.target.id: set(ast.literal_eval(node.value.slice)) for node in aliases}
+
+    assert names["Provider"] == set(tables.INPUTS["GenerateSingleResult"]) - {"debug", "prompt"}
+    assert names["AdditionalName"] | names["AdditionalObject"] == set(tables.ADDITIONAL)

@@ -1,0 +1,58 @@
+"""The search service of the examples keeps customers apart, searches and generates."""
+
+from pathlib import Path
+
+import pytest
+from weaviate_codegen.cli import main as codegen
+
+FOLDER = Path(__file__).parents[2] / "examples" / "search_service"
+TIDES = {"title": "Tides", "body": "The moon pulls the sea", "tags": ["sea"]}
+
+
+@pytest.fixture
+def browser(monkeypatch):
+    testing = pytest.importorskip("fastapi.testclient")
+    from examples.search_service.service import app
+
+    monkeypatch.delenv("WEAVIATE_URL", raising=False)
+    with testing.TestClient(app) as browser:
+        browser.post("/anna/notes", json={"title": "Bread", "body": "Flour and water"})
+        browser.post("/ben/notes", json={"title": "Secret", "body": "The moon is cheese"})
+        yield browser
+
+
+def test_a_customer_finds_only_own_notes(browser):
+    uuid = browser.post("/anna/notes", json=TIDES).json()
+
+    hits = browser.get("/anna/search", params={"words": "moon"}).json()
+    tagged = browser.get("/anna/search", params={"words": "moon", "tag": "sea"}).json()
+    note = browser.get(f"/anna/notes/{uuid}").json()
+
+    assert [hit["title"] for hit in hits] == ["Tides", "Bread"]
+    assert tagged == [{"id": uuid, "title": "Tides", "relevance": 1.0}]
+    assert note.pop("additional")["id"] == uuid
+    assert note == TIDES
+    assert browser.get(f"/ben/notes/{uuid}").status_code == 404
+    assert browser.get("/carl/search", params={"words": "moon"}).status_code == 404
+
+
+def test_the_model_reads_the_notes(browser):
+    answer = browser.get("/ben/answer", params={"question": "What is the moon?"}).json()
+
+    assert "The moon is cheese" in answer["text"]
+    assert answer["sources"] == ["Secret"]
+
+
+def test_openapi_describes_result_classes_and_typed_classes(browser):
+    document = browser.get("/openapi.json").json()
+
+    note = document["paths"]["/{customer}/notes/{uuid}"]["get"]["responses"]["200"]["content"]["application/json"]
+    assert document["components"]["schemas"]["Hit"]["required"] == ["id", "title", "relevance"]
+    assert note["schema"]["properties"]["tags"]["anyOf"][0] == {"type": "array", "items": {"type": "string"}}
+
+
+def test_its_types_are_those_of_its_schema():
+    assert (
+        codegen(["classes", "--client", "--check", f"--schema={FOLDER}/notes.schema.json", f"--out={FOLDER}/notes.py"])
+        == 0
+    )

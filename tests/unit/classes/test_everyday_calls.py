@@ -1,0 +1,143 @@
+"""Calls that users of typed classes expect to work, and those that must not give a wrong result in silence."""
+
+import asyncio
+import pickle
+from pathlib import Path
+
+import pytest
+
+import weaviate
+from tests.typing.typed_library import Article, Author, Category, Journal, verify
+from tests.unit.support import UUID
+from weaviate.classes import AsyncTypedGet, TypedGet, all_of, any_of
+from weaviate.exceptions import QueryValueError
+from weaviate.local import HashingVectorizer
+
+SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
+NAME = Article.has_authors.on(Author).name
+
+
+@pytest.fixture
+def client():
+    with weaviate.Client(":memory:", vectorizer=HashingVectorizer()) as client:
+        client.schema.create(SCHEMA)
+        client.data_object.create(Category(name="sea", rank=1), uuid=UUID)
+        yield client
+
+
+@pytest.mark.parametrize(
+    "use",
+    [
+        lambda client: client.query.aggregate(Article).with_group_by_filter([NAME]),
+        lambda client: client.query.aggregate(Article).with_hybrid("a", properties=[NAME]),
+        lambda client: client.query.get(Article).with_group_by([NAME], 1, 1),
+        lambda client: client.query.get(Article).with_bm25("a", [NAME]),
+        lambda client: client.query.get(Article).with_hybrid("a", properties=[NAME]),
+        lambda client: client.query.get(Article).with_generate(None, "a", [NAME]),
+        lambda client: client.query.get(Article).with_rerank(NAME, "a"),
+        lambda client: client.data_object.reference.add(UUID, Article.mentions.on(Article).mentions, UUID, Article),
+        lambda _: NAME.boost(2),
+        lambda _: NAME.agg,
+        lambda _: Article.has_authors.on(Author).aliases.agg,
+    ],
+)
+def test_a_property_behind_a_reference_is_not_taken_for_an_own_one(client, use):
+    with pytest.raises(QueryValueError, match="is behind a reference"):
+        use(client)
+
+
+def test_the_default_selection(client):
+    query = client.query.get(Category)
+
+    assert query.copy().with_additional("id").build() == "{Get{Category{_additional{id}}}}"
+    assert (
+        query.with_additional(Category.additional.score).build() == "{Get{Category{name rank _additional{id score}}}}"
+    )
+    assert not any(name in client.query.get(Article).build() for name in ("cover", "hasAuthors"))
+
+
+def test_an_unknown_vector_is_refused(client):
+    with pytest.raises(QueryValueError, match="no named vector 'body_vectr', did you mean 'body_vector'"):
+        client.query.get(Article).with_near_text("a", target="body_vectr")
+
+
+@pytest.mark.parametrize("name", ["id", "score"])
+def test_an_additional_value_that_was_not_selected_warns(client, name):
+    (row,) = client.query.get(Category, Category.name).with_bm25("sea").do()
+
+    with pytest.warns(UserWarning, match=rf"add \.with_additional\(Category\.additional\.{name}\)"):
+        assert getattr(row.additional, name) is None
+
+
+def test_a_metric_that_was_not_selected_names_the_fix(client):
+    (row,) = client.query.aggregate(Category).with_meta_count().do()
+
+    with pytest.raises(KeyError, match="mean of rank was not selected: add it to with_fields"):
+        row[Category.rank.agg.mean]
+
+
+def test_optional_filters():
+    low, sea = Category.rank < 3, Category.name == "sea"
+
+    assert all_of([low, None, sea]).content == (low & sea).content
+    assert any_of([low, None, sea]).content == (low | sea).content
+    assert all_of([None]) is None
+    with pytest.raises(ValueError, match="no object matches"):
+        any_of([])
+
+
+def test_names_of_released_versions_and_annotations_work_at_run_time():
+    assert (Article.word_count.name, NAME.path()) == ("wordCount", ["hasAuthors", "Author", "name"])
+    assert TypedGet[Article].__args__[0] is AsyncTypedGet[Article].__args__[0] is Article
+
+
+@pytest.mark.parametrize(
+    "add", [lambda batch, item: batch.add_data_object(item), lambda batch, item: batch.import_objects([item], Category)]
+)
+def test_a_batch_warns_before_it_copies_an_object_that_was_read(client, add):
+    (read,) = client.data_object.iterate(Category)
+
+    with client.batch as batch, pytest.warns(UserWarning, match=r"new object.*data_object\.update"):
+        add(batch, read)
+
+    assert len(client.query.get(Category).do()) == 2
+
+
+def test_replace_keeps_own_vectors_and_lets_vectorizers_make_theirs(client):
+    vectors = {"body_vector": {"vectorizer": {"none": {}}}, "title_vector": {"vectorizer": {"text2vec-openai": {}}}}
+    client.schema.delete_class(Article)
+    client.schema.create_class(
+        {
+            "class": "Article",
+            "vectorConfig": {name: item | {"vectorIndexType": "hnsw"} for name, item in vectors.items()},
+            "properties": [{"name": "title", "dataType": ["text"]}],
+        }
+    )
+    client.data_object.create(Article(title="old"), uuid=UUID, vector={"body_vector": [1, 2]})
+    article = client.data_object.get_by_id(UUID, class_name=Article, with_vector=True)
+
+    article.title = "new"
+    client.data_object.replace(article)
+
+    stored = client.data_object.get_by_id(UUID, class_name=Article, with_vector=True).additional.vectors
+    assert stored["body_vector"] == [1, 2]
+    assert stored["title_vector"] != article.additional.vectors["title_vector"]
+
+
+def test_an_object_of_one_tenant_does_not_go_through_the_client_of_another(client):
+    client.schema.add_class_tenants(Journal, ["anna", "ben"])
+    journal = Journal(title="Nature")
+    client.data_object.create(journal, tenant="anna")
+
+    with pytest.raises(ValueError, match="belongs to the tenant 'anna', the client is for 'ben'"):
+        client.with_options(tenant="ben").data_object.delete(pickle.loads(pickle.dumps(journal)))
+
+
+def test_verify_with_asyncio():
+    async def differences():
+        async with weaviate.AsyncClient(":memory:") as client:
+            await client.schema.create(SCHEMA)
+            await client.schema.delete_class(Journal)
+            return await verify(client)
+
+    assert asyncio.run(differences()) == ["Journal is not on the server"]
