@@ -79,7 +79,7 @@ class Warnings:
     alias_not_deleted = _Warning(
         UserWarning,
         "Nothing was deleted: {0} is an alias of the class {1}, which lacks the mark of schema.apply. Call "
-        'schema.delete_class("{1}") for the objects, and rest.aliases.delete("{0}") for the alias.',
+        'schema.delete_class("{1}") for the objects, and alias.delete("{0}") for the alias.',
     )
     unknown_query_keys = _Warning(
         UserWarning, 'Unknown keys are left out of the query. Config(validation="schema") makes them an error: {}'
