@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from weaviate.class_parts import has_tenants
-from weaviate.cli.connection_options import UsageError, add_connection_options, connect
+from weaviate.cli.connection_options import UsageError, add_connection_options, connect, connection_of
 from weaviate.cli.file_options import add_file_options, file_options
 from weaviate.cli.run_report import RunReport, printable
 from weaviate.cli.schema_changes import add_apply_options, add_diff_options, run_apply, run_diff
@@ -21,6 +21,7 @@ from weaviate.exceptions import AuthenticationFailedException, WeaviateBaseError
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
+    from weaviate.client import Client
     from weaviate.types import JsonObject
 
 Namespace = argparse.Namespace
@@ -189,7 +190,7 @@ def _export(args: Namespace) -> int:
         raise UsageError("--schema must not be the file of the objects")
     where = None if args.where is None else _filter(args.where)
     with connect(args.url, args, must_exist=True) as client, RunReport("exported") as report:
-        definition = client.schema.get(args.class_name)
+        (definition,) = _as_programs_know(client, [client.schema.get(args.class_name)])
         name, columns = definition["class"], columns_of(definition, vectors=args.vectors)
         if len(set(columns)) < len(columns):
             raise UsageError(f"--vectors: {name} has a property called vector, which would have the same column")
@@ -280,19 +281,22 @@ def _schema(args: Namespace) -> int:
 def _show_schema(args: Namespace) -> int:
     import orjson
 
-    from weaviate.cli.object_copy import connection_of
-    from weaviate.connect.alias_resolution import as_programs_know
-
     with connect(args.url, args, must_exist=True) as client:
         schema: JsonObject = client.schema.get(args.class_name)
         stored: list[JsonObject] = [schema] if args.class_name else schema.get("classes") or []
-        classes = list(connection_of(client).run(as_programs_know(stored)).values())
+        classes = _as_programs_know(client, stored)
     if args.json:
         shown = classes[0] if args.class_name else schema | {"classes": classes}
         sys.stdout.write(orjson.dumps(shown, None, orjson.OPT_INDENT_2).decode() + "\n")
         return 0
     sys.stdout.write("\n".join(_shown(definition) for definition in classes))
     return 0
+
+
+def _as_programs_know(client: Client, classes: Sequence[JsonObject]) -> list[JsonObject]:
+    from weaviate.connect.alias_resolution import as_programs_know
+
+    return list(connection_of(client).run(as_programs_know(classes)).values())
 
 
 def _shown(definition: JsonObject) -> str:

@@ -13,6 +13,7 @@ if TYPE_CHECKING:
     import argparse
 
     from weaviate.client import Client
+    from weaviate.connect.connection import Connection
 
 _HEADER = re.compile(r"([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*([^\r\n\0]*)", re.ASCII)
 _VARIABLE = re.compile(r"\$(\w+)|\$\{(\w+)\}", re.ASCII)
@@ -90,3 +91,8 @@ def _variable(name: str, option: str) -> str:
     if not value:
         raise UsageError(f"{option}: {unset_variable(name)}")
     return value
+
+
+def connection_of(client: Client) -> Connection:
+    """Return the connection that runs flows for a client."""
+    return client._connection  # pyright: ignore[reportPrivateUsage]

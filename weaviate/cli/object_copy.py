@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, TypeVar
 from weaviate.arguments import count_text
 from weaviate.class_parts import omit, reference_targets, replication_factor, section, vectors_by_name
 from weaviate.cli.class_definitions import names_of_hashes
+from weaviate.cli.connection_options import connection_of
 from weaviate.cli.object_rows import NewObject, failed_row, new_object
 from weaviate.migration.object_access import ObjectAccess, Pairs
 from weaviate.migration.replicas import ReplicaError, Replicas
@@ -19,7 +20,6 @@ if TYPE_CHECKING:
     from weaviate.cli.object_writer import ObjectWriter
     from weaviate.cli.run_report import RunReport
     from weaviate.client import Client
-    from weaviate.connect.connection import Connection
     from weaviate.connect.flow import Flow
     from weaviate.migration.value_conversion import ObjectContent
     from weaviate.types import JsonObject
@@ -48,11 +48,6 @@ class CopyCheck:
         found = [f"{number:,} {text}" for text, number in texts.items() if number] or ["all are equal at the target"]
         deleted = f" Deleted {count_text(self.deleted)} that the source does not have." if self.deleted else ""
         return f"Copy checked, {count_text(self.checked)}: {'; '.join(found)}.{deleted}"
-
-
-def connection_of(client: Client) -> Connection:
-    """Return the connection that runs flows for a client."""
-    return client._connection  # pyright: ignore[reportPrivateUsage]
 
 
 class ClassEnd:

@@ -11,8 +11,8 @@ from weaviate.alias_mark import is_later_version, split_version
 from weaviate.arguments import class_name_of
 from weaviate.class_parts import has_tenants, reference_targets, replication_factor, vectorizers, without_named_vectors
 from weaviate.cli.class_definitions import as_allowed, differences, names_of_hashes, portable
-from weaviate.cli.connection_options import UsageError
-from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, connection_of
+from weaviate.cli.connection_options import UsageError, connection_of
+from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy
 from weaviate.connect.alias_resolution import as_programs_know, resolve, with_aliases
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.migration.schema_calls import create_alias, read_catalog

@@ -16,7 +16,7 @@ from weaviate.migration.class_replacement import ClassReplacement
 from weaviate.migration.class_settings import change_by_calls, check_settings, create_without_references
 from weaviate.migration.index_changes import change_indexes
 from weaviate.migration.migration_plan import LOG, PLAN_LOG
-from weaviate.migration.planning import read_plan
+from weaviate.migration.planning import read_plan, under_aliases
 from weaviate.progress import progress_bar
 
 if TYPE_CHECKING:
@@ -33,6 +33,7 @@ def apply_schema(
     connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions
 ) -> Steps[MigrationPlan]:
     """Make a plan, carry it out if it is confirmed, and return it."""
+    classes = under_aliases(classes, (yield from connection.steps(schema_calls.read_catalog())))
     plan = yield from connection.steps(read_plan(connection, classes, options))
     if plan.obstacles:
         raise MigrationError(f"nothing was changed. {'. '.join(plan.obstacles)}")

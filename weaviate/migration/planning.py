@@ -7,7 +7,7 @@ from difflib import get_close_matches
 from itertools import count
 from typing import TYPE_CHECKING
 
-from weaviate.alias_mark import is_later_version, marked_alias, split_version
+from weaviate.alias_mark import is_later_version, marked_alias, split_version, under_alias
 from weaviate.class_parts import properties_by_name, reference_targets, section, vectors_by_name, without_properties
 from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, resolve_all
 from weaviate.data.object_reader import ObjectReader
@@ -46,6 +46,7 @@ if TYPE_CHECKING:
 def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions) -> Flow[MigrationPlan]:
     """Return the plan for these classes. Changes nothing."""
     catalog = yield from schema_calls.read_catalog()
+    classes = under_aliases(classes, catalog)
     if catalog.version >= FIRST_WITH_ALIASES:  # a role may hide an alias from the list
         found = yield from resolve_all({each.name for each in classes} - {*catalog.classes, *catalog.aliases})
         hidden = {name: stored for name, stored in found.items() if name != stored}
@@ -64,6 +65,21 @@ def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], option
         text = f"All copied classes are read-only together, and are switched in turn: up to about {seconds:,} seconds."
         plans = [replace(plan, effects=(*plan.effects, text)) if plan.order else plan for plan in plans]
     return MigrationPlan(tuple(plans))
+
+
+def under_aliases(classes: Sequence[WantedClass], catalog: Catalog) -> list[WantedClass]:
+    """Give definitions from `schema.get` the names of our aliases, so that these move and no second one is made.
+
+    A class keeps its name if references need it, or if the user has taken the alias from it.
+    """
+    referenced = {name for each in classes for names in reference_targets(each.definition).values() for name in names}
+    result: list[WantedClass] = []
+    for wanted in classes:
+        alias = marked_alias(catalog.classes.get(wanted.name, {}))
+        is_detached = alias and catalog.resolve(alias) != wanted.name and not has_checkpoint_class(alias, catalog)
+        keeps_name = is_detached or wanted.name in referenced
+        result.append(wanted if keeps_name else replace(wanted, definition=under_alias(wanted.definition)))
+    return result
 
 
 class _Planner:

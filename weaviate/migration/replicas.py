@@ -69,6 +69,7 @@ class Replicas:
             failed: dict[tuple[str | None, str], str] = {}
             for tenant in (yield from schema_calls.active_tenants(definition)):
                 failed |= yield from self.repair_objects(ObjectAccess(definition, tenant))
+            yield from self.check_nodes(definition)
         except ReplicaError:
             if self._is_accepted:
                 return

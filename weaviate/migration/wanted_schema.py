@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Any
 
 import orjson
 
-from weaviate.alias_mark import marked_alias, under_alias
+from weaviate.alias_mark import marked_alias
 from weaviate.arguments import check_type, class_name_of, property_name_of
-from weaviate.class_parts import omit, properties_by_name, reference_targets, section
+from weaviate.class_parts import omit, properties_by_name, section
 from weaviate.types import is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
@@ -94,12 +94,7 @@ def wanted_classes(
         if path in renames[name]:
             raise ValueError(f"{text} can't be both renamed and dropped: choose one")
         drops[name].add(path)
-    # A definition from `schema.get` has the name of the class behind the alias, which references need.
-    referenced = {name for item in classes.values() for names in reference_targets(item).values() for name in names}
-    return [
-        WantedClass(item if name in referenced else under_alias(item), renames[name], frozenset(drops[name]), alias)
-        for name, item in classes.items()
-    ]
+    return [WantedClass(item, renames[name], frozenset(drops[name]), alias) for name, item in classes.items()]
 
 
 def _removed_path(text: str, action: str, classes: Mapping[str, JsonObject]) -> tuple[str, str]:

@@ -243,3 +243,12 @@ def test_delete_all_removes_the_alias_too():
     client.schema.delete_all()
 
     assert (client.schema.get()["classes"], client.rest.aliases.get().aliases) == ([], [])
+
+
+def test_a_class_whose_alias_the_user_deleted_goes_by_its_own_name():
+    client = client_with(article(), {})
+    client.schema.apply(article(vectorIndexType="flat"))
+
+    client.alias.delete("Article")
+
+    assert not client.schema.diff(client.schema.get())
