@@ -4,7 +4,7 @@ import numpy as np
 import pytest
 
 import weaviate
-from tests.local_mode import BACK_ENDS, IN_PROCESS
+from tests.local_mode import IN_PROCESS
 
 FIRST, SECOND = [0.1, -2.5, 1 / 3], [1, 0, 3e-9]
 
@@ -61,7 +61,6 @@ def test_vectors_in_groups(arrays):
 
 
 @pytest.mark.since("1.30")
-@pytest.mark.not_for(*BACK_ENDS, reason="it has no multi-vectors")
 def test_named_vectors_and_multi_vectors(arrays):
     plain = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
     named = {"one": plain, "unset": plain, "many": {**plain, "vectorIndexConfig": {"multivector": {"enabled": True}}}}

@@ -325,6 +325,8 @@ def _field_readers(
 
 
 def _value_reader(kind: str, shortcuts: Shortcuts, tables: MessageTables) -> ReadField:
+    if kind in _SIZED_READERS:
+        return _SIZED_READERS[kind]
     if kind in _READERS:
         return _READERS[kind]
     if kind in tables.enums:
@@ -351,16 +353,14 @@ def _enum_reader(kind: str, tables: MessageTables) -> Read:
     return read_enum
 
 
-_READERS: dict[str, ReadField] = {
+_SIZED_READERS: dict[str, ReadMessage] = {"bytes": bytes_between, "json": read_struct, "string": text_between}
+_READERS: dict[str, Read] = {
     "bool": lambda data, position: (data[position] == 1, position + 1),
-    "bytes": bytes_between,
     "double": lambda data, position: (json_number(DOUBLE.unpack_from(data, position)[0]), position + 8),
     "float": lambda data, position: (shortest_float(FLOAT.unpack_from(data, position)[0]), position + 4),
     "int32": _read_signed,
     "int64": _read_signed,
-    "json": read_struct,
     "null": lambda data, position: (None, read_varint(data, position)[1]),
-    "string": text_between,
     "uint32": read_varint,
     "uint64": read_varint,
 }

@@ -32,7 +32,6 @@ _INTEGER, _NUMBER, _BOOLEAN, _NULL = (
     field_key("Value", field) for field in ("intValue", "numberValue", "boolValue", "nullValue")
 )
 _TEXTS = frozenset(field_key("Value", field) for field in ("textValue", "dateValue", "uuidValue"))
-_NO_METADATA = bytes([_METADATA, 0])
 _read_double = struct.Struct("<d").unpack_from
 _NOTHING: Mapping[str, Any] = MappingProxyType({})
 
@@ -68,12 +67,6 @@ def search(message: Mapping[str, Any], tables: MessageTables = INSTALLED) -> Flo
 
 def _read_result(data: bytes, position: int, end: int) -> FoundObject:
     found = FoundObject()
-    if 4 < end - position < 128 and data[position] == _PROPERTIES and data[position + 2] == _CLASS:
-        # The usual short result, where each size is one byte: the class, the values, and often no metadata.
-        values, after = position + 6 + data[position + 3], position + 2 + data[position + 1]
-        if values <= after <= end and data[values - 2] == _VALUES and values + data[values - 1] == after:
-            _read_values(data, values, after, found)
-            position = end if data[after:end] == _NO_METADATA else after
     while position < end:
         key, size, start = data[position], data[position + 1], position + 2
         if key != _PROPERTIES and key != _METADATA:  # noqa: PLR1714 - faster than a set
