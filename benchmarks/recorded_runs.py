@@ -58,9 +58,10 @@ def draw(run: dict[str, Any], picture: Path) -> None:
     for table in run["tables"]:
         if {"client", "wall"} <= set(table["header"]):
             client, wall = table["header"].index("client"), table["header"].index("wall")
-            for row in table["rows"]:
-                if row[client] in run["clients"]:  # others are variants of ours
-                    charts.setdefault(row[0], {})[run["clients"][row[client]]] = float(row[wall])
+            rows = [row for row in table["rows"] if row[client] in run["clients"]]  # others are variants of ours
+            distance = "".join(re.findall(r", \d+ ms away", table["title"]))
+            for row in rows:
+                charts.setdefault(row[0] + distance, {})[run["clients"][row[client]]] = float(row[wall])
     charts = {work: times for work, times in charts.items() if run["clients"]["ours"] in times}
     if not charts:
         return

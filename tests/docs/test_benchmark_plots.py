@@ -30,3 +30,11 @@ def test_the_plots_are_those_of_the_recorded_runs(path, tmp_path):
     recorded_runs.draw(run, tmp_path / "run.svg")
 
     assert (tmp_path / "run.svg").read_text() == path.read_text()
+
+
+def test_the_tables_are_those_of_the_recorded_run():
+    run = json.loads((recorded_runs.ROOT / "benchmarks/results/server.json").read_text())
+    page = (recorded_runs.ROOT / "docs/performance.md").read_text("utf-8")
+
+    assert recorded_runs.with_figures(page, run) == page
+    assert recorded_runs.with_figures(page.replace("| count |", "| outdated |"), run) == page
