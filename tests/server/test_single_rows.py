@@ -3,14 +3,11 @@
 import numpy as np
 import pytest
 
-from tests.local_mode import BACK_ENDS
-
 INDEX = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
 MULTI = INDEX | {"vectorIndexConfig": {"multivector": {"enabled": True}}}
 
 
 @pytest.mark.since("1.30")
-@pytest.mark.not_on(*BACK_ENDS, reason="local mode has no multi-vectors")
 @pytest.mark.parametrize("config", [{"tokens": MULTI}, {"tokens": MULTI, "one": INDEX}], ids=["only", "mixed"])
 def test_a_multi_vector_with_one_row_stays_one(client, make_class, config):
     name = make_class({"name": "title", "dataType": ["text"]}, vectorConfig=config)

@@ -100,7 +100,7 @@ def test_a_csv_file_without_a_class_has_texts(command: Command, library: Path, t
 
 def test_bad_rows_are_reported_with_their_lines(command: Command, library: Path, tmp_path: Path) -> None:
     file, failed = tmp_path / "articles.csv", tmp_path / "failed.jsonl"
-    file.write_text('title,wordCount,rating\n"two\nlines",1,2\nTides,many,3\nWaves,1\n"a"b,1,1\nFoam,4,5\n')
+    file.write_text('title,wordCount,rating\n"two\nlines",1,2\nTides,many,3\nWaves,1\n"a"b,1,1\nFoam,4,5\n', newline="")
 
     done = command("import", file, "--class", "Article", "--url", library, "--failed", failed)
 
@@ -122,7 +122,7 @@ def test_failed_objects_can_be_corrected_and_imported(
     """One row is refused before it is sent, one by the server."""
     file, failed = tmp_path / "articles.jsonl", tmp_path / "failed.jsonl"
     given: dict[str, Any] = {"key": UUIDS[1], "embedding": [1.0, 2.0]} if "key" in options else {}
-    file.write_text(json.dumps({"title": 5, "wordCount": 1, **given}) + "\n{\n")
+    file.write_text(json.dumps({"title": 5, "wordCount": 1, **given}) + "\n{\n", newline="")
     arguments = ("--class", "Article", "--url", library, *options)
 
     first = command("import", file, "--failed", failed, *arguments)

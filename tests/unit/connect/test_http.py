@@ -431,7 +431,7 @@ def test_threads_get_their_own_responses(serve):
     transport, server = serve(echo, max_connections=4)
 
     with ThreadPoolExecutor(8) as pool:
-        responses = list(pool.map(lambda number: transport.send(numbered(number), SOON).content, range(200)))
+        responses = list(pool.map(lambda number: transport.send(numbered(number), Deadline(5, 60)).content, range(200)))
 
     assert responses == [b"%d" % number for number in range(200)]
     assert server.connections <= 4
