@@ -241,3 +241,17 @@ def test_credentials_are_not_in_errors_and_logs_of_ray(ray_logs, client):
 
     logs = logs_with(ray_logs, repr(source), repr(sink))
     assert SECRET.encode() not in logs + repr(caught.value).encode()
+
+
+@pytest.mark.parametrize(("uuid", "stored"), [(None, 40), ("id", 3)])
+def test_an_id_that_repeats_in_several_tasks(ray_logs, client, uuid, stored):
+    rows = ray.data.from_items(
+        [{"id": number % 3, "title": str(number)} for number in range(40)], override_num_blocks=4
+    )
+    sink = WeaviateDatasink(client, "Article", uuid=uuid)
+
+    for _ in range(2):
+        rows.write_datasink(sink, concurrency=2)
+
+    assert (sink.result.stored, sink.result.replaced) == (stored, 40 - stored)
+    assert len(set(titles(client))) == len(titles(client)) == stored

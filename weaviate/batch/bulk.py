@@ -46,7 +46,7 @@ def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
         rows.survey()
         ask(rows.start())
         with run.progress_bar() as advance:
-            for part in rows.parts():
+            for part in rows.parts(engine.settings.batch_size):
                 engine.wait_for_room()
                 if rows.feed(part):
                     ask(rows.settle())
@@ -90,7 +90,8 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
         await _call(rows.survey, in_thread=reads_files or not rows.source.is_stream or bool(rows.request.options))
         await ask(rows.start())
         with run.progress_bar() as advance:
-            async for part in _read_in_thread(rows.parts()) if reads_files else _parts_of_objects(rows):
+            size = engine.settings.batch_size
+            async for part in _read_in_thread(rows.parts(size)) if reads_files else _parts_of_objects(rows, size):
                 await engine.wait_for_room()
                 if rows.feed(part):
                     await ask(rows.settle())
@@ -136,13 +137,13 @@ async def _call(function: Callable[[], None], *, in_thread: bool) -> None:
         function()
 
 
-async def _parts_of_objects(rows: RowImport) -> AsyncIterator[Part]:
+async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIterator[Part]:
     """Yield the parts of an iterable. It stays in this thread, which a cursor of sqlite3 needs."""
     if hasattr(rows.objects, "__aiter__") and isinstance(rows.source, ObjectSource):
         async for item in rows.objects:
             yield rows.source.part_of(item)
     else:
-        for part in rows.parts():
+        for part in rows.parts(batch_size):
             yield part
 
 
@@ -206,7 +207,7 @@ class BulkImport:
         self._engine.send_full()
         if self._engine.errors:
             self.raise_errors()
-        return self.queue.is_full
+        return (self.queue.linked >= LINKED_ROWS or self.rows.is_command) and self.queue.is_full
 
     def queue_rest(self, error: BaseException) -> None:
         """Queue what was read before an error, or count it as failed."""

@@ -55,7 +55,7 @@ def encode_object(
     if type(properties) is not dict and not isinstance(properties, Mapping):  # pyright: ignore[reportUnnecessaryIsInstance]
         raise TypeError(f"data_object must be a dict, {type_name(properties)} was given")
     values = encode_properties(properties, where or f"object {uuid}.properties")
-    is_plain = _RESULT_KEY not in values
+    is_plain = values.find(_RESULT_KEY) < 0  # `in` takes longer, because it first tries an int
     has_single_row = vector is not None and _is_named(vector) and _has_single_row(vector)
     vectors = _message_vectors(vector) if as_message and not has_single_row else None
     if vectors is not None:

@@ -78,27 +78,40 @@ class RowQueue:
         if part.lines:
             self._lines.extend(part.lines)
         later = self._sent_later(destination) if destination.reader.references else ()
-        queue, items = self._engine.queue, part.items
+        items = part.items
+        encoded: list[tuple[str, bytes, bool]] = []
         for position, (values, uuid, vector) in enumerate(read.entries):
-            if values.__class__ is not dict:
-                self._refuse(read, position, values)
-                continue
             try:
+                if values.__class__ is not dict:
+                    raise values
                 links = _links(values, later) if later else None
                 own = omit(values, *(link[0] for link in links)) if links else values
                 payload, plain = encode_object(own, name, uuid, vector, tenant, "properties", as_message=as_message)
-            except ROW_ERRORS as error:
+            except (*ROW_ERRORS, InterruptedError) as error:
+                self._queue(name, tenant, encoded)
                 self._refuse(read, position, error)
                 continue
             if later:
                 is_repeated = bool(read.repeats and read.repeats[position])
-                self._keep(LinkedRow(self._size, (name, tenant, uuid), payload, links or []), is_repeated=is_repeated)
+                self._keep(
+                    LinkedRow(self._size + len(encoded), (name, tenant, uuid), payload, links or []),
+                    is_repeated=is_repeated,
+                )
             if items and items[position].__class__ is not dict:
                 if not destination.reader.has_uuids:
                     warn_of_copy(items[position], tenant)
                 mark_stored(items[position], uuid, tenant)
-            queue.add("object", name, uuid, tenant, payload, None, plain)
-            self._size += 1
+            encoded.append((uuid, payload, plain))
+        self._queue(name, tenant, encoded)
+
+    def _queue(self, name: str, tenant: str | None, encoded: list[tuple[str, bytes, bool]]) -> None:
+        self._size += len(encoded)
+        if len(encoded) == 1:
+            uuid, payload, plain = encoded[0]
+            self._engine.queue.add("object", name, uuid, tenant, payload, None, plain)
+        else:
+            self._engine.queue.add_objects(name, tenant, encoded)
+        encoded.clear()
 
     def _sent_later(self, destination: Destination) -> list[str]:
         """Return the cross-references whose targets may come later. Others stay in their objects."""

@@ -83,6 +83,7 @@ class FileImport(BulkImport):
                     plain = {key: it.tolist() if isinstance(it, ColumnVector) else it for key, it in row.items()}
                     _print(json_line(plain).decode().rstrip("\n"))
             self._report.advance("check", len(read.entries))
+        self.queue.end_round()
         self.report()
         self._report.account(self.rows.tally)
 
@@ -94,7 +95,7 @@ class FileImport(BulkImport):
         ask(rows.start())
         for line in rows.main.plan.described():
             _print(line)
-        for part in rows.parts():
+        for part in rows.parts(None):
             if rows.feed(part):
                 ask(rows.settle())
             while rows.ready:

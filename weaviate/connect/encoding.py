@@ -215,7 +215,7 @@ def encode_properties(properties: Any, name: str) -> bytes:
         body = encode_json(properties, name)
         _warn_of_rounding(orjson.loads(body), "")
         return body
-    if b"null" in body:
+    if body.find(b"null") >= 0:
         _refuse_non_finite(properties, name)
     return body
 

@@ -124,17 +124,35 @@ def encode_struct(value: Mapping[str, Any]) -> bytes:
     """Encode a JSON object as `google.protobuf.Struct`. Its values must have the types that a JSON parser returns."""
     parts: list[bytes] = []
     for key, item in value.items():
-        name, content = _struct_key(key), _JSON_WRITERS[type(item)](item)
-        size = varint(len(content))
-        parts += (b"\n", varint(len(name) + len(size) + len(content)), name, size, content)
+        kind = item.__class__
+        if kind is str:
+            content = item.encode()
+            parts += (_text_entry(key, len(content)), content)
+        elif kind is float or kind is int:
+            parts += (_number_entry(key), DOUBLE.pack(item))
+        else:
+            content = _JSON_WRITERS[kind](item)
+            parts += (_struct_entry(key, len(content)), content)
     return b"".join(parts)
 
 
 @lru_cache(4096)
-def _struct_key(key: str) -> bytes:
-    """Return the key of an entry of a struct, and the beginning of its value."""
-    content = key.encode()
-    return b"".join((b"\n", varint(len(content)), content, b"\x12"))
+def _struct_entry(key: str, size: int) -> bytes:
+    """Return what stands before a value of this size in a struct."""
+    name = key.encode()
+    start = b"".join((b"\n", varint(len(name)), name, b"\x12", varint(size)))
+    return b"".join((b"\n", varint(len(start) + size), start))
+
+
+@lru_cache(8192)
+def _text_entry(key: str, size: int) -> bytes:
+    start = b"\x1a" + varint(size)
+    return _struct_entry.__wrapped__(key, len(start) + size) + start
+
+
+@lru_cache(4096)
+def _number_entry(key: str) -> bytes:
+    return _struct_entry(key, 1 + DOUBLE.size) + b"\x11"
 
 
 def _encode_text(value: str) -> bytes:

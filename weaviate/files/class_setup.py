@@ -116,6 +116,8 @@ def _for_this_server(classes: Sequence[JsonObject], say: Callable[[Note], None])
         for module in vectorizers(item):
             if module not in modules:
                 say(Note(f"{item['class']}: the server has no {module}, so new objects need to bring their vectors"))
+            else:
+                say(Note(f"{item['class']} gets the vectorizer {module} with the settings of the exported class"))
         if replication_factor(item) > nodes:
             say(Note(f"{item['class']}: the replication factor is {nodes}, because the server has no more nodes"))
         missing.append(portable(item, nodes, modules))

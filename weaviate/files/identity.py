@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 from hashlib import sha1
 from typing import TYPE_CHECKING, Any
 from uuid import NAMESPACE_DNS, UUID
@@ -21,6 +22,8 @@ _VARIANT_BITS = bytes(0x80 | byte & 0x3F for byte in range(256))
 _DIGIT_PLACES = tuple(place for place in range(36) if place not in {8, 13, 18, 23})
 _NAMESPACE = NAMESPACE_DNS.bytes
 _AT_ONCE = 256
+
+CANONICAL_UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
 
 CONTENT = "content"
 """The value of `uuid` that derives uuids from the objects."""

@@ -112,8 +112,7 @@ class ImportPlan:
         self.names = self._column_names()
 
     def _names(self) -> Collection[str]:
-        names: Collection[object] = self.columns or self.source.names
-        return [name for name in names if isinstance(name, str)]
+        return [name for name in list[object](self.columns or self.source.names) if isinstance(name, str)]
 
     def _column_names(self) -> ColumnNames:
         names = [name for name in self._names() if name not in self.refused_index]

@@ -25,6 +25,7 @@ STANDARD_INPUT = "-"
 LONGEST_LINE = 2**27
 """The most characters of a line, a cell of a CSV file or an item of a JSON list."""
 
+_MOST_SPACES = 2**20
 _SURVEYED_LINES = 1000
 _SURVEY_SECONDS = 1.0
 _READ_AT_ONCE = 2**16
@@ -202,6 +203,13 @@ class InputText:
         self.line += part.count("\n")
         self.characters += len(part)
         return part
+
+    def first_character(self) -> str:
+        """Read up to the first character that is no space, and return it. It is empty if there is none."""
+        for _ in range(_MOST_SPACES):
+            if not (character := self.read(1)).isspace():
+                return character
+        raise FileError(f"the file starts with more than {_MOST_SPACES:,} spaces, up to line {self.line + 1}")
 
     def _check(self, part: str) -> None:
         if found := _UNDECODED.search(part):

@@ -40,9 +40,7 @@ _ENVELOPES = frozenset({"data", "hits", "items", "objects", "records", "results"
 def json_records(text: InputText, rows_key: str | None, *, is_cut: bool) -> Records:
     """Yield each object with the number of its line, or why there is none. `is_cut`: the text may end anywhere."""
     path = rows_key.split(".") if rows_key and rows_key != WHOLE else []
-    start = " "
-    while start.isspace():
-        start = text.read(1)
+    start = text.first_character()
     first = start if path or start == "[" else start + next(text, "")
     if path or start == "[" or _CONTINUES.fullmatch(first):
         try:

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Mapping, Sized
 from copy import deepcopy
 from dataclasses import asdict, fields, is_dataclass
-from datetime import datetime
+from datetime import date, datetime
+from time import monotonic
 from typing import TYPE_CHECKING, Any, cast
+from uuid import UUID
 
 from weaviate.arguments import class_name_of
 from weaviate.class_parts import ABOUT
@@ -21,6 +23,9 @@ if TYPE_CHECKING:
 
     from weaviate.files.sources import Columns
     from weaviate.types import ClassName, JsonObject
+
+_IMMUTABLE = PLAIN_TYPES | {date, datetime, UUID}
+_GROUP_SECONDS = 0.1
 
 
 class ObjectSource(Source):
@@ -41,11 +46,35 @@ class ObjectSource(Source):
     def survey(self, columns: Columns) -> None:
         for start in () if self.is_stream else range(0, len(self._objects), SURVEYED_ROWS):
             items = self._objects[start : start + SURVEYED_ROWS]
-            survey_rows([it if it.__class__ is dict and ABOUT not in it else self._row(it) for it in items], columns)
+            rows = [item if item.__class__ is dict and ABOUT not in item else self._row(item) for item in items]
+            if not survey_rows(rows, columns) and not isinstance(items[0], Mapping):
+                return  # the class has all of their fields
 
     def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
         del vectors
-        return map(self.part_of, self._objects) if self.is_stream else self._slices(size)
+        if not self.is_stream:
+            return self._slices(size)
+        return self._groups(size) if size > 1 else map(self.part_of, self._objects)
+
+    def _groups(self, size: int) -> Iterator[Part]:
+        """Yield the rows of a fast generator together. Only those wait that it can't change afterwards."""
+        rows, items, end = list[Any](), list[Any](), monotonic() + _GROUP_SECONDS
+        objects = iter(self._objects)
+        while True:
+            try:
+                item = next(objects)
+            except BaseException as error:
+                if rows:
+                    yield Part(rows, (), items)
+                if isinstance(error, StopIteration):
+                    return
+                raise
+            copy = _flat_copy(item) if item.__class__ is dict else None
+            rows.append(self._row(item) if copy is None else copy)
+            items.append(item if copy is None else copy)
+            if copy is None or len(rows) == size or monotonic() > end:
+                yield Part(rows, (), items)
+                rows, items, end = [], [], monotonic() + _GROUP_SECONDS
 
     def _slices(self, size: int) -> Iterator[Part]:
         for start in range(0, len(self._objects), size):
@@ -80,6 +109,19 @@ class ObjectSource(Source):
             row = {field.name: getattr(item, field.name) for field in fields(item)}
             return row if all(map(_is_flat, row.values())) else asdict(item)
         return _from_other(item, self._class_name)
+
+
+def _flat_copy(item: JsonObject) -> JsonObject | None:
+    """Return a copy of a dict, or None if that takes longer than to send it alone."""
+    copy = item.copy()
+    for name, value in () if _IMMUTABLE.issuperset(map(type, item.values())) else item.items():
+        kind = value.__class__
+        is_flat_list = kind is list and (not value or (value[0].__class__ in _IMMUTABLE and not references(value)))
+        if is_flat_list or (kind is dict and name != ABOUT and _IMMUTABLE.issuperset(map(type, value.values()))):
+            copy[name] = value.copy()
+        elif kind not in _IMMUTABLE:
+            return None
+    return copy
 
 
 def _is_flat(value: Any) -> bool:

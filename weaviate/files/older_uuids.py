@@ -31,19 +31,24 @@ class OlderUuids:
 
     def restore(self, parts: Sequence[tuple[ReadPart, dict[int, list[str]]]]) -> Flow[None]:
         """Give rows their older uuid if the class has it. Each part comes with the candidates by position."""
-        wanted: dict[Destination, set[str]] = {}
-        for read, older in parts:
-            wanted.setdefault(read.destination, set()).update(*older.values())
-        existing: set[str] = set()
-        for destination, candidates in wanted.items():
-            uuids = sorted(candidates)
-            for start in range(0, len(uuids), _AT_ONCE):
-                existing |= yield from self._existing(destination, uuids[start : start + _AT_ONCE])
-        for read, older in parts if existing else ():
-            for position, uuids in older.items():
-                values, uuid, vector = read.entries[position]
+        rows = [(read, position, uuids) for read, older in parts for position, uuids in older.items()]
+        existing = yield from self._find([(read.destination, uuid) for read, _, uuids in rows for uuid in uuids])
+        rows = [row for row in rows if not existing.isdisjoint(row[2])]
+        # If a row is there under today's uuid too, the other object may belong to another row.
+        current = yield from self._find([(read.destination, read.entries[position][1]) for read, position, _ in rows])
+        for read, position, uuids in rows:
+            values, uuid, vector = read.entries[position]
+            if uuid not in current:
                 found = next((each for each in uuids if each in existing and self._take(each, uuid)), uuid)
                 read.entries[position] = values, found, vector
+
+    def _find(self, wanted: Sequence[tuple[Destination, str]]) -> Flow[set[str]]:
+        found: set[str] = set()
+        for destination in {each for each, _ in wanted}:
+            uuids = sorted({uuid for each, uuid in wanted if each is destination})
+            for start in range(0, len(uuids), _AT_ONCE):
+                found |= yield from self._existing(destination, uuids[start : start + _AT_ONCE])
+        return found
 
     def _take(self, older: str, uuid: str) -> bool:
         """Return True unless another row has this older uuid. Rows that were one object may be several now."""

@@ -14,7 +14,7 @@ from weaviate.files.input_bytes import STANDARD_INPUT, InputFile, InputText, Sta
 from weaviate.files.json_records import check_single_object, json_records
 from weaviate.files.notes import FileError, Note, RecordError
 from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows, with_additional
-from weaviate.files.spreadsheet import find_sheet_header, sheet_names, sheet_rows
+from weaviate.files.spreadsheet import EscapedCell, find_sheet_header, sheet_names, sheet_rows
 from weaviate.files.table_sources import ParquetSource
 from weaviate.files.tally import SkippedRow
 from weaviate.types import is_object
@@ -25,6 +25,7 @@ if TYPE_CHECKING:
 
     from weaviate.files.sources import Columns
     from weaviate.files.table_header import Header
+    from weaviate.types import JsonObject
 
 _PART_CHARACTERS = 2**20
 """Long rows are read in smaller parts."""
@@ -202,6 +203,11 @@ class DelimitedSource(CellSource):
         self._file, self._layout = file, layout
         self.separator, self.notes = layout.separator, layout.notes
 
+    def older_cells(self, row: JsonObject) -> dict[str, str]:
+        if self._layout.has_quotes:
+            return {}
+        return {name: cell[1:-1].replace('""', '"') for name, cell in row.items() if cell[:1] == cell[-1:] == '"'}
+
     def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
         with self._file.open(in_advance=in_advance) as text:
             size = self._file.part_size(size, in_advance=in_advance)
@@ -228,6 +234,9 @@ class SheetSource(CellSource):
         if len(sheets) > 1 and wanted is None:
             text = f"the file has {len(sheets)} sheets, and only the first is read: {sheet}. For another"
             self.notes = [Note(text, "sheet", sheets[1])]
+
+    def older_cells(self, row: JsonObject) -> dict[str, str]:
+        return {name: cell.written for name, cell in row.items() if isinstance(cell, EscapedCell)}
 
     def cells(self, size: int, *, in_advance: bool) -> Iterator[list[tuple[int, Any]]]:
         del in_advance
@@ -307,6 +316,4 @@ def open_file(path: str, options: FileOptions, properties: Collection[str]) -> S
 
 def _first_character(file: _TextFile) -> str:
     with file.open(in_advance=True) as text:
-        while (start := text.read(1)).isspace():
-            pass
-    return start
+        return text.first_character()

@@ -7,6 +7,7 @@ import time
 from collections import deque
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from operator import itemgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -36,6 +37,7 @@ if TYPE_CHECKING:
     from weaviate.files.tally import UuidCounter
     from weaviate.types import JsonObject
 
+_UUID_OF = itemgetter(1)
 _PART_ROWS = 50
 _WAITING_SECONDS = 1.0
 """Rows of a slow source don't wait longer for later ones."""
@@ -58,6 +60,8 @@ class Destination:
     def covers(self, part: Part) -> bool:
         """Return True if the plan has a target for each value."""
         planned = self.planned
+        if part.types and planned.issuperset(part.types):
+            return True
         for row in part.rows:
             if row.__class__ is dict and not planned.issuperset(row):
                 for name in row.keys() - planned:
@@ -119,6 +123,7 @@ class RowImport:
         self._first_row: JsonObject = {}
         self._others: dict[tuple[str, str | None], Destination] = {}
         self._counter: UuidCounter = CompactCounter()
+        self._uncounted: list[str] = []
         self._older = OlderUuids(connection, self.say)
         self._unplanned: deque[Part] = deque()
         self._unresolved: deque[tuple[ReadPart, dict[int, list[str]]]] = deque()
@@ -161,9 +166,9 @@ class RowImport:
         definition, is_visible = self._class or (None, True)
         options = self.request.options
         if self.is_file:
-            self.source = open_file(os.fspath(self.objects), options, properties_by_name(definition or {}))
+            self.source = open_file(os.fsdecode(self.objects), options, properties_by_name(definition or {}))
         if schema := options.get("schema"):
-            classes = read_classes(Path(schema).read_bytes(), os.fspath(schema))
+            classes = read_classes(Path(schema).read_bytes(), str(schema))
             self.source.classes = sorted(classes, key=lambda item: item["class"] != self.request.class_name)
         plan = ImportPlan(self.source, self.request, definition)
         self.source.survey(plan.column)
@@ -185,11 +190,12 @@ class RowImport:
             yield from self._learn_class(self.main)
         yield from self._prepare(self.main)
 
-    def parts(self) -> Iterator[Part]:
+    def parts(self, batch_size: int | None) -> Iterator[Part]:
         """Yield the parts of the source. What a function returns is encoded before its next call."""
         if self.request.has_functions:
             return self.source.parts(1, ())
-        size = _PART_ROWS if self.source.counter is None else SURVEYED_ROWS  # a shared counter is a remote call
+        is_remote = self.source.counter is not None  # then each part may be a call
+        size = SURVEYED_ROWS if is_remote else min(_PART_ROWS, batch_size or _PART_ROWS)
         return self.source.parts(size, self.main.plan.vector_columns().values())
 
     def feed(self, part: Part) -> bool:
@@ -293,7 +299,14 @@ class RowImport:
     def _count(self, read: ReadPart) -> None:
         """Find the rows whose uuid an earlier row has. They replace it, or get a uuid of their own."""
         destination, entries = read.destination, read.entries
-        keys = [entry[1] for entry in entries]
+        if destination is self.main and not (destination.renumbers or destination.reader.references):
+            self._uncounted += map(_UUID_OF, entries)  # only the sum matters, and many at once take less time
+            if len(self._uncounted) >= SURVEYED_ROWS:
+                self._count_replaced()
+            self.ready.append(read)
+            return
+        self._count_replaced()
+        keys = list(map(_UUID_OF, entries))
         if destination is not self.main:
             keys = [self._key(destination.class_name, destination.tenant, uuid) for uuid in keys]
         counts = self._counter.add(keys)
@@ -310,12 +323,18 @@ class RowImport:
                 read.repeats = counts
         self.ready.append(read)
 
+    def _count_replaced(self) -> None:
+        if self._uncounted:
+            uuids, self._uncounted = list(filter(None, self._uncounted)), []
+            self.tally.replaced += len(uuids) - self._counter.add(uuids).count(0)
+
     def _key(self, class_name: str, tenant: str | None, uuid: str) -> str:
         is_main = (class_name, tenant) == (self.main.class_name, self.main.tenant)
         return uuid if is_main else f"{class_name}/{tenant}/{uuid}"
 
     def count_failures(self, objects: Sequence[tuple[str, str | None, str]]) -> None:
         """Count rows as failed, by class, tenant and uuid. Such a row replaces none, and is not replaced."""
+        self._count_replaced()
         self.tally.failed += len(objects)
         if objects and not self.main.renumbers and (self.main.reader.has_uuids or self._others):
             counts = self._counter.add([self._key(*each) for each in objects if each[2]], -1)
@@ -324,4 +343,4 @@ class RowImport:
 
 def _is_typed(part: Part) -> bool:
     """Return True for an object of a typed class. It can't wait, because the next one may refer to it."""
-    return bool(part.items) and typed_object(part.items[0]) is not None
+    return bool(part.items) and typed_object(part.items[-1]) is not None

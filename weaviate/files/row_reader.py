@@ -5,23 +5,33 @@ from __future__ import annotations
 from collections import Counter
 from contextlib import suppress
 from functools import partial
+from itertools import repeat
+from types import NoneType
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.arguments import PRIMITIVE_TYPES, PROPERTY_NAME, get_valid_uuid
 from weaviate.class_parts import ABOUT, NAMED_VECTOR
 from weaviate.files.column_names import UUID_COLUMN, is_pandas_index, property_name
 from weaviate.files.exported_schema import retargeted
-from weaviate.files.identity import CONTENT, content_uuid, derived_uuid, is_uuid, random_uuid_stream, read_uuid
+from weaviate.files.identity import (
+    CANONICAL_UUID,
+    CONTENT,
+    content_uuid,
+    derived_uuid,
+    is_uuid,
+    random_uuid_stream,
+    read_uuid,
+)
 from weaviate.files.import_plan import ASSIGNED, MIXED
 from weaviate.files.sources import ROW_ERRORS
-from weaviate.files.spreadsheet import EscapedCell, TypedCell
+from weaviate.files.spreadsheet import TypedCell
 from weaviate.files.tables import ColumnVector
 from weaviate.files.value_types import with_strings
 from weaviate.files.values import DATABASE_NULL, TEXT_TYPES, VECTOR, cell_reader, references, value_reader
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Collection, Iterable, Iterator, Mapping
 
     from weaviate.files.import_plan import ImportPlan, Target
     from weaviate.files.sources import Part
@@ -33,6 +43,7 @@ Entry: TypeAlias = "tuple[Any, str, Any]"
 
 _Steps: TypeAlias = "tuple[tuple[str, Reader | None], ...]"
 
+_LEFT_OUT: _Steps = (("", lambda _: None),)
 _SHOWN_LETTERS = 100
 
 
@@ -57,6 +68,7 @@ class RowReader:
         self._has_one_vector = list(self._vectors) == [""]
         self._unchanged: dict[str, type] = {}
         self._steps: dict[tuple[str, type], _Steps] = {}
+        self._plain_key = plan.names.uuid if not (plan.derives_uuids or plan.names.uuid in self._kept) else None
         self._random = random_uuid_stream()
         self._index = {
             *plan.source.index,
@@ -69,11 +81,19 @@ class RowReader:
             if item["dataType"][0] not in PRIMITIVE_TYPES
         }
         self.has_uuids = bool(request.uuid or plan.names.uuid)
+        self._computes_uuids = (self.has_uuids and not self._plain_key) or ASSIGNED in plan.columns
+        self._plain_vector = plan.vector_columns().get("")
+        has_columns = all(name in plan.columns for _, name in self._required)
+        self._is_plain = has_columns and not (
+            self._computes_uuids or self._vector_of or self.references or self._shared
+        )
         self.older: dict[int, list[str]] = {}
         self.wants_older = False
 
     def read(self, part: Part) -> list[Entry]:
         """Return an entry for each row."""
+        if part.types and (by_column := self._read_columns(part.rows, part.types)):
+            return by_column
         entries: list[Entry] = []
         for row in part.rows:
             if row.__class__ is not dict:
@@ -84,6 +104,26 @@ class RowReader:
             except ROW_ERRORS as error:
                 entries.append((error, self._key_of(row), None))
         return entries
+
+    def _read_columns(self, rows: list[JsonObject], types: Mapping[str, Collection[Any]]) -> list[Entry] | None:
+        """Return the entries of a table whose values are stored as they are, or None. This takes less time."""
+        key, vector = self._plain_key, self._plain_vector
+        if not self._is_plain or not all(name in types for name in (key, vector) if name):
+            return None
+        for name, kinds in types.items():  # `_steps` has what earlier rows have shown
+            kept = ((NAMED_VECTOR if name == vector else name, None),)
+            if name != key and any(kind is not NoneType and self._steps.get((name, kind)) != kept for kind in kinds):
+                return None
+        uuids: Iterable[str] = [row[key] for row in rows] if key else self._random
+        if key and not (types[key] == {str} and all(map(CANONICAL_UUID.fullmatch, uuids))):
+            return None
+        copies = list(map(dict[str, Any].copy, rows))
+        for name, kinds in types.items():
+            is_moved = name in {key, vector}
+            for values in copies if is_moved or NoneType in kinds else ():
+                if is_moved or values[name] is None:
+                    del values[name]
+        return list(zip(copies, uuids, [row[vector] for row in rows] if vector else repeat(None), strict=False))
 
     def _entry(self, row: JsonObject, part: Part, position: int) -> Entry:
         for argument, name in self._required:
@@ -98,7 +138,9 @@ class RowReader:
             vector = vectors[""] if vectors.keys() == {""} else vectors or None
         elif self._vector_of:
             vector = self._vector_of(part.items[position] if part.items else row)
-        uuid = self._uuid(row, values, part, position) if self.has_uuids else None
+        uuid = values.pop(UUID_COLUMN, None)
+        if self._computes_uuids:
+            uuid = self._uuid(row, values, values.pop(ASSIGNED, uuid), part, position)
         if self.references:
             for name in self.references.keys() & values.keys():
                 values[name] = self._references(values[name], self.references[name])
@@ -113,6 +155,8 @@ class RowReader:
             kind = value.__class__
             if unchanged.get(name) is kind:
                 values[name] = value
+            elif name == self._plain_key and kind is str and CANONICAL_UUID.fullmatch(value):
+                values[UUID_COLUMN] = value
             elif value is not None and (not self._has_cells or value):
                 try:
                     for place, read in self._steps.get((name, kind)) or self._find_steps(name, kind):
@@ -122,12 +166,14 @@ class RowReader:
                         elif stored is not None:
                             values[place] = stored
                 except ValueError as error:
-                    if name == self._plan.names.uuid and not self._is_file:
-                        raise
-                    errors += (f"{name} is {_short(value)}, expected {error}",)
+                    errors += (self._reason(name, value, error),)
         if errors:
             raise ValueError("; ".join(errors))
         return values
+
+    def _reason(self, name: str, value: Any, error: ValueError) -> str:
+        is_whole = name == self._plan.names.uuid and not self._is_file  # as all calls that take a uuid say it
+        return str(error) if is_whole else f"{name} is {_short(value)}, expected {error}"
 
     def _find_steps(self, name: str, kind: type) -> _Steps:
         """Return the place and the reader for each target of a column's values of one Python type."""
@@ -137,7 +183,7 @@ class RowReader:
         steps = tuple((target.name or "", self._reader(name, target, kind)) for target in targets)
         if steps == ((name, None),) and not self._has_cells and name not in self._shared:
             self._unchanged.setdefault(name, kind)
-        self._steps[name, kind] = steps
+        self._steps[name, kind] = steps = steps or _LEFT_OUT
         return steps
 
     def _reader(self, name: str, target: Target, kind: type) -> Reader | None:
@@ -146,7 +192,7 @@ class RowReader:
             return self._key_reader(name)
         decimal = "." if kind is TypedCell else plan.decimals.get(name) or plan.request.options.get("decimal") or "."
         order = plan.request.options.get("date_order")
-        if issubclass(kind, str):
+        if str in kind.__mro__:
             if data_type is None or data_type in TEXT_TYPES:
                 return _without_database_null if plan.drops_database_null else None
             return cell_reader(data_type, decimal, order)
@@ -189,9 +235,7 @@ class RowReader:
             return values.get(ASSIGNED) or values.get(UUID_COLUMN) or ""
         return ""
 
-    def _uuid(self, row: JsonObject, values: JsonObject, part: Part, position: int) -> str | None:
-        key: str | None = values.pop(UUID_COLUMN, None)
-        key = values.pop(ASSIGNED, key)
+    def _uuid(self, row: JsonObject, values: JsonObject, key: str | None, part: Part, position: int) -> str | None:
         if self._uuid_of:
             given = self._uuid_of(part.items[position] if part.items else row)
             return None if given is None else get_valid_uuid(given)
@@ -214,7 +258,7 @@ class RowReader:
             content = {names.get(place, place): value for place, value in content.items()}
         uuid = content_uuid(content, self._class_name, self._tenant)
         if self.wants_older:
-            for other in self._older_contents(row, values, content):
+            for other in self._older_contents(row, content):
                 with suppress(*ROW_ERRORS):  # then no version stored it
                     if (older := content_uuid(other, self._class_name, self._tenant)) != uuid:
                         self.older.setdefault(position, []).append(older)
@@ -223,36 +267,33 @@ class RowReader:
     def _steps_change_values(self) -> bool:
         return len(self._steps) > len(self._unchanged)
 
-    def _older_contents(self, row: JsonObject, values: JsonObject, content: JsonObject) -> Iterator[JsonObject]:
+    def _older_contents(self, row: JsonObject, content: JsonObject) -> Iterator[JsonObject]:
         """Yield what released versions took for the content of a row, where that may be something else."""
         if self._index:  # 0.2.0 left out a named index, and 0.3.0 the unnamed one of a file
             left_out = self._index | {self._kept.get(name) for name in self._index}
             yield {name: value for name, value in content.items() if name not in left_out}
             yield content | {name: row[name] for name in self._index if row.get(name) is not None}
         if self._has_cells:
-            cells = row.values()
-            if EscapedCell in map(type, cells) if self._plan.source.is_sheet else DATABASE_NULL in cells:
-                yield content | self._cells_as_written(row)
+            yield from self._older_cells(row, content)
         elif self._is_file:  # 0.2.0 did not convert values that have a type
-            if self._steps_change_values():
-                for name, place in self._kept.items():
-                    if row.get(name) is not values.get(place or "") and name == self._content_names.get(
-                        place or "", place
-                    ):
-                        yield {name: row[name] for name in self._kept if row.get(name) is not None}
-                        break
+            if self._steps_change_values() and any(
+                row.get(name) is not value for name, value in content.items() if name in row
+            ):
+                yield {name: row[name] for name in self._kept if row.get(name) is not None}
         elif len(content) < len(row) and self._plan.source.had_nulls:  # 0.1.0 counted None
             nulls = {name: None for name, value in row.items() if value is None and name in self._kept}
             if nulls:
                 yield content | nulls
 
-    def _cells_as_written(self, row: JsonObject) -> JsonObject:
-        cells = {
-            self._kept[name] or "": getattr(cell, "written", cell)
-            for name, cell in row.items()
-            if name in self._kept and (cell == DATABASE_NULL or isinstance(cell, EscapedCell))
-        }
-        return {self._content_names.get(place, place): cell for place, cell in cells.items()}
+    def _older_cells(self, row: JsonObject, content: JsonObject) -> Iterator[JsonObject]:
+        r"""Yield the content with \N as a string, as in 0.2.0, and as no value, as in 0.3.0."""
+        cells = self._plan.source.older_cells(row)
+        if cells or DATABASE_NULL in row.values():
+            cells |= {name: cell for name, cell in row.items() if cell == DATABASE_NULL}
+            places = {place: cells[name] for name, place in self._kept.items() if place and name in cells}
+            older = content | {self._content_names.get(place, place): cell for place, cell in places.items()}
+            yield older
+            yield {name: value for name, value in older.items() if value != DATABASE_NULL}
 
     def readable(self, row: Any) -> Any:
         """Return a failed row as users know it. Cells that can be read are values, so that it can be imported again."""

@@ -64,6 +64,7 @@ class Part:
 
     `lines`: the line of each row of a file. `items`: the user's objects, if they are not the rows.
     `shard`: the class and tenant of rows from a list of failed objects.
+    `types`: the Python types in each column of a table.
     """
 
     rows: list[Any]
@@ -71,6 +72,7 @@ class Part:
     items: Sequence[Any] = ()
     skipped: Sequence[SkippedRow] = ()
     shard: tuple[str, str | None] | None = None
+    types: Mapping[str, Collection[Any]] | None = None
 
 
 class Source(ABC):
@@ -110,6 +112,11 @@ class Source(ABC):
         """Return the first row, if that is possible without using it up."""
         return {}
 
+    def older_cells(self, row: JsonObject) -> dict[str, str]:
+        """Return the cells of a row that released versions read in another way, as they read them."""
+        del row
+        return {}
+
     @abstractmethod
     def survey(self, columns: Columns) -> None:
         """Show the values of each column to its survey, before the first row is stored."""
@@ -119,12 +126,14 @@ class Source(ABC):
         """Yield all rows, at most `size` together. `vectors`: the columns that hold vectors."""
 
 
-def survey_rows(rows: Sequence[Any], columns: Columns) -> None:
-    """Show rows whose keys may differ to the surveys of their columns."""
-    rows = [row for row in rows if type(row) is dict]
-    for name in dict.fromkeys(chain.from_iterable(rows)):
-        if isinstance(name, str) and (column := columns(name)).is_open:
-            column.add([row.get(name) for row in rows])
+def survey_rows(rows: Sequence[Any], columns: Columns) -> bool:
+    """Show rows whose keys may differ to the surveys of their columns. Return False if these needed none."""
+    dicts: list[JsonObject] = [row for row in rows if row.__class__ is dict]
+    keys: Iterable[object] = dict.fromkeys(chain.from_iterable(dicts))
+    names = [name for name in keys if isinstance(name, str) and columns(name).is_open]
+    for name in names:
+        columns(name).add([row.get(name) for row in dicts])
+    return bool(names)
 
 
 def with_additional(row: JsonObject) -> JsonObject:

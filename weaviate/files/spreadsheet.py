@@ -7,6 +7,7 @@ import re
 import zlib
 from contextlib import closing
 from itertools import islice
+from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any
 from zipfile import BadZipFile, ZipFile
 
@@ -57,7 +58,7 @@ def escape_cell(text: str) -> str:
 def sheet_rows(path: str, name: str) -> Iterator[Line]:
     """Yield the rows up to the last that has a value."""
     last = 0
-    with closing(_open_workbook(path)) as book:
+    with Path(path).open("rb") as file, closing(_open_workbook(file, path)) as book:
         sheet = book[name]
         sheet.reset_dimensions()  # some programs write wrong ones
         rows = enumerate(sheet.iter_rows(values_only=True), 1)
@@ -84,7 +85,7 @@ def sheet_names(path: str) -> list[str]:
         raise _no_workbook(path, error) from None
     if excess:
         raise FileError(f"{path}: {excess}. Save the data as CSV or Parquet")
-    with closing(_open_workbook(path)) as book:
+    with Path(path).open("rb") as file, closing(_open_workbook(file, path)) as book:
         return [sheet.title for sheet in book.worksheets]
 
 
@@ -110,9 +111,9 @@ def _huge_cell(file: IO[bytes]) -> str | None:
     return None
 
 
-def _open_workbook(path: str) -> Any:
+def _open_workbook(file: IO[bytes], path: str) -> Any:
     try:
-        return optional_package("openpyxl").load_workbook(path, read_only=True, data_only=True)
+        return optional_package("openpyxl").load_workbook(file, read_only=True, data_only=True)
     except _DAMAGED as error:
         raise _no_workbook(path, error) from None
     except MemoryError:

@@ -80,8 +80,9 @@ class TableSource(Source):
             cells = zip(*columns.values(), strict=True) if columns else repeat((), count)
             rows: Iterator[Any] = map(dict, map(zip, repeat(list(columns)), cells))
             rows = map(with_additional, rows) if ABOUT in columns else rows
+            types = None if ABOUT in columns else {name: set(map(type, values)) for name, values in columns.items()}
             while some := list(islice(rows, size)):
-                yield Part(some, range(line, line + len(some)) if self.is_file else ())
+                yield Part(some, range(line, line + len(some)) if self.is_file else (), types=types)
                 line += len(some)
 
 
@@ -137,7 +138,7 @@ def _label(value: Any) -> Any:
     """Return a label of an index as something that can be sent. Periods and intervals become strings."""
     if isinstance(value, float):
         return value if math.isfinite(value) else str(value)
-    is_sendable = value is None or isinstance(value, (str, int, date, UUID, tuple))
+    is_sendable = value is None or issubclass(value.__class__, (str, int, date, UUID, tuple))
     return value if is_sendable else str(value)
 
 
@@ -163,7 +164,7 @@ class PolarsSource(TableSource):
 
     def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
         del vectors
-        rows = iter(self._frame.iter_rows(named=True))
+        rows: Iterator[JsonObject] = iter(self._frame.iter_rows(named=True))
         while some := list(islice(rows, _ROWS_AT_ONCE)):
             yield {name: [plain_value(row[name]) for row in some] for name in self.names}, len(some)
 
@@ -173,9 +174,9 @@ class ArrowSource(TableSource):
 
     def __init__(self, table: Any) -> None:
         self._table = table
-        self.had_nulls = hasattr(type(table), "iter_rows")
-        self._is_repeatable = any(hasattr(type(table), name) for name in ("num_rows", "iter_rows", "get_fragments"))
-        self._rest = filter(len, self._batches())
+        self.had_nulls = hasattr(table.__class__, "iter_rows")
+        self._is_repeatable = any(hasattr(table.__class__, name) for name in ("num_rows", "iter_rows", "get_fragments"))
+        self._rest: Iterator[Any] = (batch for batch in self._batches() if batch.num_rows)
         self._start = list(islice(self._rest, 1))
         self.names = _unique(self._start[0].schema.names) if self._start else []
         self.count = len(table) if self._is_repeatable and isinstance(table, Sized) else None

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 from functools import cached_property
-from hashlib import blake2s
+from struct import Struct
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 if TYPE_CHECKING:
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
 LISTED_SKIPS = 1000
 """The number of skipped rows that are listed. All are counted."""
 
-_DIGEST = 12
+_HASH = Struct("q")
 _ONCE = (1).to_bytes(4)
 
 
@@ -33,7 +33,7 @@ class UuidCounter(Protocol):
 
 
 class CompactCounter:
-    """A `UuidCounter` with 16 bytes for each uuid. A dict takes seven times as much."""
+    """A `UuidCounter` that keeps 80 bits of hashes and a count for each uuid. A dict takes seven times the memory."""
 
     @cached_property
     def _buckets(self) -> list[bytes]:
@@ -42,10 +42,9 @@ class CompactCounter:
     def add(self, uuids: Sequence[str], step: int = 1) -> list[int]:
         """Change the count of each uuid, and return the counts before that."""
         counts: list[int] = []
-        buckets = self._buckets
+        buckets, pack = self._buckets, _HASH.pack
         for uuid in uuids:
-            digest = blake2s(uuid.encode()).digest()
-            number, key = digest[-1] << 8 | digest[-2], digest[:_DIGEST]
+            number, key = hash(uuid) & 0xFFFF, pack(hash(f"{uuid}."))
             before, found, after = buckets[number].partition(key)
             if found or step != 1:
                 counts.append(int.from_bytes(after[:4]))

@@ -18,6 +18,7 @@ from uuid import UUID
 from weaviate.arguments import PROPERTY_NAME, is_uuid, rfc3339
 from weaviate.class_parts import properties_by_name
 from weaviate.files.dates import is_instant
+from weaviate.files.identity import CANONICAL_UUID
 from weaviate.files.numbers import LARGEST_INT, loses_digits
 from weaviate.files.tables import Base64
 from weaviate.types import is_list_or_tuple, is_mapping, is_object
@@ -39,7 +40,6 @@ _KINDS: tuple[tuple[type | tuple[type, ...], str], ...] = (
 )
 _STRINGS = frozenset({"text", "date", "uuid", "blob"})
 _SCALARS = _STRINGS | {"number", "boolean"}
-_UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
 _BEACON = re.compile(r"weaviate://[^/]+/(?:([^/]+)/)?[^/]+")
 _UUID_LENGTHS = frozenset({32, 36, 38, 45})
 _DEEPEST = 20
@@ -104,7 +104,7 @@ class ValueType:
     def _add_strings(self, values: Sequence[str]) -> None:
         self._may_change = True
         for value in values:
-            if _UUID.fullmatch(value):
+            if CANONICAL_UUID.fullmatch(value):
                 self.kinds["uuid"] = None
             elif is_instant(value):
                 self.kinds["date"] = None
