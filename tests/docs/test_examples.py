@@ -154,4 +154,4 @@ def test_the_tests_of_the_guide_to_testing_pass(tmp_path):
 
     finished = subprocess.run(command, cwd=tmp_path, env=environ, capture_output=True, text=True, check=False)
 
-    assert "2 passed" in finished.stdout, finished.stdout
+    assert "4 passed" in finished.stdout, finished.stdout

@@ -13,22 +13,7 @@ from weaviate.local import serve
 
 from .conftest import exchange_with
 
-WITH_MODULES, MULTI_VECTOR = "Scene", "many"
-
-
-def load_what_local_mode_has(exchange):
-    def reduced(item):
-        vectors = item.keys() & {"vectors", "vectorConfig"}
-        return item | {key: {name: each for name, each in item[key].items() if name != MULTI_VECTOR} for key in vectors}
-
-    def send(method, path, body=None):
-        if path == "/v1/schema":
-            body = {"class": WITH_MODULES} if body["class"] == WITH_MODULES else reduced(body)
-        elif path == "/v1/batch/objects":
-            body = {"objects": list(map(reduced, body["objects"]))}
-        return exchange(method, path, body)
-
-    library.load(send, "")
+WITH_MODULES = "Scene"
 
 
 def comparable(answer):
@@ -38,10 +23,10 @@ def comparable(answer):
 
 def test_both_apis_give_equal_answers():
     recorded = [query for query, *_ in orjson.loads(gzip.decompress(RECORDINGS.read_bytes()))]
-    queries = [query for query in recorded if WITH_MODULES not in query and MULTI_VECTOR not in query]
+    queries = [query for query in recorded if WITH_MODULES not in query]
 
-    with serve(grpc_port=None) as running:
-        load_what_local_mode_has(exchange_with(running.url))
+    with serve(grpc_port=None, production_schema=True) as running:
+        library.load(exchange_with(running.url), "")
         server = Server(running.url)
         found = {
             query: difference(comparable(server.ask_graphql(query)), comparable(server.ask_messages(query)))

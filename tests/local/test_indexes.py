@@ -3,6 +3,8 @@
 import random
 from fnmatch import fnmatchcase
 
+import pytest
+
 import weaviate
 
 from .conftest import prop, uid
@@ -42,6 +44,31 @@ def test_indexes_that_have_seen_writes_answer_as_new_ones(tmp_path):
     with weaviate.Client(path=tmp_path / "a.db") as client:
         assert answers(client) == after != before
     assert list(map(len, after)) == [40] * 5
+
+
+@pytest.mark.parametrize("hashes_collide", [False, True])
+@pytest.mark.parametrize("tokenization", ["word", "field", "lowercase", "trigram"])
+def test_an_index_that_is_built_at_once_equals_one_that_grew(tokenization, hashes_collide, monkeypatch):
+    pytest.importorskip("numpy")
+    monkeypatch.setattr("weaviate.local.storage.text_index.FEW", 0)
+    monkeypatch.setattr("weaviate.local.storage.packed_postings.BLOCK", 16)
+    if hashes_collide:
+        monkeypatch.setattr("weaviate.local.storage.packed_postings.MULTIPLIER", 0)
+    long = ["aaaaaaaa1bbbbbbbb", "aaaaaaaa2bbbbbbbb"]
+    texts = [*WORDS, *long, " ", "“Sea”—tide_moon", "a\x00", "ΟΔΟΣ", "12345678", "123456789"]
+
+    def scores(is_searched_first):
+        client, draw = weaviate.Client(":memory:"), random.Random(1)
+        client.schema.create_class({"class": "A", "properties": [prop("t", "text[]", tokenization=tokenization)]})
+        queries = [client.query.get("A").with_bm25(text).with_additional(["id", "score"]) for text in texts]
+        if is_searched_first:
+            rows(queries[0])
+        for number in range(30):
+            client.data_object.create({"t": draw.choices(texts, k=draw.randrange(5))}, "A", uid(number))
+        return list(map(rows, queries))
+
+    assert any(grown := scores(is_searched_first=True))
+    assert scores(is_searched_first=False) == grown
 
 
 def test_like_matches_as_the_wildcards_of_file_names():

@@ -4,7 +4,6 @@ import numpy as np
 import pytest
 
 import weaviate
-from tests.local_mode import IN_PROCESS
 
 FIRST, SECOND = [0.1, -2.5, 1 / 3], [1, 0, 3e-9]
 
@@ -50,7 +49,6 @@ def test_vectors_of_objects_and_references(arrays):
         assert_array(item["vector"], FIRST)
 
 
-@pytest.mark.not_for(*IN_PROCESS, reason="its GraphQL has no vectors in groups")
 def test_vectors_in_groups(arrays):
     arrays.data_object.create({"title": "a"}, "InArrays", vector=FIRST)
     query = arrays.query.get("InArrays", "_additional { vector group { hits { _additional { vector } } } }")

@@ -13,8 +13,10 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
 WORD, WORD_PATTERN = re.compile(r"[^\W_]+"), re.compile(r"(?:[^\W_]|[*?])+")
-ASCII_WORDS = bytes(ord(chr(code).lower()) if chr(code).isalnum() else 32 for code in range(128)).ljust(256)
-"""Turns letters into lower case, and all else but digits into spaces. That is faster than `WORD`."""
+OTHER_PUNCTUATION = re.compile(r"[^\x00-\x7f\w]")
+SEPARATOR, EMPTY_TOKEN = b"\xff", b"\xfe"
+"""Bytes that UTF-8 does not have."""
+WORD_BYTES = bytes(code if code > 127 or chr(code).isalnum() else SEPARATOR[0] for code in range(256))
 DECORATED_LETTER = re.compile(r"LATIN (?:SMALL|CAPITAL) LETTER ([A-Z]) WITH .*(?:STROKE|HOOK)")
 SPELLED_OUT = {"æ": "ae", "œ": "oe", "ß": "ss", "ð": "d", "þ": "th", "\N{LATIN SMALL LETTER DOTLESS I}": "i"}
 
@@ -38,6 +40,13 @@ class Analyzer:
         """Split a text."""
         return TOKENIZERS[self.tokenization](self._folded(text))
 
+    def encoded(self, text: str) -> bytes:
+        """Return the tokens of a text with one or more of `SEPARATOR` between them."""
+        if self.tokenization != "word":
+            return SEPARATOR.join(map(encoded_token, self.tokens(text)))
+        lowered = text.lower() if text.isascii() else OTHER_PUNCTUATION.sub(" ", lower_case(self._folded(text)))
+        return lowered.encode().translate(WORD_BYTES)
+
     def patterns(self, text: str) -> list[str]:
         """Split a text with wildcards."""
         return PATTERN_TOKENIZERS[self.tokenization](self._folded(text))
@@ -48,6 +57,11 @@ class Analyzer:
         letters = unicodedata.normalize("NFC", text)
         folded = "".join(each if each.isascii() or each.lower() in self.unfolded else _plain(each) for each in letters)
         return unicodedata.normalize("NFC", folded)
+
+
+def encoded_token(token: str) -> bytes:
+    """Return a token as `Analyzer.encoded` has it."""
+    return token.encode() or EMPTY_TOKEN
 
 
 def _plain(letter: str) -> str:
@@ -75,7 +89,7 @@ def lower_case(text: str) -> str:
 
 def _word(text: str) -> list[str]:
     """Split at everything but letters and digits, in lower case."""
-    return text.encode().translate(ASCII_WORDS).decode().split() if text.isascii() else WORD.findall(lower_case(text))
+    return WORD.findall(lower_case(text))
 
 
 def _trigram(text: str, word: re.Pattern[str] = WORD) -> list[str]:

@@ -46,7 +46,9 @@ def get_results(
         results = rerank(server, results, _additional_arguments(info, additional["rerank"]))
     if "generate" in additional:
         results = generate(server, results, _additional_arguments(info, additional["generate"]))
-    return [RowResolver(each) if isinstance(each, Row) else GroupResolver(each) for each in results]
+    return [
+        RowResolver(each) if isinstance(each, Row) else GroupResolver(each, "vector" in additional) for each in results
+    ]
 
 
 def _additional_arguments(info: GraphQLResolveInfo[Any], node: FieldNode) -> dict[str, Any]:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, cast
 
 from graphql import FieldNode, FragmentSpreadNode, GraphQLInt, InlineFragmentNode, get_named_type
@@ -11,7 +11,7 @@ from weaviate.connect.floats import shortest_float
 from weaviate.gql.server_schema import object_name
 from weaviate.local.objects.beacons import is_reference, parse
 from weaviate.local.search.result_rows import DISTANCES, SCORES, STORED_FIELDS, Row
-from weaviate.local.storage.columns import shortest
+from weaviate.local.storage.columns import float32s, shortest
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -203,6 +203,8 @@ class GroupResolver:
     """A result that is a group. Its properties are null."""
 
     group: RowGroup
+    has_vectors: bool
+    """Servers return the vectors of hits only if the query also selects the vector beside the group."""
 
     @property
     def type_name(self) -> str:
@@ -220,7 +222,7 @@ class GroupResolver:
             "count": len(group.hits),
             "minDistance": min(group.distances),
             "maxDistance": max(group.distances),
-            "hits": list(map(RowResolver, group.hits)),
+            "hits": [RowResolver(hit if self.has_vectors else replace(hit, vector=float32s(()))) for hit in group.hits],
         }
         return Members({"group": content, **_module_fields(group)})
 

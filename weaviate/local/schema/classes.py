@@ -182,12 +182,23 @@ def _updated_vectors(old: Document, body: Mapping[str, Any], server: Server) -> 
         check_unchanged("the names of vectors", sorted(before), sorted(after))
     if after:
         new["vectorConfig"] = {
-            name: {**before[name], "vectorIndexConfig": updated_index(before[name], mapping(config))}
+            name: _updated_named_vector(name, before[name], mapping(config))
             if name in before
             else _named_vector(name, config, server)
             for name, config in after.items()
         }
     return new
+
+
+def _updated_named_vector(name: str, old: Document, config: Mapping[str, Any]) -> Document:
+    """Return the settings of a named vector after an update."""
+    if (config.get("vectorIndexType") or old["vectorIndexType"]) != old["vectorIndexType"]:
+        return old  # servers report success, and change nothing
+    modules = [
+        {key: mapping(value) for key, value in _modules(each.get("vectorizer")).items()} for each in (old, config)
+    ]
+    check_unchanged(f"the vectorizer of '{name}'", *modules)
+    return {**old, "vectorIndexConfig": updated_index(old, config)}
 
 
 def _vectorizer(name: str | None, server: Server) -> str:

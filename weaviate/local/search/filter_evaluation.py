@@ -56,7 +56,7 @@ class Evaluation:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher_doc_bitmap.go
         while len(clause.operands) == 1 and clause.operator != "Not":
             (clause,) = clause.operands
-        if clause.operator not in {*RANGES, "Like"} or len(clause.path) > 1:
+        if clause.operator not in {*RANGES, "Like"} or len(clause.path) != 1:
             return None
         if self.collection.properties.get(clause.path[0], {}).get("indexRangeFilters"):
             return None

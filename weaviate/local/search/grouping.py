@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from array import array
 from dataclasses import dataclass, replace
 from math import sqrt
 from typing import TYPE_CHECKING, Any
@@ -16,12 +15,11 @@ from weaviate.local.value_texts import json_text, value_text
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
+    from array import array
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
     from weaviate.local.search.result_rows import Generated, Row
     from weaviate.local.storage.collection import Collection
-
-NO_VECTOR: array[float] = array("f")
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,7 +91,7 @@ def _grouped(
                 break
             hits = found.setdefault(value, [])
             if len(hits) < largest:
-                hits.append(replace(row, vector=NO_VECTOR, distance=row.distance or 0.0, has_additional=True))
+                hits.append(replace(row, distance=row.distance or 0.0, has_additional=True))
     return [RowGroup(position, name, value, hits) for position, (value, hits) in enumerate(found.items())]
 
 

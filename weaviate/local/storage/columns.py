@@ -14,7 +14,7 @@ from weaviate.local.errors import Refusal
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-    FloatArray = array[float]
+    FloatArray = array[float]  # pyright: ignore[reportIndexIssue]
 else:
     FloatArray = array  # it takes no type argument before Python 3.12
 

@@ -158,7 +158,8 @@ class Partition:
 
     def ordered(self, keys: tuple[SortKey, ...]) -> list[StoredObject]:
         """Return all objects sorted by keys, of which the last is unique. The caller must not change the list."""
-        order = self._orders[keys] = self._orders.pop(keys, None) or SortOrder(self.documents.values(), keys)
+        order = self._orders.pop(keys) if keys in self._orders else SortOrder(self.documents.values(), keys)
+        self._orders[keys] = order
         if len(self._orders) > MAX_ORDERS:
             del self._orders[next(iter(self._orders))]
         order.unread_writes = 0
@@ -189,7 +190,7 @@ class Partition:
     def text_index(self, name: str, analyzer: Analyzer) -> TextIndex:
         """Return the index for keyword searches in a property. The first call creates it."""
         if name not in self.texts:
-            self.texts[name] = TextIndex(name, analyzer, list(self.inserted(self.documents)))
+            self.texts[name] = TextIndex(name, analyzer, self.documents)
         return self.texts[name]
 
 

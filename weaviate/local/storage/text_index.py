@@ -8,8 +8,10 @@ from collections import Counter
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, NamedTuple
 
+from weaviate.local.tokenization import SEPARATOR
+
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Mapping
 
     from weaviate.local.storage.packed_postings import PackedPostings
     from weaviate.local.storage.partition import StoredObject
@@ -32,9 +34,9 @@ class Postings(NamedTuple):
 
 
 class TextIndex:
-    """The words of one text property. `objects` are in the order of their insertion."""
+    """The words of one text property. `objects` are by document number."""
 
-    def __init__(self, name: str, analyzer: Analyzer, objects: Sequence[StoredObject]) -> None:
+    def __init__(self, name: str, analyzer: Analyzer, objects: Mapping[int, StoredObject]) -> None:
         self.name = name
         self.analyzer = analyzer
         self.lengths = array("i")
@@ -47,10 +49,12 @@ class TextIndex:
             with suppress(ImportError):
                 from weaviate.local.storage.packed_postings import PackedPostings
 
-                self._packed = PackedPostings(map(self._count_tokens, objects), self.lengths)
+                self._packed = PackedPostings(self._encoded(objects.get(each)) for each in range(max(objects) + 1))
+                self.lengths.frombytes(self._packed.lengths)
+                self.texts, self.total = len(self.lengths) - self.lengths.count(0), sum(self.lengths)
         if self._packed is None:
-            for stored in objects:
-                self.add(stored)
+            for document in sorted(objects):
+                self.add(objects[document])
 
     def postings(self, word: str) -> Postings:
         """Return the postings of a word, which are empty for an unknown one."""
@@ -83,6 +87,16 @@ class TextIndex:
             del documents[at], frequencies[at]
             if not documents:
                 del self._postings[word]
+
+    def _encoded(self, stored: StoredObject | None) -> bytes:
+        value = None if stored is None else stored.properties.get(self.name)
+        if not value:
+            return b""
+        return (
+            self.analyzer.encoded(value)
+            if isinstance(value, str)
+            else SEPARATOR.join(map(self.analyzer.encoded, value))
+        )
 
     def _count_tokens(self, stored: StoredObject) -> list[str]:
         """Return the tokens of a new object, and note their number."""
