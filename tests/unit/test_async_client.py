@@ -16,6 +16,7 @@ import trio
 import weaviate
 from tests.unit.connect.login_world import WEAVIATE, World
 from tests.unit.connect.loopback import Loopback, respond, silence
+from tests.unit.connect.transports import parser  # noqa: F401 - a fixture
 from weaviate.exceptions import WeaviateBaseError
 
 BATCH = """configure empty_objects empty_references is_empty_objects is_empty_references num_objects num_references
@@ -121,6 +122,7 @@ def test_an_import_reads_its_file_in_another_thread(tmp_path):
     assert threads and threading.current_thread() not in threads
 
 
+@pytest.mark.usefixtures("parser")
 def test_certificates_are_read_in_another_thread(monkeypatch):
     threads = []
 
@@ -199,6 +201,7 @@ def test_objects_and_classes_from_files(tmp_path):
     assert asyncio.run(main())["properties"] == {"title": "Tides"}
 
 
+@pytest.mark.usefixtures("parser")
 def test_a_cancelled_request_leaves_the_client_usable():
     answer = respond(b'{"version":"1.39.0"}')
 

@@ -3,6 +3,7 @@
 import threading
 
 import orjson
+import pytest
 
 import weaviate
 from tests.unit.connect.loopback import Loopback, respond
@@ -13,7 +14,8 @@ def storing(before_each):
         if "/batch/objects" not in exchange.line:
             return respond(b'{"version": "1.30.0", "class": "Note", "properties": []}')(exchange)
         objects = orjson.loads(exchange.body)["objects"]
-        before_each([item["properties"]["number"] for item in objects])
+        if before_each([item["properties"]["number"] for item in objects]) is False:
+            return respond(status=403)(exchange)
         return respond(orjson.dumps([{**item, "result": {"status": "SUCCESS"}} for item in objects]))(exchange)
 
     return Loopback(answer)
@@ -46,3 +48,17 @@ def test_a_callback_stays_in_the_thread_that_imports():
         client.batch.import_objects([{"number": number} for number in range(4)], "Note")
 
     assert threads == [threading.get_ident()] * 2
+
+
+def test_an_import_that_is_refused_midway_stops_soon_and_accounts_for_all_that_it_read():
+    with (
+        storing(lambda numbers: numbers[0] < 20) as server,
+        weaviate.Client(server.url, weaviate.AuthApiKey("k")) as client,
+    ):
+        client.batch.configure(batch_size=10, dynamic=False)
+        with pytest.raises(weaviate.exceptions.UnexpectedStatusCodeException) as caught:
+            client.batch.import_objects(({"number": number} for number in range(100_000)), "Note")
+
+    result = caught.value.result
+    assert (result.stored, sorted(item.index for item in result.failed)) == (20, list(range(20, result.read)))
+    assert result.read <= 50

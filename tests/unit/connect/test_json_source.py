@@ -136,6 +136,7 @@ def test_what_is_no_object(content, message):
     assert "secret" not in str(caught.value)
 
 
+@pytest.mark.usefixtures("parser")
 def test_it_takes_a_minute_at_most():
     times = iter([0.0])
 

@@ -15,6 +15,8 @@ from weaviate.connect.transport import Response
 from weaviate.local import HashingVectorizer, LocalTransport
 from weaviate.search.plans import planned
 
+pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+
 IDS = [str(uuid.UUID(int=number + 1)) for number in range(12)]
 WORDS = ["tide", "moon", "salt", "wave"]
 SELECTIONS = [
