@@ -147,7 +147,7 @@ class ObjectSearch:
                 self.server.store.faults.append(server_faults.FAR_DATE.format(key.name))
 
     def near_results(self, near: Near) -> Sequence[Row | grouping.RowGroup]:
-        """Search by vector: cut the page first, then apply the threshold, then sort."""
+        """Search by vector: take the nearest objects up to the end of the page, apply the threshold, then sort."""
         if near.argument.get("certainty") is not None or "certainty" in self.additional_fields:
             check_certainty(self.collection, near)
         search = vector_search(near, self.server, self.collection, self.tenant)
@@ -162,7 +162,7 @@ class ObjectSearch:
             groups = grouping.group_by_property(rows, group_by, self.collection)
             near_groups = [each for each in groups if search.reaches(each.hits[0].distance or 0.0)]
             return near_groups[self.offset : self.offset + limit]
-        page = found[self.offset :]
+        page = found if self.sort_keys else found[self.offset :]
         self.check_references([self.document_row(document) for document, _ in page])
         rows = [
             self.document_row(document, distance=distance)
@@ -172,6 +172,7 @@ class ObjectSearch:
         if self.sort_keys:
             by_document = {row.stored.document: row for row in rows}
             rows = [by_document[each.document] for each in sort((row.stored for row in rows), self.sort_keys)]
+            del rows[: self.offset]
         return self.merged(rows)
 
     def keyword_results(self, argument: Mapping[str, Any]) -> Sequence[Row | grouping.RowGroup]:

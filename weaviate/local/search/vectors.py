@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import suppress
 from heapq import nsmallest
-from math import isnan, sqrt
+from math import hypot
 from operator import mul, ne, sub
 from typing import TYPE_CHECKING
 
@@ -89,18 +89,15 @@ def distances(column: VectorColumn, metric: str, query: array[float]) -> Iterabl
     size = column.dimensions
     rows = (column.values[row * size : (row + 1) * size] for row in range(len(column.documents)))
     if metric == "cosine":
-        cosines = float32s([_cosine(column, row, vector, query) for row, vector in enumerate(rows)])
+        cosines = float32s([_cosine(vector, query) for vector in rows])
         return float32s([max(0.0, 1.0 - each) for each in cosines])
     measure = METRICS[metric]
     return float32s([measure(vector, query) for vector in rows])
 
 
-def _cosine(column: VectorColumn, row: int, vector: array[float], query: array[float]) -> float:
-    """Return the cosine of a row and a vector, 0 for a zero vector. The norms of rows are cached."""
-    norm = column.norms[row]
-    if isnan(norm):
-        norm = column.norms[row] = sqrt(_product(vector, vector))
-    norms = norm * sqrt(_product(query, query))
+def _cosine(vector: array[float], query: array[float]) -> float:
+    """Return the cosine of two vectors, 0 for a zero vector."""
+    norms = hypot(*vector) * hypot(*query)
     return _product(vector, query) / norms if norms else 0.0
 
 
