@@ -15,6 +15,7 @@ from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from tests.local_mode import IN_PROCESS
+from tests.search import modules
 from weaviate.classes import GeoCoordinates, PhoneNumber, require
 
 ROOT = Path(__file__).parents[2]
@@ -65,11 +66,11 @@ def test_a_server_gives_the_classes_of_the_file_with_its_default_settings(client
     status = codegen(["classes", "--schema", str(tmp_path / "schema.json"), "--out", str(tmp_path / "library.py")])
 
     assert status == 0
-    modules = tmp_path / "library.py", expected
-    ours, of_file = (re.sub(r'__settings__ = r""".*?"""', "", path.read_text(), flags=re.DOTALL) for path in modules)
+    written = tmp_path / "library.py", expected
+    ours, of_file = (re.sub(r'__settings__ = r""".*?"""', "", path.read_text(), flags=re.DOTALL) for path in written)
     assert ours == of_file
     assert codegen(["classes", "--schema", str(tmp_path / "schema.json"), "--out", str(expected), "--check"]) == 0
-    assert [str(client.schema.diff(load(path))) for path in modules] == [str(client.schema.diff(SCHEMA))] * 2
+    assert [str(client.schema.diff(load(path))) for path in written] == [str(client.schema.diff(SCHEMA))] * 2
 
 
 @pytest.mark.not_for(*IN_PROCESS, reason="the command runs in another process")
@@ -418,3 +419,34 @@ def test_a_result_class_with_references(client, library):
 
     assert (hit.mentions, hit.in_category) == ([Subject(2)], [])
     assert hit.relevance > 0
+
+
+@pytest.mark.parametrize("api", ["graphql", "search"])
+def test_rerank_and_a_provider_fill_a_result_class(server, library, api):
+    Category = library.Category
+
+    @dataclasses.dataclass
+    class Hit:
+        name: str
+        rerank_score: float
+        said: str = require(Category.additional.generate.single)
+
+    with modules.serving() as url:
+        started = server("1.39", modules.environment(url))
+        with weaviate.Client(started.url, additional_config=weaviate.Config(query_api=api)) as client:
+            settings = {"generative-mistral": {"baseURL": url}, "reranker-transformers": {}}
+            client.schema.create_class({"class": "Category", "vectorizer": "none", "moduleConfig": settings})
+            for name in "sea", "the deep sea":
+                client.data_object.create(Category(name=name))
+            query = client.query.get(Category).with_bm25("sea").with_rerank(Category.name)
+
+            first, second = (
+                query.with_generate("Say {name}", provider="mistral", model="tiny", options={"baseURL": url})
+                .into(Hit)
+                .do()
+            )
+
+    assert first.name == "the deep sea"
+    assert first.rerank_score > second.rerank_score
+    assert second.said.startswith("Say sea")
+    assert '"model": "tiny"' in second.said

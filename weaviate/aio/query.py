@@ -83,7 +83,7 @@ class AsyncQuery:
     @overload
     def multi_get(self, get_builder: Sequence[AsyncGetBuilder]) -> AsyncMultiGetBuilder: ...
     @overload
-    def multi_get(self, get_builder: list[AsyncTypedGet[Any, Any, First]]) -> AsyncTypedMultiGet[list[list[First]]]: ...
+    def multi_get(self, get_builder: list[AsyncTypedGet[Any, Any, First]]) -> AsyncTypedMultiGet[list[list[First]]]: ...  # pyright: ignore[reportOverlappingOverload]
     @overload
     def multi_get(
         self, get_builder: tuple[HasRows[First], HasRows[Second]]

@@ -107,7 +107,8 @@ class AdditionalExpression(Generic[R, V]):
     @property
     def generate(self) -> GeneratedExpression[R]:
         """The texts that `with_generate` selects, for `require` and `pick`."""
-        return GeneratedExpression(*(_Selection("id", self._step, _generated_part(name)) for name in Generated._fields))
+        parts = [_Selection[R, str]("id", self._step, _generated_part(name)) for name in Generated._fields]
+        return GeneratedExpression(*parts)
 
     @property
     def id(self) -> UuidExpression[R]:

@@ -10,7 +10,6 @@ other classes.
 from __future__ import annotations
 
 import datetime
-import operator
 import uuid
 from decimal import Decimal
 from functools import reduce
@@ -78,7 +77,7 @@ class Condition(Generic[R]):
 def all_of(conditions: Iterable[Condition[R] | None]) -> Condition[R] | None:
     """Join filters by "and", leaving out those that are None. Without any, return None, which `with_where` ignores."""
     given = [condition for condition in conditions if condition is not None]
-    return reduce(operator.and_, given) if given else None
+    return reduce(lambda first, second: first & second, given) if given else None
 
 
 def any_of(conditions: Iterable[Condition[R] | None]) -> Condition[R]:
@@ -86,7 +85,7 @@ def any_of(conditions: Iterable[Condition[R] | None]) -> Condition[R]:
     given = [condition for condition in conditions if condition is not None]
     if not given:
         raise ValueError("any_of needs at least one filter: with none, no object matches, so skip the query")
-    return reduce(operator.or_, given)
+    return reduce(lambda first, second: first | second, given)
 
 
 class Ordering(Generic[R]):

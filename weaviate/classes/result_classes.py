@@ -60,7 +60,8 @@ class _Choice:
         self.is_required = is_required
 
     def __set_name__(self, owner: Any, name: str) -> None:
-        owner.__weaviate_fields__ = {**vars(owner).get("__weaviate_fields__", {}), name: self}
+        earlier: dict[str, _Choice] = owner.__dict__.get("__weaviate_fields__", {})
+        owner.__weaviate_fields__ = {**earlier, name: self}
         # For pydantic and its JSON schemas, `...` is no default. Dataclasses need one after another field's default.
         setattr(owner, name, ... if self.is_required else None)
 

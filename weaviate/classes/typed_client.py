@@ -1,5 +1,7 @@
 """What a module of `weaviate-codegen classes --client` needs at run time. Its types are in its stub file."""
 
+# pyright: reportRedeclaration=false
+
 from __future__ import annotations
 
 import re
@@ -8,9 +10,6 @@ from typing import TYPE_CHECKING, Any, overload
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
-
-    from weaviate.async_client import AsyncClient
-    from weaviate.client import Client
 
     class _AnyText(str, Any):  # type: ignore[misc]
         """Fits every type. With `Any` itself among its arguments, mypy would not know the result of `get`."""
@@ -21,28 +20,19 @@ if TYPE_CHECKING:
 MYPY = False  # mypy takes this name for True
 
 
-@overload
-def unchecked(value: Client) -> Client: ...
-@overload
-def unchecked(value: AsyncClient) -> AsyncClient: ...
-
-
-if not MYPY:
+if MYPY:
 
     @overload
-    def unchecked(value: str) -> Any: ...
+    def unchecked(value: str) -> _AnyText: ...
+    @overload
+    def unchecked(value: object) -> Any: ...
+    def unchecked(value: object) -> Any: ...
 
+else:
 
-@overload
-def unchecked(value: str) -> _AnyText: ...  # pyright: ignore[reportOverlappingOverload]
-@overload
-def unchecked(value: object) -> Any: ...
-def unchecked(value: object) -> Any:
-    """Return the value, and let type checkers accept it where `TypedClient` expects a name or dict of the schema.
-
-    `unchecked(client)` is the client as a plain `weaviate.Client`, which takes any class name.
-    """
-    return value
+    def unchecked(value: object) -> Any:
+        """Return the value, and let type checkers accept it where `TypedClient` expects a name or a dict."""
+        return value
 
 
 def client_name(module: Mapping[str, Any], name: str) -> Any:
@@ -51,7 +41,7 @@ def client_name(module: Mapping[str, Any], name: str) -> Any:
         return getattr(import_module("...", __name__), "AsyncClient" if match[1] else "Client")
     if re.fullmatch(r"(Class|Property|Schema)Definition", name):
         return dict[str, Any]
-    match = re.fullmatch(r"(\w+?)(Data|NearObject|NearText|NearVector|Property|Row|Sort|Where)_*", name)
+    match = re.fullmatch(r"(\w+?)(Data|NearImage|NearObject|NearText|NearVector|Property|Row|Sort|Where)_*", name)
     if match and match[1] in module["__all__"]:
         return str if match[2] == "Property" else dict[str, Any]
     raise AttributeError(f"module {module['__name__']!r} has no attribute {name!r}")

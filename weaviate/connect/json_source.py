@@ -30,7 +30,7 @@ def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.
     if is_mapping(value):
         return value
     if hasattr(value, "__fspath__"):
-        value = os.fspath(value)
+        value = os.fsdecode(value)
     if not isinstance(value, str):
         raise TypeError(f"{argument} must be a dict, the path of a JSON file or a URL, {type_name(value)} was given")
     if value.lower().startswith(("http://", "https://")):

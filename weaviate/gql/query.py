@@ -65,7 +65,7 @@ class Query:
     @overload
     def multi_get(self, get_builder: Sequence[GetBuilder]) -> MultiGetBuilder: ...
     @overload
-    def multi_get(self, get_builder: list[TypedGet[Any, Any, First]]) -> TypedMultiGet[list[list[First]]]: ...
+    def multi_get(self, get_builder: list[TypedGet[Any, Any, First]]) -> TypedMultiGet[list[list[First]]]: ...  # pyright: ignore[reportOverlappingOverload]
     @overload
     def multi_get(
         self, get_builder: tuple[HasRows[First], HasRows[Second]]

@@ -51,7 +51,7 @@ _BOOSTS = (2, 3, 4, 5, 10)
 _REFERENCE_DEPTH = 2
 _WRITTEN = ("Data", "Input")
 """The dicts of writes: for variables, and for parameters, which are read-only so that they take what was read too."""
-_PUBLIC = frozenset({"Data", "NearObject", "NearText", "NearVector", "Property", "Row", "Sort", "Where"})
+_PUBLIC = frozenset({"Data", "NearImage", "NearObject", "NearText", "NearVector", "Property", "Row", "Sort", "Where"})
 """The types that programs import. `weaviate.classes.client_name` knows them too."""
 
 
@@ -93,7 +93,7 @@ class Dicts:
             "Keywords": literal([*texts, *(f"{name}^{factor}" for name in texts for factor in _BOOSTS)]),
             **{
                 search: f"dicts.{search}[{literal(item.vectors)}]"
-                for search in ("NearObject", "NearText", "NearVector")
+                for search in ("NearImage", "NearObject", "NearText", "NearVector")
             },
             **self._filters(item),
         }

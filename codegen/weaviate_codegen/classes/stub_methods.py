@@ -75,6 +75,10 @@ class Methods:
             "DataObject.export": self._many,
             "DataObject.delete": self._by_class,
             "DataObject.exists": self._by_class,
+            "Reference.add": self._reference,
+            "Reference.delete": self._reference,
+            "Reference.update": self._reference,
+            "Batch.add_reference": self._reference,
             "Batch.add_data_object": self._write,
             "Batch.delete_objects": self._many,
             "Batch.update_objects": self._updates,
@@ -156,17 +160,28 @@ class Methods:
             typed = method.typed(class_name=group.names).required_up_to("class_name")
             yield from self._with_tenant(typed, group.classes[0])
 
-    def _with_tenant(self, method: Signature, item: Class) -> Iterator[Signature]:
-        """A multi-tenant class needs a tenant from the call or from the client. Few methods get it by position."""
+    def _reference(self, method: Signature) -> Iterator[Signature]:
+        source = method.parameters[0].name
+        name = source.replace("uuid", "class_name")
+        yield method.typed(**{source: "wv.Model"})  # it may know its tenant
+        if method.type_of(name).endswith("None"):
+            yield method.typed(**{name: "None"})
+        for group in self._groups:
+            typed = method.typed(**{name: group.names}).required_up_to(name)
+            yield from self._with_tenant(typed, group.classes[0], name)
+
+    def _with_tenant(self, method: Signature, item: Class, name: str = "class_name") -> Iterator[Signature]:
+        """A multi-tenant class needs a tenant from the call or from the client."""
         if not item.multi_tenant:
             yield method
             return
         yield method.required_keyword("tenant", "str")
         yield replace(method, self_type=f"{self._owner}[queries.Ready]")
-        subject = "class_name" if method.type_of("class_name") else "data_object"
+        subject = name if method.type_of(name) else "data_object"
         if method.type_of("data_object") or "type[" in method.type_of(subject):
             yield method.typed(**{subject: f"queries.NeedsTenant[{method.type_of(subject)}]"})  # for pyright's error
-        if any(each.name == "tenant" and not each.is_keyword for each in method.parameters[:5]):
+        positions = [each.name for each in method.parameters if not each.is_keyword]
+        if "tenant" in positions and (self._resource == "Batch" or len(positions) < 5):  # programs pass it by position
             yield method.typed(tenant="str").required_up_to("tenant")
 
 

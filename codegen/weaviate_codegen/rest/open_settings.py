@@ -30,8 +30,10 @@ _OTHER_MODULES = {
     "sum": "transformers",
     "text": "spellcheck",
 }
-_PROVIDER = "apiEndpoint apiVersion baseURL deploymentId endpoint location model modelId projectId region resourceName "
-_PROVIDER += "service targetModel targetVariant instruction"
+_PROVIDER = (
+    "apiEndpoint apiVersion baseURL deploymentId endpoint location model modelId projectId region resourceName "
+    "service targetModel targetVariant instruction"
+)
 
 
 def with_open_settings(schemas: Json) -> Json:

@@ -106,8 +106,10 @@ def variables_and_computed_values(client: TypedClient, name: str, loaded: dict[s
     query.with_where({"operator": "Or", "operands": [where, {"operator": "Not", "operands": [unchecked(loaded)]}]})
     linked = client.query.get("Article", ["title", unchecked("hasAuthors { ... on Author { name } }")])
     assert_type(linked.do()["data"]["Get"]["Article"][0], ArticleRow)
-    assert_type(unchecked(client).query.get(name, [name]), GetBuilder)
+    assert_type(client.query.get(unchecked(name), [name]), GetBuilder)
     client.query.get(unchecked(name), [name]).with_where(loaded).do()["data"]["Get"][name]
+    client.query.aggregate(unchecked(name)).with_meta_count().do()["data"]["Aggregate"][name]
+    client.query.get(unchecked(name), ["title"]).do()["data"]["Get"][name]
     client.data_object.create(loaded, unchecked(name), consistency_level=unchecked(name))
     query.with_where({"path": [unchecked(name)], "operator": unchecked(name), "valueInt": 1}).with_bm25(
         "a", [unchecked(name)]
@@ -126,6 +128,11 @@ async def tenants(client: AsyncTypedClient, journal: Journal) -> None:
         await batch.add_data_object({"title": "a"}, "Journal")
     assert_type(await verify(client), list[str])
     await client.query.aggregate(Journal).with_meta_count().do()  # mistake
+    await client.batch.update_objects(Journal, [journal])
+    await client.batch.update_objects(Article, {"title": "b"}, where=Article.title == "a")
+    await client.data_object.reference.add(journal, "mentions", journal)
+    await client.batch.add_reference("a", "Journal", "mentions", "b", "Author", "anna")
+    await client.batch.add_reference("a", "Journal", "mentions", "b", "Author")  # mistake
     await client.batch.import_objects([journal], Journal)  # mistake
 
 
