@@ -23,15 +23,8 @@ from weaviate.batch.settings import (
     WeaviateErrorRetryConf,
 )
 from weaviate.batch.task_engine import TaskEngine
-from weaviate.data.objects import (
-    class_and_properties,
-    mark_stored,
-    optional_class,
-    reference_name,
-    tenant_of,
-    uuid_and_class,
-    warn_of_copy,
-)
+from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
+from weaviate.data.objects import class_and_properties, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import plain_object
 from weaviate.files.identity import random_uuid

@@ -10,10 +10,11 @@ from typing import TYPE_CHECKING, Any, Literal, cast, overload
 from weaviate.arguments import check_count, class_name_of, get_valid_uuid
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object_async
-from weaviate.data import objects
+from weaviate.data import object_origin, objects
 from weaviate.data.crud_data import ExportOptions, ListOptions, PageOptions, ReadOptions, WriteOptions
 from weaviate.data.cursor import Cursor
-from weaviate.data.objects import change_references, tenant_of
+from weaviate.data.object_origin import tenant_of
+from weaviate.data.objects import change_references
 from weaviate.data.references.crud_references import _beacons, _source
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import plain_object
@@ -142,7 +143,7 @@ class AsyncDataObject:
         given, uuid = plain_object(data_object, class_name, uuid)
         if objects.is_source(given, class_name):
             given = await json_object_async(given, "data_object")
-        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         return await self._connection.run(objects.create_object(body, level, data_object))
@@ -177,7 +178,7 @@ class AsyncDataObject:
         given, uuid = plain_object(data_object, class_name, uuid, only_given=True)
         if objects.is_source(given, class_name):
             given = await json_object_async(given, "data_object")
-        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body, references = objects.update_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         await self._connection.run(objects.update_object(body, references, level, data_object))
@@ -210,7 +211,7 @@ class AsyncDataObject:
         given, uuid = plain_object(data_object, class_name, uuid)
         if objects.is_source(given, class_name):
             given = await json_object_async(given, "data_object")
-        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.replacement_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         await self._connection.run(objects.replace_object(body, level, data_object))
@@ -316,7 +317,7 @@ class AsyncDataObject:
         None if there is no such object or class. With a typed class, the result is an object of it, or a list of them.
         `sort` is `{"properties": ["title"], "order_asc": [True]}`. `iterate` reads a whole class.
         """
-        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
         include = objects.include_value(additional_properties, "additional_properties", with_vector=with_vector)
         level = consistency_value(consistency_level)
         limit, offset = check_count(limit, "limit", 1), check_count(offset, "offset", 0)
@@ -335,14 +336,14 @@ class AsyncDataObject:
                 tenant=tenant,
             )
             return await self._connection.run(
-                objects.typed_list(class_name, page, tenant, arrays=self._connection.returns_arrays)
+                object_origin.typed_list(class_name, page, tenant, arrays=self._connection.returns_arrays)
             )
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
         found = objects.get_object(
             identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant
         )
         return await self._connection.run(
-            objects.typed(class_name, found, tenant, arrays=self._connection.returns_arrays)
+            object_origin.typed(class_name, found, tenant, arrays=self._connection.returns_arrays)
         )
 
     @overload
@@ -363,14 +364,14 @@ class AsyncDataObject:
         Each request reads `batch_size` of them. "auto" starts with 100, and grows to 2,000 or about 4 MB.
         `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
         """
-        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
         name, parts = class_name_of(class_name), objects.include_value(include, "include")
         cursor = Cursor(name, "" if after is None else get_valid_uuid(after), batch_size, parts, tenant)
         return self._iterate(class_name, cursor, tenant)
 
     async def _iterate(self, class_name: ClassName, cursor: Cursor, tenant: str | None) -> AsyncIterator[Any]:
         while page := await self._connection.run(cursor.next_page()):
-            for item in objects.typed_page(class_name, page, tenant, arrays=self._connection.returns_arrays):
+            for item in object_origin.typed_page(class_name, page, tenant, arrays=self._connection.returns_arrays):
                 yield item
 
     @overload
@@ -405,7 +406,7 @@ class AsyncDataObject:
         from weaviate.data.export import AsyncExport
         from weaviate.data.object_reader import ObjectReader
 
-        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
         reader = ObjectReader(
             self._connection,
             class_name,
@@ -429,7 +430,7 @@ class AsyncDataObject:
         Deleting an object that does not exist is no error. Without a class name it raises
         `UnexpectedStatusCodeException`.
         """
-        tenant = objects.tenant_of(tenant, self._connection.tenant, uuid, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
         await self._connection.run(objects.delete_object(identity, name, consistency_level=level, tenant=tenant))
@@ -442,7 +443,7 @@ class AsyncDataObject:
         tenant: str | None = None,
     ) -> bool:
         """Return True if the server has an object with this uuid, or this object of a typed class."""
-        tenant = objects.tenant_of(tenant, self._connection.tenant, uuid, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
         return await self._connection.run(objects.object_exists(identity, name, consistency_level=level, tenant=tenant))
@@ -461,6 +462,6 @@ class AsyncDataObject:
         given, uuid = plain_object(data_object, class_name, uuid)
         if objects.is_source(given, class_name):
             given = await json_object_async(given, "data_object")
-        tenant = objects.tenant_of(None, self._connection.tenant, data_object, class_name)
+        tenant = object_origin.tenant_of(None, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         return cast("responses.Validation", await self._connection.run(objects.validate_object(body)))

@@ -11,7 +11,7 @@ from weaviate.class_parts import ABOUT, UNNAMED, properties_by_name, section
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import decode_object, expect
-from weaviate.data import objects
+from weaviate.data import object_origin, objects
 from weaviate.data.export import ObjectBatch
 from weaviate.data.object_reader import ObjectReader
 from weaviate.data.user_models import plain_object
@@ -179,7 +179,7 @@ class ChangeReader:
         )
 
     def _tenant_of(self, typed: Model | None = None) -> str | None:
-        return objects.tenant_of(self.tenant, self.default_tenant, typed, self.class_name)
+        return object_origin.tenant_of(self.tenant, self.default_tenant, typed, self.class_name)
 
     def _data_type(self, name: str) -> str | None:
         return self.known[name]["dataType"][0] if self.known and name in self.known else None

@@ -1,7 +1,5 @@
 """What a module of `weaviate-codegen classes --client` needs at run time. Its types are in its stub file."""
 
-# pyright: reportRedeclaration=false
-
 from __future__ import annotations
 
 import re
@@ -12,27 +10,18 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     class _AnyText(str, Any):  # type: ignore[misc]
-        """Fits every type. With `Any` itself among its arguments, mypy would not know the result of `get`."""
+        """Fits every type. With `Any` itself among its arguments, checkers would not know the result of `get`."""
 
         __slots__ = ()
 
 
-MYPY = False  # mypy takes this name for True
-
-
-if MYPY:
-
-    @overload
-    def unchecked(value: str) -> _AnyText: ...
-    @overload
-    def unchecked(value: object) -> Any: ...
-    def unchecked(value: object) -> Any: ...
-
-else:
-
-    def unchecked(value: object) -> Any:
-        """Return the value, and let type checkers accept it where `TypedClient` expects a name or a dict."""
-        return value
+@overload
+def unchecked(value: str) -> _AnyText: ...
+@overload
+def unchecked(value: object) -> Any: ...
+def unchecked(value: object) -> Any:
+    """Return the value, and let type checkers accept it where `TypedClient` expects a name or a dict."""
+    return value
 
 
 def client_name(module: Mapping[str, Any], name: str) -> Any:

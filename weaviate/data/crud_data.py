@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any, Literal, TypedDict, cast, overload
 
 from weaviate.arguments import check_count, class_name_of, get_valid_uuid
 from weaviate.connect.json_source import json_object
-from weaviate.data import objects
+from weaviate.data import object_origin, objects
 from weaviate.data.cursor import Cursor
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
@@ -123,7 +123,7 @@ class DataObject:
         given, uuid = plain_object(data_object, class_name, uuid)
         if objects.is_source(given, class_name):
             given = json_object(given, "data_object")
-        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         return self._connection.run(objects.create_object(body, level, data_object))
@@ -165,7 +165,7 @@ class DataObject:
         given, uuid = plain_object(data_object, class_name, uuid, only_given=True)
         if objects.is_source(given, class_name):
             given = json_object(given, "data_object")
-        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body, references = objects.update_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         self._connection.run(objects.update_object(body, references, level, data_object))
@@ -198,7 +198,7 @@ class DataObject:
         given, uuid = plain_object(data_object, class_name, uuid)
         if objects.is_source(given, class_name):
             given = json_object(given, "data_object")
-        tenant = objects.tenant_of(tenant, self._connection.tenant, data_object, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.replacement_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
         self._connection.run(objects.replace_object(body, level, data_object))
@@ -310,7 +310,7 @@ class DataObject:
         None if there is no such object or class. With a typed class, the result is an object of it, or a list of them.
         `sort` is `{"properties": ["title"], "order_asc": [True]}`. `iterate` reads a whole class.
         """
-        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
         include = objects.include_value(additional_properties, "additional_properties", with_vector=with_vector)
         level = consistency_value(consistency_level)
         limit, offset = check_count(limit, "limit", 1), check_count(offset, "offset", 0)
@@ -329,13 +329,15 @@ class DataObject:
                 tenant=tenant,
             )
             return self._connection.run(
-                objects.typed_list(class_name, page, tenant, arrays=self._connection.returns_arrays)
+                object_origin.typed_list(class_name, page, tenant, arrays=self._connection.returns_arrays)
             )
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
         found = objects.get_object(
             identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant
         )
-        return self._connection.run(objects.typed(class_name, found, tenant, arrays=self._connection.returns_arrays))
+        return self._connection.run(
+            object_origin.typed(class_name, found, tenant, arrays=self._connection.returns_arrays)
+        )
 
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> Iterator[A]: ...
@@ -362,14 +364,14 @@ class DataObject:
         >>> sorted(article["properties"]["title"] for article in client.data_object.iterate("Article"))
         ['Currents', 'Tides']
         """
-        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
         name, parts = class_name_of(class_name), objects.include_value(include, "include")
         cursor = Cursor(name, "" if after is None else get_valid_uuid(after), batch_size, parts, tenant)
         return self._iterate(class_name, cursor, tenant)
 
     def _iterate(self, class_name: ClassName, cursor: Cursor, tenant: str | None) -> Iterator[Any]:
         while page := self._connection.run(cursor.next_page()):
-            yield from objects.typed_page(class_name, page, tenant, arrays=self._connection.returns_arrays)
+            yield from object_origin.typed_page(class_name, page, tenant, arrays=self._connection.returns_arrays)
 
     @overload
     def export(self, class_name: type[A], **options: Unpack[ExportOptions]) -> Export[A]: ...
@@ -411,7 +413,7 @@ class DataObject:
         from weaviate.data.export import Export
         from weaviate.data.object_reader import ObjectReader
 
-        tenant = objects.tenant_of(tenant, self._connection.tenant, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
         reader = ObjectReader(
             self._connection,
             class_name,
@@ -435,7 +437,7 @@ class DataObject:
         Deleting an object that does not exist is no error. Without a class name it raises
         `UnexpectedStatusCodeException`.
         """
-        tenant = objects.tenant_of(tenant, self._connection.tenant, uuid, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
         self._connection.run(objects.delete_object(identity, name, consistency_level=level, tenant=tenant))
@@ -448,7 +450,7 @@ class DataObject:
         tenant: str | None = None,
     ) -> bool:
         """Return True if the server has an object with this uuid, or this object of a typed class."""
-        tenant = objects.tenant_of(tenant, self._connection.tenant, uuid, class_name)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
         return self._connection.run(objects.object_exists(identity, name, consistency_level=level, tenant=tenant))
@@ -467,6 +469,6 @@ class DataObject:
         given, uuid = plain_object(data_object, class_name, uuid)
         if objects.is_source(given, class_name):
             given = json_object(given, "data_object")
-        tenant = objects.tenant_of(None, self._connection.tenant, data_object, class_name)
+        tenant = object_origin.tenant_of(None, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         return cast("responses.Validation", self._connection.run(objects.validate_object(body)))

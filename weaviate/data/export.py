@@ -10,7 +10,7 @@ from weaviate.arguments import check_count, check_type, count_text
 from weaviate.connect.background import BackgroundTasks, BackgroundThreads
 from weaviate.connect.vector_arrays import with_arrays
 from weaviate.data.arrow_columns import unpacked
-from weaviate.data.objects import typed_page
+from weaviate.data.object_origin import typed_page
 from weaviate.data.uuid_ranges import UuidRanges
 from weaviate.imports import optional_package
 from weaviate.progress import is_shown, progress_bar

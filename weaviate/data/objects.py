@@ -11,9 +11,9 @@ from weaviate.connect import operations
 from weaviate.connect.encoding import warn_of_rounded_integers
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect
-from weaviate.connect.vector_arrays import with_arrays
 from weaviate.data.comparison import is_same_object
 from weaviate.data.multi_vectors import fit_vectors
+from weaviate.data.object_origin import mark_stored
 from weaviate.exceptions import ObjectAlreadyExistsException, ResponseCannotBeDecodedException, WeaviateBaseError
 from weaviate.types import TypedClass, is_list_or_tuple
 from weaviate.warnings import Warnings
@@ -45,39 +45,6 @@ def optional_class(class_name: ClassName | None, argument: str = "class_name") -
 def typed_object(value: object) -> Model | None:
     """Return `value` if it is an object of a typed class."""
     return cast("Model", value) if isinstance(value, TypedClass) else None
-
-
-def tenant_of(tenant: str | None, default: str | None, *subjects: object) -> str | None:
-    """Return the tenant of a call: the given one, that of a typed object, or `default`, which is that of the client.
-
-    `subjects` are the object and the class of the call. A typed class without tenants does not get the default.
-    """
-    if tenant is not None:
-        return tenant
-    for subject in subjects:
-        kind = subject if isinstance(subject, type) else type(subject)
-        if not issubclass(kind, TypedClass):
-            continue
-        if not cast("type[Model]", kind).__multi_tenant__:
-            return None
-        own: str | None = None if subject is kind else cast("Any", subject).additional.tenant
-        if own is not None and default not in {None, own}:
-            raise ValueError(
-                f"this {kind.__name__} belongs to the tenant {own!r}, the client is for {default!r}: pass tenant= to "
-                "choose one"
-            )
-        return own or default
-    return default
-
-
-def warn_of_copy(data_object: object, tenant: str | None) -> None:
-    """Warn if a typed object that was read is added to a batch without a uuid, unless it goes to another tenant."""
-    if isinstance(data_object, TypedClass):
-        from weaviate.classes.record import origin_of
-
-        origin = origin_of(cast("Model", data_object))
-        if origin.was_read and tenant in {None, origin.tenant}:
-            Warnings.read_object_copied(type(data_object).__name__)
 
 
 def class_and_properties(
@@ -134,14 +101,6 @@ def uuid_and_class(
     from weaviate.classes.record import uuid_of
 
     return uuid_of(typed), _class_of(typed, class_name, tenant)
-
-
-def mark_stored(data_object: object, uuid: str, tenant: str | None = None) -> None:
-    """Let an object of a typed class know its uuid and tenant."""
-    if isinstance(data_object, TypedClass):
-        from weaviate.classes.record import mark_stored as mark
-
-        mark(cast("Model", data_object), uuid, tenant)
 
 
 def object_body(
@@ -399,38 +358,6 @@ def list_objects(
         operation, query={"consistency_level": consistency_level, "node_name": node_name}
     )
     return _found(response, "List objects")
-
-
-def typed(
-    class_name: ClassName | None, flow: Flow[JsonObject | None], tenant: str | None, *, arrays: bool
-) -> Flow[Any]:
-    """Return the object that a flow returns, as an object of `class_name` if that is a typed class."""
-    found = yield from flow
-    return None if found is None else typed_page(class_name, [found], tenant, arrays=arrays)[0]
-
-
-def typed_list(
-    class_name: ClassName | None, flow: Flow[JsonObject | None], tenant: str | None, *, arrays: bool
-) -> Flow[Any]:
-    """Return the page that a flow returns, as a list of objects if `class_name` is a typed class."""
-    page = yield from flow
-    found = typed_page(class_name, (page or {}).get("objects") or [], tenant, arrays=arrays)
-    if isinstance(class_name, type):
-        return found
-    return page | {"objects": found} if page and found else page
-
-
-def typed_page(
-    class_name: ClassName | None, page: list[JsonObject], tenant: str | None, *, arrays: bool = False
-) -> list[Any]:
-    """Return the objects of a page, as objects of `class_name` if that is a typed class. `arrays` is for vectors."""
-    if arrays:
-        page = [with_arrays(item) for item in page]
-    if not isinstance(class_name, type):
-        return page
-    from weaviate.classes.record import from_stored
-
-    return [from_stored(cast("type[Model]", class_name), item, tenant) for item in page]
 
 
 def next_objects(

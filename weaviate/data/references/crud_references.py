@@ -6,14 +6,8 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.arguments import beacon_of, class_name_of
 from weaviate.connect import operations
-from weaviate.data.objects import (
-    ReferenceSource,
-    change_references,
-    optional_class,
-    reference_name,
-    tenant_of,
-    uuid_and_class,
-)
+from weaviate.data.object_origin import tenant_of
+from weaviate.data.objects import ReferenceSource, change_references, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.types import is_list_or_tuple
 from weaviate.warnings import Warnings
