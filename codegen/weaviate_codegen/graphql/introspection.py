@@ -314,6 +314,8 @@ class _Walk:
 
     def _input(self, path: str, reference: Json, above: Mapping[str, str]) -> Iterator[tuple[str, str]]:
         text, name = _named(reference)
+        if name.endswith("GenerativeOptions") and self._source.type(name)["kind"] == "SCALAR":
+            return  # local mode takes any options for a provider, so it tells nothing about them
         if name in above:
             yield path, text.replace("%", f"^{above[name]}")
             return
