@@ -81,6 +81,7 @@ def gets(draw: st.DrawFn) -> str:
     left_out = {"autocut"} if "sort" in arguments else set()
     if way.startswith("near") and "sort" in arguments and not {"certainty", "distance"}.isdisjoint(arguments[way]):
         left_out.add("offset")  # GraphQL applies it first
+        left_out |= {"limit"} if name == "Scene" else set()  # and gives farther objects to a grouped task
     for page, most in (("limit", 8), ("offset", 3), ("autocut", 2)):
         if way != "after" and page not in left_out and draw(st.integers(0, 3)) == 0:
             arguments[page] = draw(st.integers(1, most))
