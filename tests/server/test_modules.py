@@ -162,7 +162,7 @@ SEARCHES = {
     "sorted": lambda world: world.near().with_sort(DOWN).with_limit(5).with_offset(2),
     "sorted within a distance": lambda world: world.near(distance=0.95).with_sort(DOWN).with_offset(98),
     "sorted without a search": lambda world: world.reports().with_sort(DOWN).with_limit(5).with_offset(1),
-    "hybrid": lambda world: world.reports().with_hybrid("waves").with_limit(3),
+    "hybrid": lambda world: world.reports().with_hybrid("waves").with_limit(3).with_additional("distance"),
 }
 COUNTED_FIRST = {"autocut within a distance", "groups within a distance", "sorted within a distance"}
 

@@ -44,6 +44,7 @@ class ServerApis:
         self._clock = clock
         self._doubts = 1  # messages in a row that did not arrive, and one more until the first did
         self._pauses = 0
+        self._excuses_a_failure = False
         self._paused_until = -inf
         self._graphql_off_until = -inf
         self._schema_changes = 0
@@ -70,6 +71,11 @@ class ServerApis:
         self.prefers_messages, self._doubts = value, 0 if value else 1
 
     @property
+    def pauses_messages(self) -> bool:
+        """True while the fallback answers what a new client would send as messages."""
+        return self.prefers_messages and self._clock() < self._paused_until
+
+    @property
     def messages_arrive(self) -> bool:
         """True if the message API answered the last message."""
         return not self._doubts
@@ -89,12 +95,17 @@ class ServerApis:
         """Report the outcome of a message."""
         if is_from_message_api(outcome):
             self._doubts, self._pauses, self._paused_until, self.uses_grpc_web = 0, 0, -inf, by_grpc_web
+            self._excuses_a_failure = True
         elif _is_lost(outcome):
             self._doubts += 1
 
     def saw_fallback_work(self, failure: Outcome) -> None:
         """Report that the fallback answered after a message failed. Messages pause, each time for twice as long."""
         if not _is_lost(failure) or self.messages_arrive or self._clock() < self._paused_until:
+            return
+        # Where messages have worked, one failure is taken for an accident, unless it says that the path is gone.
+        is_excused, self._excuses_a_failure = self._excuses_a_failure, False
+        if is_excused and getattr(failure, "status_code", None) != 404:
             return
         self._pauses += 1
         seconds = backoff(self._pauses, _FIRST_PAUSE, _LONGEST_PAUSE)

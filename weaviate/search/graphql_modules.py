@@ -32,9 +32,7 @@ def paid_fields(query: Field) -> list[Field]:
 
 def runs_for_candidates(query: Field, release: tuple[int, ...]) -> bool:
     """Return True for a hybrid search whose modules would also run for its 100 candidates, as they do on 1.30."""
-    names = {item.name for field in _additional(query) for item in field.fields}
-    loses_distances = "id" not in names and not names.isdisjoint({"certainty", "distance"})  # if it asks for uuids
-    return "hybrid" in query.arguments and release < FIRST_WITH_MESSAGES and not loses_distances
+    return "hybrid" in query.arguments and release < FIRST_WITH_MESSAGES
 
 
 def _additional(query: Field) -> list[Field]:

@@ -154,10 +154,6 @@ class GetTranslation:
         self._has_grouped_task = False
         if not self._modules or self._asks_for_all or (self._sort and self._is_near):
             return
-        selected = self._selected.request(0)[1]
-        loses_distances = "hybridSearch" in self._search and "distance" in selected and "uuid" not in selected
-        if loses_distances and (len(self._modules) > 1 or self._selected.size > 1):
-            return  # the search is sent twice, see `_results`
         # Groups are numbered before they are reranked. Only keyword searches rerank first, and then form groups.
         ranks_groups = "groupBy" in self._options and "bm25Search" not in self._search
         if "rerank" in self._modules and not has_threshold(self._arguments) and not ranks_groups:
@@ -335,8 +331,8 @@ class GetTranslation:
         message = {**self._scope, **self._search, **self._options, **changes}
         reply = yield from self._send(limits, {**message, "properties": properties, "metadata": metadata})
         results: list[FoundObject] = reply["results"]
-        if "hybridSearch" in self._search and "distance" in selected and metadata != selected:
-            # Servers leave out the distances of hybrid searches that ask for uuids.
+        if "hybridSearch" in self._search and "distance" in selected and metadata != selected and not self.is_paid:
+            # Servers leave out the distances of hybrid searches that ask for uuids, and of those with modules.
             distances = yield from self._send(limits, {**message, "properties": {}, "metadata": selected})
             for result, found in zip(results, distances["results"], strict=False):
                 result.metadata = {**found.metadata, "id": result.uuid}

@@ -106,9 +106,7 @@ class QueryApi:
         failure: Outcome | None = None
         if translation is not None:
             try:
-                if isinstance(translation, Translation) and translation.is_paid:
-                    return (yield from spending.watch(self._answer_paid(translation)))
-                return (yield from translation.answer(self._names, arrays=self._arrays))
+                answer = yield from self._send_messages(translation, spending)
             except MessagesUnavailableError as error:
                 if spending.has_paid or translation.needs_messages:
                     raise _unavailable(error.response, "a search message failed") from None
@@ -118,7 +116,26 @@ class QueryApi:
                 if spending.has_paid or translation.needs_messages or is_slow or not error.sent:
                     raise
                 failure = error.with_traceback(None)
+            else:
+                if "errors" not in answer or spending.has_paid or translation.is_best_by_messages:
+                    return answer
+                return (yield from _unless_it_fails(self._post_whole(query, operation_name, query.build()), answer))
+        if text is not None and apis.pauses_messages:
+            return (yield from self._answer_in_pause(query, operation_name, text))
         return (yield from self._answer_by_graphql(query, operation_name, text or query.build(), failure))
+
+    def _answer_in_pause(self, query: QueryLike, operation_name: str | None, text: str) -> Flow[JsonObject]:
+        answer = yield from self._answer_by_graphql(query, operation_name, text, None)
+        if answer.get("errors") and self._apis.has_graphql:
+            translation = self._preferred_translation(query, operation_name, None)
+            if translation is not None and not (translation.is_paid and answer.get("data")):
+                return (yield from _unless_it_fails(self._send_messages(translation, _Spending()), answer))
+        return answer
+
+    def _send_messages(self, translation: Translation | PlannedQuery, spending: _Spending) -> Flow[JsonObject]:
+        if isinstance(translation, Translation) and translation.is_paid:
+            return spending.watch(self._answer_paid(translation))
+        return translation.answer(self._names, arrays=self._arrays)
 
     def _answer_paid(self, translation: Translation) -> Flow[JsonObject]:
         if not self._apis.messages_arrive:
@@ -133,10 +150,7 @@ class QueryApi:
         """Answer by GraphQL, or by messages if it is off. `failure` is the outcome of a message for this query."""
         spending = _Spending()
         try:
-            if self._is_local or not may_take_several_requests(text):
-                answer = yield from self._post(QueryText(text), operation_name)
-            else:
-                answer = yield from spending.watch(answer_whole(query, operation_name, self._post, self._apis.release))
+            answer = yield from spending.watch(self._post_whole(query, operation_name, text))
         except _GraphQLOffError as off:
             if self._apis.choice == "graphql":
                 raise unexpected_status(off.response, f'Query: {off}, and query_api="graphql" needs it') from None
@@ -146,12 +160,19 @@ class QueryApi:
         else:
             if failure is not None:
                 self._apis.saw_fallback_work(failure)
-            if self._arrays and "vector" in text and is_object(answer.get("data")):
-                convert_vectors(answer["data"], _selected_vectors(query, operation_name), arrays=True)
             return answer
         if isinstance(failure, WeaviateTimeoutError):
             raise failure
         return (yield from self._answer(query, operation_name, reason))
+
+    def _post_whole(self, query: QueryLike, operation_name: str | None, text: str) -> Flow[JsonObject]:
+        if self._is_local or not may_take_several_requests(text):
+            answer = yield from self._post(QueryText(text), operation_name)
+        else:
+            answer = yield from answer_whole(query, operation_name, self._post, self._apis.release)
+        if self._arrays and "vector" in text and is_object(answer.get("data")):
+            convert_vectors(answer["data"], _selected_vectors(query, operation_name), arrays=True)
+        return answer
 
     def _post(self, query: QueryLike, operation_name: str | None) -> Flow[JsonObject]:
         answer = yield from self._post_once(query, operation_name)
@@ -190,6 +211,14 @@ class QueryApi:
             return None  # GraphQL may have an answer
         is_first_choice = text is None and (not apis.has_graphql or translation.is_best_by_messages)
         return translation if is_first_choice or translation.needs_messages else None
+
+
+def _unless_it_fails(first_choice: Flow[JsonObject], answer: JsonObject) -> Flow[JsonObject]:
+    """Ask the API that a new client would have asked, after errors from the other one. They word them differently."""
+    try:
+        return (yield from first_choice)
+    except (MessagesUnavailableError, WeaviateBaseError, _GraphQLOffError):
+        return answer
 
 
 def _selected_vectors(query: QueryLike, operation_name: str | None) -> list[KeyPath]:

@@ -52,6 +52,7 @@ FIRST_CHOICE = {
 }
 """The API for a query with `query_api="auto"`. The first row that applies decides. Without one, messages answer."""
 
+_IN_STEPS = frozenset({"modules after the search", "several messages", "several or invalid queries"})
 _ONLY_MESSAGES = frozenset({"boost or mmr", "hybrid search by a multi-vector", "new fields"})
 
 
@@ -70,13 +71,13 @@ def answer_document(
     try:
         translation = Translation(document, variables, operation_name, INSTALLED if names is None else names.tables)
     except (QueryTypeError, QueryValueError) as error:
-        unknown = yield from _unknown_names(document, names, is_refused=True)
+        unknown = yield from _unknown_names(document, names, fresh=True)
         return {"errors": unknown or [{"locations": [], "message": str(error), "path": None}]}
     return (yield from translation.answer(names, arrays=arrays))
 
 
 def _unknown_names(
-    document: DocumentNode, names: KnownNames | None, *, is_refused: bool = False, is_needed: bool = False
+    document: DocumentNode, names: KnownNames | None, *, fresh: bool = False, is_needed: bool = False
 ) -> Flow[list[JsonObject]]:
     """Return the errors for unknown names.
 
@@ -84,7 +85,7 @@ def _unknown_names(
     For others, which `is_needed` stands for, its error is raised, unless the user may not read the classes.
     """
     try:
-        return [] if names is None else (yield from names.errors(document, fresh=is_refused or is_needed))
+        return [] if names is None else (yield from names.errors(document, fresh=fresh or is_needed))
     except UnauthorizedException:
         raise
     except WeaviateBaseError as error:
@@ -96,7 +97,7 @@ def _unknown_names(
 
 
 def check_names(
-    document: DocumentNode, roots: Sequence[Field], names: KnownNames | None, data: JsonObject
+    document: DocumentNode, roots: Sequence[Field], names: KnownNames | None, data: JsonObject, *, fresh: bool = False
 ) -> Flow[list[JsonObject]]:
     """Return the errors for unknown names, unless the values in `data` show that all exist."""
     doubts: set[bool] = set()
@@ -106,7 +107,7 @@ def check_names(
                 found = fields_without_values(field.selection, data[root.key][field.key] if data else [])
                 doubts.update(is_nested and root.name == "Get" for is_nested in found)
                 doubts.update(() if field.name[0].isupper() else (True,))
-    return (yield from _unknown_names(document, names, is_needed=True in doubts)) if doubts else []
+    return (yield from _unknown_names(document, names, fresh=fresh, is_needed=True in doubts)) if doubts else []
 
 
 class Translation:
@@ -172,17 +173,20 @@ class Translation:
         """Send the messages, and return `{"data": ..., "errors": [...]}` as GraphQL has it.
 
         If a query fails, or a selected field has no value, `names` finds out whether it exists. For a paid query it
-        does so first, because an error would discard the results. `arrays` returns vectors as arrays of numpy.
+        does so first, because an error would discard the results, and without its memory unless it takes one message. `arrays` returns vectors as arrays of numpy.
         """
         data: JsonObject = {}
         errors: list[JsonObject] = []
-        if self.is_paid and (unknown := (yield from check_names(self._document, self._roots, names, data))):
+        fresh = self.is_paid and not self._traits.isdisjoint(_IN_STEPS)
+        if self.is_paid and (
+            unknown := (yield from check_names(self._document, self._roots, names, data, fresh=fresh))
+        ):
             return {"errors": unknown}
         for root in self._roots:
             data[root.key] = yield from self._answer(root, errors)
         convert_vectors(data, vector_paths(self._roots), arrays=arrays)
         if errors:
-            unknown = yield from _unknown_names(self._document, names, is_refused=True)
+            unknown = yield from _unknown_names(self._document, names, fresh=True)
             return {"errors": unknown} if unknown else {"data": data, "errors": errors}
         unknown = [] if self.is_paid else (yield from check_names(self._document, self._roots, names, data))
         return {"errors": unknown} if unknown else {"data": data}

@@ -69,9 +69,18 @@ def test_batches_go_to_rest(proxy, fault, retries):
 def test_exports_go_to_rest(proxy, fault):
     proxy.break_messages(fault)
 
-    objects = proxy.client().data_object.iterate("Book", with_vector=True)
+    objects = proxy.client().data_object.iterate("Book", include=["vector"])
 
     assert sorted(item["vector"] for item in objects) == [[1, n] for n in range(4)]
+
+
+def test_one_failure_does_not_pause_messages_that_have_worked(proxy):
+    client = proxy.client()
+    near(client).do()
+    proxy.before = first_times(1, "500", is_message)
+
+    assert near(client).do() == near(client).do()
+    assert proxy.asked() == {"Search": 3, "graphql": 1}
 
 
 def test_messages_stay_on_if_graphql_failed_too(proxy):

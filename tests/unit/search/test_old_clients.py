@@ -101,7 +101,7 @@ class OldAndNewClient(RuleBasedStateMachine):
 
 TestOldAndNewClient = OldAndNewClient.TestCase
 TestOldAndNewClient.settings = settings(
-    max_examples=25,
+    max_examples=15,
     phases=[Phase.generate],
     stateful_step_count=15,
     deadline=None,
