@@ -112,6 +112,16 @@ class Warnings:
         "More objects may be within the distance than the server returns: {} at most, its setting "
         "QUERY_MAXIMUM_RESULTS. Lower the distance, or divide the objects by a filter.",
     )
+    date_out_of_range = _Warning(
+        UserWarning,
+        "{} has a date {}. Weaviate compares such dates wrongly, so filters and deletes match other objects than they "
+        "should. Use a date in the years 1678 to 2261, or store a number.",
+    )
+    hybrid_aggregate_filtered = _Warning(
+        UserWarning,
+        "Weaviate ignores the filter of this aggregate of {} in the keyword part of its hybrid search, so it may count "
+        "too many objects. Use alpha=1, or count the results of query.get.",
+    )
     weaviate_client_installed = _Warning(
         RuntimeWarning,
         "weaviate-client {} is installed in the same folder as weaviate-typed. Uninstalling or upgrading it deletes "

@@ -10,7 +10,6 @@ import pytest
 
 import weaviate
 from tests.search import modules
-from tests.search.comparison import difference
 from tests.server.rag_program import run
 
 pytestmark = [pytest.mark.tools, pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed")]
@@ -65,6 +64,7 @@ def test_a_v3_program_imports_searches_reranks_and_generates(server, providers, 
         calls.clear()
         answers = run(client, address)
 
-    assert difference(expected, answers) is None
+    assert answers[:-1] == expected[:-1]
+    assert "vector lengths don't match" in answers[-1]["errors"][0]["message"]
     assert Counter(calls) == expected_calls
     assert ["errors" in answer for answer in answers] == [False] * (len(answers) - 1) + [True]

@@ -10,6 +10,7 @@ from weaviate.gql.argument_checker import from_text
 from weaviate.gql.builder import Answer, ClassQuery, GraphQL, VectorName
 from weaviate.gql.document import field_node, query_document
 from weaviate.gql.selection import merge, parse_selection, property_nodes
+from weaviate.gql.wrong_answers import warn_of_hybrid_filter
 from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
@@ -70,7 +71,12 @@ class AggregateQuery(ClassQuery[Answer, VectorName]):
     ) -> Self:
         """Aggregate the results of a hybrid search. Needs `with_object_limit`. See `GetBuilder.with_hybrid`."""
         given = self._search_options(options)
-        return self._set("hybrid", searches.hybrid_content(query, alpha, vector, properties, None, **given))
+        self._set("hybrid", searches.hybrid_content(query, alpha, vector, properties, None, **given))
+        return self._check_filter()
+
+    def _check_filter(self) -> Self:
+        warn_of_hybrid_filter(self._class_name, self._arguments)
+        return self
 
     def ast(self) -> DocumentNode:
         """Return the query as a graphql-core document."""

@@ -155,7 +155,7 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         self._arguments["where"] = where_node(content, self._settings.checker)
         if earlier is not None and earlier != self._arguments["where"]:
             Warnings.filter_replaced()
-        return self
+        return self._check_filter()
 
     def with_near_vector(
         self, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName]]
@@ -248,6 +248,10 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
     @abstractmethod
     def _argument_types(self) -> Mapping[str, str]:
         """Return the generated table of the arguments."""
+
+    def _check_filter(self) -> Self:
+        """Warn if servers ignore the filter beside the other arguments."""
+        return self
 
     def _argument_nodes(self) -> list[ArgumentNode]:
         given = self._arguments

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, cast
 from graphql.utilities import value_from_ast_untyped
 
 from weaviate.exceptions import QueryKeyError, QueryValueError
+from weaviate.far_dates import warn_of_far_dates
 from weaviate.gql.argument_checker import (
     checked_mapping,
     default_checker,
@@ -116,7 +117,10 @@ def _value(
     if _has_escaped_quote(value):
         Warnings.quotes_escaped(f"{path}.{key}")
     type_ = checker.tables.INPUTS["Where"].get(server_key)
-    return server_key, (json_value if type_ is None else checker.check(type_))(value, f"{path}.{key}")
+    node = (json_value if type_ is None else checker.check(type_))(value, f"{path}.{key}")
+    if server_key == "valueDate":
+        warn_of_far_dates(value_from_ast_untyped(node), f"{path}.{key}")
+    return server_key, node
 
 
 def _has_escaped_quote(value: Any) -> bool:

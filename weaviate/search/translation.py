@@ -173,7 +173,8 @@ class Translation:
         """Send the messages, and return `{"data": ..., "errors": [...]}` as GraphQL has it.
 
         If a query fails, or a selected field has no value, `names` finds out whether it exists. For a paid query it
-        does so first, because an error would discard the results, and without its memory unless it takes one message. `arrays` returns vectors as arrays of numpy.
+        does so first, because an error would discard the results, and without its memory
+        unless it takes one message. `arrays` returns vectors as arrays of numpy.
         """
         data: JsonObject = {}
         errors: list[JsonObject] = []

@@ -1,0 +1,49 @@
+"""Warnings for what servers are known to answer wrongly. In these tests, any other warning is an error."""
+
+from datetime import UTC, datetime
+
+import pytest
+
+import weaviate
+from tests.unit.support import UUID, client_of
+
+
+def before(date):
+    return {"operator": "And", "operands": [{"path": ["at"], "operator": "LessThan", "valueDate": date}]}
+
+
+USES = {
+    "create": lambda client, date: client.data_object.create({"at": date}, "Event"),
+    "update": lambda client, date: client.data_object.update({"times": [date]}, "Event", UUID),
+    "import": lambda client, date: client.batch.import_objects([{"at": date}], "Event"),
+    "filter": lambda client, date: client.query.get("Event", ["at"]).with_where(before(datetime.fromisoformat(date))),
+    "raw": lambda client, date: client.query.raw(
+        f'{{ Get {{ Event(where: {{path: "at", operator: LessThan, valueDate: "{date}"}}) {{ at }} }} }}'
+    ),
+    "delete": lambda client, date: client.batch.delete_objects("Event", before(date)),
+}
+
+
+@pytest.mark.parametrize("use", USES)
+@pytest.mark.parametrize(
+    ("near", "far", "side"), [(1678, 1677, "before"), (2262, 2263, "after"), (2024, 9999, "after")]
+)
+def test_a_far_date(use, near, far, side):
+    with weaviate.Client(":memory:") as client:
+        client.data_object.create({"at": datetime(2024, 1, 1, tzinfo=UTC)}, "Event", UUID)
+
+        USES[use](client, f"{near}-01-01T00:00:00Z")
+        with pytest.warns(UserWarning, match=f"has a date {side}"):
+            USES[use](client, f"{far}-01-01T00:00:00Z")
+
+
+def test_a_filter_in_a_hybrid_aggregate():
+    query, where = client_of()[0].query, before("2024-01-01T00:00:00Z")
+    query.aggregate("Event").with_where(where).with_hybrid("sea", alpha=1)
+    query.raw(query.get("Event", ["at"]).with_where(where).with_hybrid("Aggregate").build())
+
+    with pytest.warns(UserWarning, match="keyword part") as warned:
+        query.aggregate("Event").with_where(where).with_hybrid("sea")
+        query.raw(query.aggregate("Event").with_hybrid("sea").with_where(where).with_meta_count().build())
+
+    assert len(warned) == 3
