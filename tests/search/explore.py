@@ -79,11 +79,11 @@ def compare(server: Server, query: str) -> str:
             return f"needs GraphQL: {answer['needs GraphQL']}"
         paid = Counter(call for call in server.calls if call != "embed")
         graphql = server.ask_graphql(query)
+        if "error" in graphql:
+            return "GraphQL failed"
         if more := paid - Counter(server.calls):
             found = f"messages cost more: {dict(more)}"
             continue
-        if "error" in graphql:
-            return "GraphQL failed"
         if "errors" in graphql and "errors" in answer:
             return "both refused"
         found = difference(graphql, answer)

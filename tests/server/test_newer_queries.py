@@ -7,7 +7,6 @@ import math
 import pytest
 
 import weaviate
-from tests.local_mode import IN_PROCESS
 from weaviate.exceptions import QueryValueError
 from weaviate.gql.get import HybridFusion, LinkTo
 from weaviate.schema import Tenant
@@ -202,7 +201,7 @@ def test_an_unknown_property_is_refused_before_the_query_is_sent(client):
 
 
 class TestWhatOnlySearchMessagesHave:
-    pytestmark = [pytest.mark.only("1.39"), pytest.mark.not_on(*IN_PROCESS, reason="it asks by GraphQL")]
+    pytestmark = pytest.mark.only("1.39")
 
     @pytest.mark.parametrize(
         ("condition", "expected"),

@@ -15,10 +15,10 @@ from weaviate.arguments import check_type, release_numbers
 from weaviate.connect.encoding import ServerUrl, check_call_path, check_headers, encode_json, encode_query, render_path
 from weaviate.connect.flow import Concurrent, Pause, Send, Together, drive, drive_async, respond
 from weaviate.connect.grpc_web import framed, unframed
-from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_HEADERS, is_from_message_api
-from weaviate.connect.operations import decode_object, unexpected_status
-from weaviate.connect.paid_queries import TIMEOUT_ADVICE, is_paid, may_be_timeout, may_have_run
+from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_HEADERS, is_from_message_api, with_rest_status
+from weaviate.connect.operations import decode_object
 from weaviate.connect.protobuf import encode
+from weaviate.connect.repeatable import is_paid, is_repeatable, may_be_timeout, may_have_run, timeout_error
 from weaviate.connect.server_apis import ServerApis
 from weaviate.connect.startup import META, wait_until_ready
 from weaviate.connect.transport import Request, Timeouts, connection_error
@@ -28,7 +28,6 @@ from weaviate.exceptions import (
     WeaviateBaseError,
     WeaviateConnectionError,
 )
-from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -49,25 +48,8 @@ _LOG = logging.getLogger("weaviate")
 _MAX_REDIRECTS = 5
 _REDIRECTS = frozenset({307, 308})
 _UNKNOWN_ENDPOINT = re.compile(r'"message": ?"(path /v1/\S+ was not found|method [A-Z]+ is not allowed)')
-_REST_STATUSES = {
-    429: ((b'"max buffer size ', 413), (b" larger than max", 413)),
-    # Refused credentials are a plain error of Go, without the code for them:
-    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/grpc/v1/service.go#L290
-    500: ((b'"extract auth: ', 401),),
-}
-"""For the statuses of the message API: texts of errors for which the REST API has another status."""
 
 _SCHEMA_PATHS = ("/v1/schema", "/v1/aliases", "/v1/backups")
-_REPEATABLE_WRITES = frozenset(
-    {
-        ("PUT", "/objects/{className}/{id}"),
-        ("DELETE", "/objects/{className}/{id}"),
-        ("POST", "/graphql"),
-        ("POST", "/grpc-web/weaviate.v1.Weaviate/Aggregate"),
-        ("POST", "/grpc-web/weaviate.v1.Weaviate/Search"),
-        ("POST", "/objects/validate"),
-    }
-)
 
 
 class BaseConnection:
@@ -224,7 +206,7 @@ class BaseConnection:
             if request.method != "GET" and request.target.startswith(_SCHEMA_PATHS):
                 self.apis.saw_schema_change()
             if is_paid_query and may_be_timeout(outcome):
-                raise _timeout_of_paid_query(outcome)
+                raise timeout_error(outcome)
             judged = replace(request, repeatable=True) if is_paid_query and not may_have_run(outcome) else request
             is_lasting = isinstance(outcome, WeaviateConnectionError) and outcome.is_lasting
             wait = None if is_lasting else self.retry_policy.wait_after(attempt, judged, outcome, deadline)
@@ -317,7 +299,7 @@ class BaseConnection:
             if isinstance(outcome, WeaviateConnectionError):
                 return outcome
             if outcome.status_code not in _REDIRECTS:
-                return _with_rest_status(request, outcome)
+                return with_rest_status(unframed(outcome)) if request.template.startswith("/grpc-web/") else outcome
             redirected = _redirect(request, outcome, self.address)
             if redirected is None:
                 return outcome
@@ -509,45 +491,9 @@ def check_startup_period(period: int | None) -> int | None:
     return period
 
 
-def is_repeatable(operation: Operation[Any]) -> bool:
-    """Return True if sending an operation twice has the same result as sending it once.
-
-    That is true for reads, for writes of a whole object by uuid, for objects with a uuid, and for the batches of this
-    package, whose objects always have one. It is not for PATCH, references, schema, backups and classifications,
-    nor for queries that generate or rerank.
-    """
-    if operation.method in {"GET", "HEAD"}:
-        return True
-    body = operation.body
-    if operation.method == "POST" and operation.path == "/objects":
-        return is_object(body) and bool(body.get("id"))
-    if operation.method == "POST" and operation.path == "/batch/objects":
-        return isinstance(body, bytes)
-    return (operation.method, operation.path) in _REPEATABLE_WRITES and not is_paid(operation)
-
-
-def _timeout_of_paid_query(outcome: Outcome) -> WeaviateBaseError:
-    error = outcome if isinstance(outcome, WeaviateConnectionError) else unexpected_status(outcome, "Query")
-    error.message = f"{error.message.rstrip('.')}. {TIMEOUT_ADVICE}"
-    return error
-
-
 def _is_unknown_endpoint(response: HasStatusAndBody) -> bool:
     """Return True for the server's answer to a path or a method that it does not know."""
     return response.status_code in {404, 405} and bool(_UNKNOWN_ENDPOINT.search(response.text))
-
-
-def _with_rest_status(request: Request, response: Response) -> Response:
-    """Give an error of the message API the status that the REST API has for it.
-
-    Messages get 500 for refused credentials, and 429 if they or their replies are too large.
-    """
-    if request.template.startswith("/grpc-web/"):
-        response = unframed(response)
-        for text, status in _REST_STATUSES.get(response.status_code, ()):
-            if text in response.content:
-                return replace(response, status_code=status)
-    return response
 
 
 def _authorized(request: Request, authorization: str) -> Request:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.message_tables import INSTALLED, MessageTables
@@ -43,6 +44,14 @@ ERROR_STATUSES = {
 }
 """The error codes of messages with their statuses, in the order of their numbers in gRPC."""
 
+_REST_STATUSES = {
+    429: ((b'"max buffer size ', 413), (b" larger than max", 413)),
+    # Refused credentials are a plain error of Go, without the code for them:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/grpc/v1/service.go#L290
+    500: ((b'"extract auth: ', 401),),
+}
+"""For the statuses of the message API: texts of errors for which the REST API has another status."""
+
 
 class RefusedCall(Exception):
     """The server rejected a call, for example because of an unknown class, a wrong filter or a failed module."""
@@ -78,6 +87,17 @@ def call(
 
 def _is_reply(response: Response) -> bool:
     return response.status_code == 200 and response.headers.get("content-type", "").startswith("application/proto")
+
+
+def with_rest_status(response: Response) -> Response:
+    """Give an error of the message API the status that the REST API has for it.
+
+    Messages get 500 for refused credentials, and 429 if they or their replies are too large.
+    """
+    for text, status in _REST_STATUSES.get(response.status_code, ()):
+        if text in response.content:
+            return replace(response, status_code=status)
+    return response
 
 
 def error_of(response: Response) -> Exception:

@@ -42,10 +42,10 @@ def check_arguments(root: str, arguments: Mapping[str, Any]) -> None:
 
 
 def _check_fields(parent: Field) -> None:
-    additional = default_checker().tables.ADDITIONAL if parent.name == "_additional" else {}
+    additional = default_checker().tables.ADDITIONAL
     selection = parent.selection
     for field in () if selection is None else selection.every_field():
-        known = additional.get(field.name)
+        known = additional.get(field.name) if parent.name == "_additional" else None
         if known is not None and (known.selection is None) != (field.selection is None):
             rule = "has no subfields" if known.selection is None else "needs a selection of subfields"
             raise QueryTypeError(f"_additional.{field.name} {rule}")

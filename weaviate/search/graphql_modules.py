@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES
-from weaviate.connect.paid_queries import PAID_FIELDS
+from weaviate.connect.repeatable import PAID_FIELDS
 from weaviate.search.fields import EnumName, Field, Selection
 from weaviate.search.generative import with_shared_settings
 from weaviate.search.replies import inner

@@ -17,7 +17,7 @@ from weaviate.connect.message_api import (
     is_from_message_api,
 )
 from weaviate.connect.operations import decode_object, unexpected_status
-from weaviate.connect.paid_queries import is_paid, may_have_run
+from weaviate.connect.repeatable import is_paid, may_have_run
 from weaviate.connect.server_apis import ServerApis
 from weaviate.connect.transport import Request
 from weaviate.exceptions import (

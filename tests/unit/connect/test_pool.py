@@ -68,7 +68,7 @@ def test_a_read_takes_a_connection_that_was_idle_for_up_to_two_minutes(serve, pa
 
 
 @others
-def test_writes_and_paid_queries_take_no_old_connection(serve, pause, other):
+def test_writes_and_repeatable_take_no_old_connection(serve, pause, other):
     transport, server = serve()
 
     for seconds in (0, 1, 9):
@@ -92,7 +92,7 @@ def test_a_read_leaves_a_dead_connection_for_a_new_one(serve, read, end):
 
 @ends
 @others
-def test_writes_and_paid_queries_are_not_sent_again(serve, other, end):
+def test_writes_and_repeatable_are_not_sent_again(serve, other, end):
     transport, server = serve(respond(), end, respond())
     transport.send(other, SOON)
 

@@ -1,9 +1,13 @@
 """Messages carry the query that was asked, or it is refused before anything is sent."""
 
+import asyncio
+
 import pytest
 
 import weaviate
 from tests.unit.search.support import found, message_for, row, translate
+from tests.unit.support import URL
+from weaviate.connect.transport import ThreadTransport
 from weaviate.exceptions import GraphQLRequiredError
 
 WHERE = '(where: {path: ["n"], operator: Equal, %s}) { n }'
@@ -128,3 +132,14 @@ def test_reranking_an_unknown_property_costs_nothing_and_blames_no_filter(proxy)
     message = query.do()["errors"][0]["message"]
 
     assert ("titel" in message, "filter" in message, proxy.calls) == (True, False, [])
+
+
+def test_asyncio_generates_a_text_for_each_object(proxy):
+    async def ask():
+        config = weaviate.Config(query_api="search")
+        async with weaviate.AsyncClient(URL, transport=ThreadTransport(proxy), additional_config=config) as client:
+            return await client.query.get("Book", ["n"]).with_sort({"path": ["n"]}).with_generate("{title}").do()
+
+    rows = asyncio.run(ask())["data"]["Get"]["Book"]
+
+    assert [item["_additional"]["generate"]["singleResult"] for item in rows] == ["T", "TT", "TTT", "TTTT"]

@@ -1,4 +1,7 @@
-"""Paid queries: those that run a language model or a reranker. They are sent again only if they surely did not run."""
+"""Which requests may be sent again.
+
+Paid queries run a language model or a reranker. They are sent again only if they surely did not run.
+"""
 
 from __future__ import annotations
 
@@ -6,17 +9,29 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.message_api import is_from_message_api
-from weaviate.exceptions import WeaviateConnectionError
+from weaviate.connect.operations import unexpected_status
+from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from weaviate.connect.operations import Operation
     from weaviate.connect.retry import Outcome
 
+_REPEATABLE_WRITES = frozenset(
+    {
+        ("PUT", "/objects/{className}/{id}"),
+        ("DELETE", "/objects/{className}/{id}"),
+        ("POST", "/graphql"),
+        ("POST", "/grpc-web/weaviate.v1.Weaviate/Aggregate"),
+        ("POST", "/grpc-web/weaviate.v1.Weaviate/Search"),
+        ("POST", "/objects/validate"),
+    }
+)
+
 PAID_FIELDS = frozenset({"answer", "generate", "rerank", "summary", "tokens"})
 """The fields of `_additional` for which a module calls a model."""
 
-TIMEOUT_ADVICE = (
+_TIMEOUT_ADVICE = (
     "The query was not sent again, because the model may have run. If it needs more time, raise timeout_config of "
     "the client, --write-timeout and MODULES_CLIENT_TIMEOUT of the server, and the read timeout of any proxy."
 )
@@ -24,6 +39,23 @@ TIMEOUT_ADVICE = (
 _WORDS = ("ask", "generate", "rerank", "summary", "tokens")
 _STRING_OR_COMMENT = r'(?s)"""(?:[^"\\]|\\.|"(?!""))*"""|"(?:[^"\\]|\\.)*"|#[^\n]*'
 _CLAUSE = r"\b(?:(?:generate|rerank|summary|tokens)[\s,]*\(|ask[\s,]*:)"
+
+
+def is_repeatable(operation: Operation[Any]) -> bool:
+    """Return True if sending an operation twice has the same result as sending it once.
+
+    That is true for reads, for writes of a whole object by uuid, for objects with a uuid, and for the batches of this
+    package, whose objects always have one. It is not for PATCH, references, schema, backups and classifications,
+    nor for queries that generate or rerank.
+    """
+    if operation.method in {"GET", "HEAD"}:
+        return True
+    body = operation.body
+    if operation.method == "POST" and operation.path == "/objects":
+        return is_object(body) and bool(body.get("id"))
+    if operation.method == "POST" and operation.path == "/batch/objects":
+        return isinstance(body, bytes)
+    return (operation.method, operation.path) in _REPEATABLE_WRITES and not is_paid(operation)
 
 
 def is_paid(operation: Operation[Any]) -> bool:
@@ -58,3 +90,10 @@ def may_be_timeout(outcome: Outcome) -> bool:
     if isinstance(outcome, WeaviateConnectionError):
         return outcome.sent
     return outcome.status_code in {408, 502, 504, 524}
+
+
+def timeout_error(outcome: Outcome) -> WeaviateBaseError:
+    """Return the error for a paid query that got no answer in time, with the settings to raise."""
+    error = outcome if isinstance(outcome, WeaviateConnectionError) else unexpected_status(outcome, "Query")
+    error.message = f"{error.message.rstrip('.')}. {_TIMEOUT_ADVICE}"
+    return error
