@@ -21,6 +21,7 @@ import orjson
 
 from weaviate.arguments import CLASS_NAME, PROPERTY_NAME, check_type, rfc3339, type_name
 from weaviate.connect.floats import json_number
+from weaviate.far_dates import warn_of_far_properties
 from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 from weaviate.warnings import Warnings
 
@@ -208,20 +209,21 @@ def encode_json(value: Any, name: str) -> bytes:
 
 
 def encode_properties(properties: Any, name: str) -> bytes:
-    """Encode the properties of an object as JSON, like `encode_json`, and warn about integers that servers round."""
+    """Encode the properties of an object as JSON, like `encode_json`, and warn about large integers and far dates."""
     try:
         body = orjson.dumps(properties, _plain, _OPTIONS | orjson.OPT_STRICT_INTEGER)
     except TypeError:  # an integer of more than 53 bits, or a value that `encode_json` refuses
         body = encode_json(properties, name)
         _warn_of_rounding(orjson.loads(body), "")
-        return body
-    if body.find(b"null") >= 0:
-        _refuse_non_finite(properties, name)
+    else:
+        if body.find(b"null") >= 0:
+            _refuse_non_finite(properties, name)
+    warn_of_far_properties(body)
     return body
 
 
 def warn_of_rounded_integers(properties: Any) -> None:
-    """Warn about integers in the properties of an object that servers round."""
+    """Warn about integers in the properties of an object that servers round, and about far dates."""
     with contextlib.suppress(TypeError, ValueError):  # sending them raises the error
         encode_properties(properties, "properties")
 

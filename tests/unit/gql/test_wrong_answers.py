@@ -24,6 +24,7 @@ USES = {
 }
 
 
+@pytest.mark.filterwarnings("error", "ignore::weaviate.local.ProductionWarning")
 @pytest.mark.parametrize("use", USES)
 @pytest.mark.parametrize(
     ("near", "far", "side"), [(1678, 1677, "before"), (2262, 2263, "after"), (2024, 9999, "after")]
