@@ -8,11 +8,13 @@ from pathlib import Path
 import pytest
 
 import weaviate
+from tests.unit.support import runs_embedded_server
 from weaviate.embedded import EmbeddedOptions
 from weaviate.exceptions import WeaviateStartUpError
 
 FAKE = Path(__file__).with_name("fake_server.py")
 VERSIONS = ["1.23.0", "1.30.0", "1.39.0", "https://example.com/weaviate.zip"]
+pytestmark = runs_embedded_server
 
 
 @pytest.fixture

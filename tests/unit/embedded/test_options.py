@@ -1,6 +1,7 @@
 """`EmbeddedOptions`: defaults, environment variables and versions."""
 
 import json
+import os
 import pickle
 import subprocess
 import sys
@@ -9,6 +10,7 @@ import pytest
 
 import weaviate
 from tests.servers import VERSIONS
+from tests.unit.support import runs_embedded_server
 from weaviate.embedded.options import EmbeddedOptions, release_tag
 from weaviate.exceptions import WeaviateEmbeddedInvalidVersion
 
@@ -16,10 +18,11 @@ from weaviate.exceptions import WeaviateEmbeddedInvalidVersion
 def options_in(environment):
     """Return the default options in a new interpreter with these environment variables."""
     program = "import json, weaviate; print(json.dumps(vars(weaviate.EmbeddedOptions())))"
-    paths = {"PYTHONPATH": ":".join(sys.path)}
+    paths = {"PYTHONPATH": os.pathsep.join(sys.path), "SYSTEMROOT": os.environ.get("SYSTEMROOT", "")}
     return json.loads(subprocess.check_output([sys.executable, "-c", program], env=paths | environment))
 
 
+@runs_embedded_server
 def test_the_defaults():
     assert options_in({"HOME": "/home/ada"}) == {
         "persistence_data_path": "/home/ada/.local/share/weaviate",
