@@ -1,12 +1,16 @@
 """`weaviate.AsyncClient`: how it connects and closes, event loops, cancellation. tests/server has the rest of the API."""
 
 import asyncio
+import ctypes
 import gc
+import io
 import ssl
+import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from inspect import iscoroutinefunction, isfunction
 from operator import attrgetter
+from pathlib import Path
 
 import httpx
 import httpx2
@@ -106,17 +110,23 @@ def test_connecting_through_options_connects_the_client():
     assert asyncio.run(main())
 
 
-def test_an_import_reads_its_file_in_another_thread(tmp_path):
+def test_an_import_reads_its_file_in_another_thread(tmp_path, monkeypatch):
     (tmp_path / "a.jsonl").write_text('{"n": 1}\n')
     threads = []
 
-    def vector(row):
-        threads.append(threading.current_thread())
-        return [1.0]
+    class Watched(io.FileIO):
+        def readinto(self, buffer):
+            threads.append(threading.current_thread())
+            return super().readinto(buffer)
+
+    def open_file(path, *arguments, real=Path.open, **options):
+        return io.BufferedReader(Watched(path)) if path.name == "a.jsonl" else real(path, *arguments, **options)
+
+    monkeypatch.setattr(Path, "open", open_file)
 
     async def main():
         async with weaviate.AsyncClient(":memory:") as client:
-            return await client.batch.import_objects(tmp_path / "a.jsonl", "Article", vector=vector)
+            return await client.batch.import_objects(tmp_path / "a.jsonl", "Article")
 
     assert asyncio.run(main()).stored == 1
     assert threads and threading.current_thread() not in threads
@@ -281,6 +291,10 @@ def test_closing_closes_the_connections_of_all_event_loops():
     asyncio.run(main())
 
 
+@pytest.mark.skipif(
+    sys.platform == "win32" and hasattr(ctypes.windll.ntdll, "wine_get_version"),
+    reason="trio does not start under Wine",
+)
 def test_trio_gets_an_error_that_names_asyncio():
     async def main():
         async with weaviate.AsyncClient(":memory:"):
