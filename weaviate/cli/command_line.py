@@ -15,7 +15,7 @@ from weaviate.cli.connection_options import UsageError, add_connection_options, 
 from weaviate.cli.file_options import add_file_options, file_options
 from weaviate.cli.run_report import RunReport, printable
 from weaviate.cli.schema_changes import add_apply_options, add_diff_options, run_apply, run_diff
-from weaviate.console import CommandParser, escape_unknown_characters
+from weaviate.console import CommandParser, escape_unknown_characters, write_document
 from weaviate.exceptions import AuthenticationFailedException, WeaviateBaseError
 
 if TYPE_CHECKING:
@@ -287,7 +287,7 @@ def _show_schema(args: Namespace) -> int:
         classes = _as_programs_know(client, stored)
     if args.json:
         shown = classes[0] if args.class_name else schema | {"classes": classes}
-        sys.stdout.write(orjson.dumps(shown, None, orjson.OPT_INDENT_2).decode() + "\n")
+        write_document(orjson.dumps(shown, None, orjson.OPT_INDENT_2).decode() + "\n")
         return 0
     sys.stdout.write("\n".join(_shown(definition) for definition in classes))
     return 0
