@@ -131,6 +131,7 @@ class ClassReplacement:
 
     def switch(self) -> Steps[None]:
         """Take the frozen source out of use, and give its name to the complete successor."""
+        yield from self._steps(self._switch.check_room())
         for _ in range(_ROUNDS):
             copy = yield from self._steps(self._gate.check_classes())
             yield from self._steps(self._keeper.save(phase="switch", keeps_source=self._options.keep_old))
@@ -257,6 +258,7 @@ class ClassReplacement:
                 yield from change_by_calls(definition, self._version)
             yield from check_settings(wanted, order.copy, self._version)
             yield from self._switch.rehearse()
+            yield from self._switch.check_room()
             yield from self._gate.check_classes()
         except (UnexpectedStatusCodeException, MigrationError):
             if is_new:

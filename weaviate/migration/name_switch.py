@@ -6,6 +6,7 @@ acknowledges that write. The objects of such a stray class go to the copy, and t
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from weaviate.class_parts import has_tenants, vectors_by_name
@@ -61,6 +62,15 @@ class NameSwitch:
             yield from schema_calls.create_alias(self._order.spare_alias, self._order.copy)
             yield from schema_calls.move_alias(self._order.spare_alias, self._order.copy)
             yield from self._gate.delete_spare_alias()
+
+    def check_room(self) -> Flow[None]:
+        """Raise `MigrationError` if the server's limit of collections leaves none for a class in place of an alias."""
+        order = self._order
+        if order.refills and order.name != order.source:
+            with suppress(UnexpectedStatusCodeException):  # the name is taken, but servers check the limit first
+                yield from schema_calls.create_class(
+                    order.definition | {"class": order.name, "description": REFILL_MARK}
+                )
 
     def begin(self, copy: JsonObject) -> Steps[None]:
         """Take the source out of use. It must be read-only and equal to the copy, which has this definition."""

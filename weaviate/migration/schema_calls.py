@@ -74,7 +74,8 @@ def create_class(definition: JsonObject) -> Flow[None]:
     if response.status_code in {422, 429} and _TOO_MANY_CLASSES.search(response.text):
         raise MigrationError(
             f"{definition['class']} can't be created, because the server has reached its limit of collections. Each "
-            "copied class needs two more until the end: delete some, change fewer at once, or raise the limit"
+            "copied class needs two more until the end, three if its alias becomes a class: delete some, change "
+            "fewer at once, or raise the limit"
         )
     expect(response, f"Create class {definition['class']}", 200)
 

@@ -280,14 +280,17 @@ def test_of_two_runs_at_the_same_instant_one_says_so():
         scene.apply(once("POST /v1/schema ", lambda: scene.client.schema.apply(WANTED, switch=False)))
 
 
-def test_the_limit_of_collections_is_explained():
-    scene = Scene("new alias")
+@pytest.mark.parametrize(("way", "limit"), [("new alias", 2), ("alias to class", 3)])
+def test_the_limit_of_collections_shows_before_the_switch(way, limit):
+    scene = Scene(way)
     refusal = Response(429, {}, b'{"errorCode": "USAGE_LIMIT_EXCEEDED", "limit": "collections"}')
 
     with pytest.raises(MigrationError, match="needs two more"):
-        scene.apply(lambda text: refusal if text.startswith("POST /v1/schema ") and "_v2" in text else None)
+        scene.apply(
+            lambda text: refusal if text.startswith("POST /v1/schema ") and len(classes(scene)) >= limit else None
+        )
 
-    assert classes(scene) == ["Article"]
+    assert (classes(scene), scene.objects()) == ([scene.source], UNCHANGED)
 
 
 @each_way
