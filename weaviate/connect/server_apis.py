@@ -110,8 +110,7 @@ class ServerApis:
         self._pauses += 1
         seconds = backoff(self._pauses, _FIRST_PAUSE, _LONGEST_PAUSE)
         self._paused_until = self._clock() + seconds
-        _LOG.log(
-            logging.WARNING if self._pauses == 1 else logging.INFO,
+        _LOG.info(
             "a request to %s got %s: using GraphQL and REST for %.0f s. If there is a proxy, let it pass that path",
             MESSAGE_PATH,
             "no response" if isinstance(failure, WeaviateConnectionError) else f"status {failure.status_code}",

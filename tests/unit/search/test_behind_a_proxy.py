@@ -35,6 +35,7 @@ def is_paid(request):
 
 @pytest.mark.parametrize("fault", FAULTS)
 def test_messages_pause_after_graphql_worked_and_come_back(proxy, fault, caplog):
+    caplog.set_level("INFO", "weaviate")
     client = proxy.client()
     proxy.break_messages(fault)
     assert numbers(near(client)) == [0, 1, 2, 3]
