@@ -56,6 +56,8 @@ def encode_object(
         raise TypeError(f"data_object must be a dict, {type_name(properties)} was given")
     values = encode_properties(properties, where or f"object {uuid}.properties")
     is_plain = values.find(_RESULT_KEY) < 0  # `in` takes longer, because it first tries an int
+    if vector is None and tenant is None and not as_message:
+        return b"".join((_class_part(class_name), values, b',"id":"', uuid.encode(), b'"}')), is_plain
     has_single_row = vector is not None and _is_named(vector) and _has_single_row(vector)
     vectors = _message_vectors(vector) if as_message and not has_single_row else None
     if vectors is not None:

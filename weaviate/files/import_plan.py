@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple
@@ -152,7 +153,7 @@ class ImportPlan:
         kept = {name: target.name for name, target in self.property_targets().items()}
         if self.source.is_file:
             self._check_unnamed()
-            check_names(kept, is_table=bool(self.source.names))
+            check_names(kept, is_table=self.source.has_cells)
         elif self.source.names and (key := kept.get(self.names.uuid or "")):
             check_names({name: target for name, target in kept.items() if target == key}, is_table=True)
 
@@ -337,9 +338,12 @@ def _place(target: Target) -> str:
 def _is_vector(value: Any) -> bool:
     """Return True if the first value of a column called `vector` is one. It can also be a property."""
     if isinstance(value, str):
-        return value.lstrip().startswith("[")
+        return value.lstrip().startswith("[") or value in {DATABASE_NULL, "NULL", "NaN", "nan"}
+    if isinstance(value, float):
+        return math.isnan(value)  # a missing vector, in a row of pandas
     if is_mapping(value):
         return all(map(_is_vector, value.values()))
     if is_list_or_tuple(value):
         return not (value and isinstance(value[0], (str, bool, dict)))
-    return value is None or (hasattr(value, "__len__") and not isinstance(value, bytes))
+    is_array = hasattr(value, "tolist") or hasattr(value, "numpy")
+    return value is None or (is_array and getattr(value, "ndim", 1) > 0)

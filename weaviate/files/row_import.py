@@ -25,7 +25,7 @@ from weaviate.files.older_uuids import OlderUuids
 from weaviate.files.records import check_options, open_file
 from weaviate.files.row_reader import RowReader
 from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows
-from weaviate.files.table_sources import open_table
+from weaviate.files.table_sources import TableSource, open_table
 from weaviate.files.tally import CompactCounter, Tally
 
 if TYPE_CHECKING:
@@ -39,6 +39,7 @@ if TYPE_CHECKING:
 
 _UUID_OF = itemgetter(1)
 _PART_ROWS = 50
+_TABLE_ROWS = 200
 _WAITING_SECONDS = 1.0
 """Rows of a slow source don't wait longer for later ones."""
 
@@ -196,6 +197,8 @@ class RowImport:
             return self.source.parts(1, ())
         is_remote = self.source.counter is not None  # then each part may be a call
         size = SURVEYED_ROWS if is_remote else min(_PART_ROWS, batch_size or _PART_ROWS)
+        if isinstance(self.source, TableSource) and size == _PART_ROWS:
+            size = _TABLE_ROWS
         return self.source.parts(size, self.main.plan.vector_columns().values())
 
     def feed(self, part: Part) -> bool:

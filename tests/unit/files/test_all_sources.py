@@ -298,7 +298,7 @@ def test_a_user_who_may_only_write(caplog):
 
 @pytest.mark.parametrize("form", ["dicts", "pandas", "polars", "parquet"])
 def test_late_rows_of_a_long_table_are_read_like_the_first(books, form):
-    keys = [str(UUID(int=0xA00 + number)) for number in range(200)]
+    keys = [str(UUID(int=0xA00 + number)) for number in range(450)]
     rows = [
         {"id": key, "note": key[-3:] if n % 2 else None, "vector": [n + 0.5] if n % 3 else None}
         for n, key in enumerate(keys)
@@ -309,3 +309,10 @@ def test_late_rows_of_a_long_table_are_read_like_the_first(books, form):
 
     found = [(uuid, item["properties"], item.get("vector")) for uuid, item in books.objects().items()]
     assert found == [(row["id"].lower(), {"note": row["note"]} if row["note"] else {}, row["vector"]) for row in rows]
+
+
+def test_a_first_row_without_a_vector_makes_it_no_property(books):
+    books.load([{"vector": float("nan")}, {"vector": [1, 2]}])
+    books.load(books.file("a.csv", 'vector\n\\N\n"[1, 2]"\n'))
+
+    assert [item.get("vector") for item in books.objects().values()].count([1, 2]) == 2
