@@ -4,6 +4,7 @@ import numpy as np
 import pytest
 
 import weaviate
+from weaviate.display import AnswerTable
 
 FIRST, SECOND = [0.1, -2.5, 1 / 3], [1, 0, 3e-9]
 
@@ -74,3 +75,12 @@ def test_named_vectors_and_multi_vectors(arrays):
         assert_array(item["vectors"]["one"], FIRST)
         assert_array(item["vectors"]["many"], [FIRST, SECOND])
         assert item["vectors"].get("unset") is None
+
+
+def test_a_table_shows_an_array_like_a_list(arrays):
+    arrays.data_object.create({"title": "a"}, "InArrays", vector=FIRST * 2)
+    objects = arrays.data_object.get(class_name="InArrays", with_vector=True)
+    rows = arrays.query.get("InArrays").with_additional("vector").do()
+
+    for answer in (objects, rows):
+        assert "[0.1, -2.5, 0.3333, 0.1, -2.5, … 6 in all]" in AnswerTable(answer)._repr_html_()

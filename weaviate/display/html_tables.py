@@ -6,6 +6,7 @@ from html import escape
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.arguments import count_text
+from weaviate.connect.vector_arrays import with_lists
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -20,7 +21,7 @@ _LEFT = 'style="text-align:left"'
 
 def value_html(value: object, width: int = 200) -> str:
     """Return a value as escaped text for the inside of an element. It is cut after `width` characters."""
-    text = _text(value)
+    text = _text(with_lists(value) if getattr(value, "ndim", 0) else value)
     return escape(text if len(text) <= width else f"{text[:width]}…", quote=False)
 
 
@@ -58,7 +59,8 @@ def objects_html(objects: Sequence[JsonObject], total: int) -> str:
 def object_row(item: JsonObject) -> JsonObject:
     """Return the id, properties and vectors of an object of the REST API."""
     properties: JsonObject = item.get("properties") or {}
-    vectors = {name: item[name] for name in ("vector", "vectors") if item.get(name) and name not in properties}
+    given = {name: with_lists(item.get(name)) for name in ("vector", "vectors") if name not in properties}
+    vectors = {name: value for name, value in given.items() if value}
     return {"id": item["id"], **properties, **vectors}
 
 
