@@ -17,6 +17,8 @@ from starlette.routing import Mount
 
 from tests.gateway.process import gateway_process
 from weaviate.gateway import GatewayApp
+from weaviate.local import serve
+from weaviate.search import introspection
 
 pytestmark = pytest.mark.tools
 needs_signals = pytest.mark.skipif(sys.platform == "win32", reason="Windows has no SIGTERM")
@@ -176,3 +178,53 @@ def test_the_application_can_be_mounted(upstream):
             return await client.get("http://gateway.test/search/v1/objects?limit=1", headers=KEY)
 
     assert asyncio.run(get()).json()["target"] == "/v1/objects?limit=1"
+
+
+def client_of(url):
+    return httpx.AsyncClient(transport=httpx.ASGITransport(GatewayApp(url)), base_url="http://localhost/v1")
+
+
+def test_others_get_answers_while_an_introspection_is_computed(monkeypatch):
+    started, answered, execute = threading.Event(), threading.Event(), introspection.execute_sync
+
+    def slowly(*args, **options):
+        started.set()
+        assert answered.wait(60)
+        return execute(*args, **options)
+
+    async def ask(url):
+        async with client_of(url) as client:
+            await client.post("/objects", json={"class": "Note", "properties": {"title": "Tides"}})
+            slow = asyncio.create_task(client.post("/graphql", json={"query": '{__type(name: "Note") {name}}'}))
+            await asyncio.to_thread(started.wait, 60)
+            fast = await client.post("/graphql", json={"query": "{Get {Note {title}}}"})
+            answered.set()
+            return fast.json()["data"], (await slow).json()["data"]
+
+    monkeypatch.setattr(introspection, "execute_sync", slowly)
+    with serve(grpc_port=None, env={"DISABLE_GRAPHQL": "true"}) as server:
+        assert asyncio.run(ask(server.url)) == ({"Get": {"Note": [{"title": "Tides"}]}}, {"__type": {"name": "Note"}})
+
+
+def test_an_introspection_says_that_the_server_is_down():
+    async def ask(port):
+        async with client_of(f"http://127.0.0.1:{port}") as client:
+            return await client.post("/graphql", json={"query": "{__schema {types {name}}}"})
+
+    with socket.socket() as silent:
+        silent.bind(("127.0.0.1", 0))
+        assert asyncio.run(ask(silent.getsockname()[1])).status_code in {502, 504}  # macOS does not refuse
+
+
+@pytest.mark.parametrize("method", ["BatchObjects", "BatchStream"])
+def test_a_grpc_call_without_a_key_is_refused_before_its_message(upstream, method):
+    grpc, unsent = pytest.importorskip("grpc"), queue.Queue()
+
+    with (
+        gateway_process(upstream.url, "--grpc-port=0") as (_, port),
+        grpc.insecure_channel(f"127.0.0.1:{port}", [("grpc.enable_http_proxy", 0)]) as channel,
+    ):
+        code = channel.stream_stream(f"/weaviate.v1.Weaviate/{method}")(iter(unsent.get, None), timeout=60).code()
+        unsent.put(None)
+
+    assert code is grpc.StatusCode.UNAUTHENTICATED

@@ -9,6 +9,7 @@ import pytest
 
 from tests.unit.search.support import reply_with
 from tests.unit.support import URL, answer
+from weaviate.connect.flow import drive
 from weaviate.connect.protobuf import decode
 from weaviate.connect.transport import Request
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
@@ -271,3 +272,68 @@ def test_a_long_string_without_its_end_is_a_syntax_error():
 def test_a_limit_must_be_positive():
     with pytest.raises(ValueError, match="max_body_bytes must be at least 1, 0 was given"):
         Limits(max_body_bytes=0)
+
+
+def admit(gateway, path, length=1_000_000):
+    return drive(gateway.admit(Request("POST", path, (("content-length", str(length)),))))
+
+
+@pytest.mark.parametrize("refusal", [REFUSED, answer(403), answer(302, location="/login"), answer(407)])
+def test_a_large_body_is_not_read_for_a_caller_that_a_proxy_refuses(refusal):
+    assert admit(Gateway(URL, Server(others=refusal)), "/v1/batch/objects").status_code == refusal.status_code
+
+
+def test_a_proxy_may_pass_only_queries():
+    server = Server(others=answer(403), graphql=answer(405))
+
+    assert admit(Gateway(URL, server), "/v1/graphql").size == Limits().max_query_bytes
+
+
+def test_an_unknown_caller_cannot_announce_a_small_body_and_send_a_large_one():
+    assert admit(Gateway(URL, Server()), "/v1/batch/objects", length=2).size == 64 * 1024
+
+
+@pytest.mark.parametrize("path", ["v1/meta", "/../other", "/v1/%2e%2E/..%2Fother"])
+def test_requests_stay_below_the_url_of_the_server(path):
+    server = Server()
+
+    assert (admit(Gateway(f"{URL}/weaviate", server), path).status_code, server.requests) == (400, [])
+
+
+def test_cookies_in_several_lines_all_arrive():
+    server = Server()
+
+    Gateway(URL, server).respond(Request("GET", "/v1/meta", (("cookie", "a=1"), ("cookie", "b=2"))))
+
+    assert dict(server.requests[0].headers) == {"cookie": "a=1; b=2"}
+
+
+@pytest.mark.parametrize(("method", "expected"), [("GET", True), ("POST", False), ("DELETE", False)])
+def test_only_reads_may_take_an_old_connection(method, expected):
+    server = Server()
+
+    Gateway(URL, server).respond(Request(method, "/v1/objects"))
+
+    assert server.requests[0].is_free_read is expected
+
+
+def test_a_web_page_can_read_that_the_server_is_down():
+    response = ask(Gateway(URL, Server(messages=WeaviateConnectionError("can't connect"))), QUERY)
+
+    assert (response.status_code, response.headers["access-control-allow-origin"]) == (502, "*")
+
+
+def test_introspection_cannot_repeat_the_schema_without_end():
+    classes = [{"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]}]
+    gateway = Gateway(URL, Server(others=answer(200, {"version": "1.39.0", "classes": classes, "aliases": []})))
+    schemas, types = (" ".join(f"a{n}: {each}" for n in range(100)) for each in ("__schema {...s}", "types {name}"))
+
+    response = ask(gateway, {"query": f"{{{schemas}}} fragment s on __Schema {{{types}}}"})
+
+    assert "select each part of the schema once" in response.json()["errors"][0]["message"]
+
+
+def test_a_huge_number_beside_a_vector_is_an_error_of_the_query():
+    text = f"{{Get {{Article(nearVector: {{vector: {[0.5] * 20}}}, limit: [5E+0300]) {{title}}}}}}"
+
+    assert ask(Gateway(URL, Server()), {"query": text}).json()["errors"]

@@ -4,7 +4,10 @@ from __future__ import annotations
 
 import asyncio
 from collections.abc import Awaitable, Callable, MutableMapping
+from concurrent.futures import ThreadPoolExecutor
+from contextvars import copy_context
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias
 from urllib.parse import quote
 
@@ -13,10 +16,11 @@ from weaviate.connect.flow import drive_async
 from weaviate.connect.network import Network
 from weaviate.connect.transport import Request, Response
 from weaviate.gateway.limits import Limits
-from weaviate.gateway.proxy import Gateway, upstream_url
+from weaviate.gateway.proxy import Gateway, takes_long, upstream_url
 from weaviate.local.http_server import IDLE_TIMEOUT, header_lines
 
 if TYPE_CHECKING:
+    from weaviate.connect.flow import Steps
     from weaviate.local.http_server import BodyLimit
 
 Event: TypeAlias = MutableMapping[str, Any]
@@ -34,6 +38,7 @@ class GatewayApp:
         url, limits = upstream_url(upstream), limits or Limits()
         self._transport = AsyncHttpTransport(url, Network(trust_env=True), max_connections=limits.max_connections)
         self._gateway = Gateway(str(url), self._transport, limits)
+        self._threads = ThreadPoolExecutor(2, "weaviate-gateway")  # those of the event loop stay free to resolve names
 
     async def __call__(self, scope: Event, receive: Receive, send: Send) -> None:
         if scope["type"] == "lifespan":
@@ -60,7 +65,9 @@ class GatewayApp:
         body = await _read_body(receive, admission)
         if not isinstance(body, bytes):
             return body
-        answer = asyncio.create_task(drive_async(self._gateway.answer(replace(head, content=body))))
+        request = replace(head, content=body)
+        steps = self._gateway.answer(request)
+        answer = asyncio.create_task(self._drive_in_threads(steps) if takes_long(request) else drive_async(steps))
         disconnect = asyncio.ensure_future(receive())  # no other event follows the body
         try:
             await asyncio.wait((answer, disconnect), return_when=asyncio.FIRST_COMPLETED)
@@ -68,6 +75,29 @@ class GatewayApp:
         finally:
             answer.cancel()
             disconnect.cancel()
+
+    async def _drive_in_threads(self, steps: Steps[Response]) -> Response:
+        """Compute the steps in a thread, so that other callers don't wait. Their requests stay on the event loop."""
+        run = partial(asyncio.get_running_loop().run_in_executor, self._threads, copy_context().run, _next_step, steps)
+        outcome: object = None
+        while not isinstance(step := await run(outcome), Response):
+            try:
+                outcome = await drive_async(_only(step))
+            except Exception as error:  # noqa: BLE001 - the steps handle it
+                outcome = error
+        return step
+
+
+def _next_step(steps: Steps[Response], outcome: object) -> Any:
+    """Continue with the result or the error of a step. Return the next step, or at the end the response."""
+    try:
+        return steps.throw(outcome) if isinstance(outcome, Exception) else steps.send(outcome)
+    except StopIteration as stop:
+        return stop.value
+
+
+def _only(step: Any) -> Steps[object]:
+    return (yield step)
 
 
 def _head(scope: Event) -> Request:

@@ -21,7 +21,10 @@ _LIFETIME = 10.0
 """Seconds until the server is asked again whether it accepts a caller."""
 
 _MAX_CALLERS = 1000
-_OF_ONE_REQUEST = frozenset({"content-length", "traceparent", "tracestate", "x-amzn-trace-id", "x-request-id"})
+_OF_ONE_REQUEST = frozenset(
+    {"b3", "cf-ray", "content-length", "sentry-trace", "traceparent", "tracestate", "x-amzn-trace-id"}
+    | {"x-b3-parentspanid", "x-b3-spanid", "x-b3-traceid", "x-cloud-trace-context", "x-request-id"}
+)
 """Any other header may be a credential, for Weaviate or for a proxy in front of it."""
 
 

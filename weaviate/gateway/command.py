@@ -73,6 +73,7 @@ def serve(
         grpc = ""
         if grpc_port is not None:
             calls = GrpcServer(host, grpc_port, gateway.respond, limits.max_body_bytes, shutdown_timeout)
+            calls.admit = lambda head: drive(gateway.admit(head))
             grpc = f" and at gRPC port {running.enter_context(calls).port}"
         wait_for_signal(f"The GraphQL gateway for {url} is ready at {running.enter_context(http)}{grpc}")
 

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 import logging
+import re
 import string
 import time
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 import orjson
 
@@ -41,15 +42,22 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _QUERIES = frozenset({"/v1/graphql", "/v1/graphql/batch"})
+_INTROSPECTION = re.compile(rb"__(?:schema|type)\b|\\u00[5-7]")  # JSON may escape their letters
 _TIMEOUTS = Timeouts(connect=10, read=600)
 _SMALL_BODY = 2**16
 """Bytes. A larger body is read only after the server has accepted the credentials."""
+
+_REFUSED_BY_A_PROXY = frozenset({301, 302, 303, 307, 308, 403})
+"""Proxies that check credentials redirect to a login page, or answer "Forbidden"."""
 
 _NOT_PASSED_ON = frozenset(
     {"accept-encoding", "connection", "content-encoding", "date", "expect", "host", "keep-alive"}
     | {"proxy-authorization", "proxy-connection", "server", "te", "trailer", "transfer-encoding", "upgrade"}
 )
 """Headers about one connection, or set by the HTTP server and the transport."""
+
+_LISTS = {"accept": ", ", "cookie": "; ", "forwarded": ", ", "via": ", ", "x-forwarded-for": ", "}
+"""Headers that may come in several lines, with their separators. The transport sends one line for each name."""
 
 
 def upstream_url(upstream: str) -> ServerUrl:
@@ -106,29 +114,62 @@ class Gateway:
     def admit(self, head: Request) -> Steps[BodyLimit | Response]:
         """Return the limit for the body of a request, or a refusal if the body is not to be read."""
         headers, request = dict(head.headers), _for_the_server(head)
+        if not self._is_on_the_server(request.template):
+            return _error(400, f"the path must begin with '/' and have no '..', {request.template!r:.200} was given")
         length = None if "transfer-encoding" in headers else int(headers.get("content-length") or 0)
         limit = self._body_limit(request)
         if length is not None and length > limit.size:
             return limit.refusal
-        if (length is not None and length <= _SMALL_BODY) or self._callers.find(request):
+        if self._callers.find(request):
             return limit
-        parameters = request.target.removeprefix(request.template)
-        check = Request("GET", f"/v1/meta{parameters}", _without_content(request), template="/v1/meta")
-        response = yield from _with_errors(check, self._pass_on(check))
-        # Status 500 is from a module that is down, and comes after the check of the credentials.
-        if response.status_code in {401, 429} or response.status_code > 500:
-            return response
-        self._callers.accept(request)
-        return limit
+        if length is not None and length <= _SMALL_BODY:
+            return replace(limit, size=min(limit.size, _SMALL_BODY))
+        return (yield from self._check_credentials(request)) or limit
 
     def answer(self, request: Request) -> Steps[Response]:
         """Answer a request. The status is 502 or 504 if the server doesn't respond."""
         request = _for_the_server(request)
-        return _with_errors(request, self._answer_queries(request) if _is_query(request) else self._pass_on(request))
+        steps = self._answer_queries(request) if _is_query(request) else self._pass_on(request)
+        return self._with_errors(request, steps)
 
     def respond(self, request: Request) -> Response:
         """Run `answer` in this thread."""
         return drive(self.answer(request))
+
+    def _is_on_the_server(self, path: str) -> bool:
+        """Return False for a path that could lead to another host or service if it is appended to the server's URL."""
+        return path.startswith("/") and not (self._url.prefix and ".." in re.split(r"[/\\;]", unquote(path)))
+
+    def _check_credentials(self, request: Request) -> Steps[Response | None]:
+        """Return the refusal if the server, or a proxy in front of it, does not accept the caller."""
+        parameters = request.target.removeprefix(request.template)
+        check = Request("GET", f"/v1/meta{parameters}", _without_content(request), template="/v1/meta", repeatable=True)
+        response = yield from self._with_errors(check, self._pass_on(check))
+        # Status 500 is from a module that is down, and comes after the check of the credentials.
+        if response.status_code in {401, 407, 429} or response.status_code > 500:
+            return response
+        if response.status_code in _REFUSED_BY_A_PROXY:  # it may refuse that path to everybody
+            check = replace(check, method="HEAD", target=request.target, template=request.template)
+            status = (yield from self._with_errors(check, self._pass_on(check))).status_code
+            if status in {401, *_REFUSED_BY_A_PROXY} or status > 501:
+                return response
+        self._callers.accept(request)
+        return None
+
+    def _with_errors(self, request: Request, steps: Steps[Response]) -> Steps[Response]:
+        """Turn the exceptions of steps into responses."""
+        try:
+            return (yield from steps)
+        except WeaviateTimeoutError as error:
+            status, message = 504, str(error)
+        except WeaviateConnectionError as error:
+            status, message = 502, f"{error}. Check that Weaviate is running, and the gateway's option --upstream"
+        except ResponseCannotBeDecodedException as error:
+            status, message = 502, str(error)
+        except Exception as error:
+            logging.getLogger("weaviate").exception("the gateway failed at %s %s", request.method, request.template)
+            status, message = 500, f"this is a bug of the gateway, please report it: {type(error).__name__}: {error}"
+        return _for_browsers(_error(status, message), self._callers.find(request))
 
     def _connect(self, headers: tuple[tuple[str, str], ...]) -> BaseConnection:
         headers = (*cluster_headers(self._url), *headers)
@@ -181,7 +222,7 @@ class Gateway:
         except UnexpectedStatusCodeException as error:
             caller.is_graphql_off = False  # the next request shows if it is back
             response = _error(422 if error.status_code in {200, 404} else error.status_code, str(error))
-        return replace(response, headers={**caller.cors_headers, **response.headers})
+        return _for_browsers(response, caller)
 
     def _answer_body(self, request: Request, caller: Caller) -> Steps[Response]:
         body = orjson.loads(request.content or b"null")
@@ -208,31 +249,33 @@ class Gateway:
 def _for_the_server(request: Request) -> Request:
     """Return a request as it is passed on. HTTP servers read the bytes of a target as Latin-1."""
     target = quote(request.target, safe=string.punctuation, encoding="latin-1")
-    headers = tuple(header for header in request.headers if header[0] not in _NOT_PASSED_ON)
-    return Request(request.method, target, headers, request.content or None, target.partition("?")[0])
+    headers: dict[str, str] = {}
+    for name, value in request.headers:
+        if name in headers and name in _LISTS:
+            headers[name] += _LISTS[name] + value
+        elif name not in _NOT_PASSED_ON:
+            headers[name] = value
+    path, is_read = target.partition("?")[0], request.method in {"GET", "HEAD"}
+    return Request(request.method, target, tuple(headers.items()), request.content or None, path, is_read)
+
+
+def takes_long(request: Request) -> bool:
+    """Return True for queries that may take seconds of CPU time: large ones, and introspection."""
+    content = request.content or b""
+    return _is_query(request) and (len(content) > _SMALL_BODY or _INTROSPECTION.search(content) is not None)
 
 
 def _is_query(request: Request) -> bool:
-    return request.method == "POST" and request.template.rstrip("/") in _QUERIES
+    return request.method == "POST" and request.target.partition("?")[0].rstrip("/") in _QUERIES
 
 
 def _without_content(request: Request) -> tuple[tuple[str, str], ...]:
     return tuple(header for header in request.headers if header[0] not in {"content-length", "content-type"})
 
 
-def _with_errors(request: Request, steps: Steps[Response]) -> Steps[Response]:
-    """Turn the exceptions of steps into responses."""
-    try:
-        return (yield from steps)
-    except WeaviateTimeoutError as error:
-        return _error(504, str(error))
-    except WeaviateConnectionError as error:
-        return _error(502, f"{error}. Check that Weaviate is running, and the gateway's option --upstream")
-    except ResponseCannotBeDecodedException as error:
-        return _error(502, str(error))
-    except Exception as error:
-        logging.getLogger("weaviate").exception("the gateway failed at %s %s", request.method, request.template)
-        return _error(500, f"this is a bug of the gateway, please report it: {type(error).__name__}: {error}")
+def _for_browsers(response: Response, caller: Caller | None) -> Response:
+    """Add the CORS headers that the server gave to a caller. Without them, a web page can't read the response."""
+    return response if caller is None else replace(response, headers={**caller.cors_headers, **response.headers})
 
 
 def _error(status: int, message: str) -> Response:

@@ -60,6 +60,6 @@ class _VectorInserter(Visitor):
     def leave_list_value(self, node: ListValueNode, *_: Any) -> VectorValueNode | None:
         if len(node.values) == 1 and isinstance(number := node.values[0], FloatValueNode):
             digits, exponent, rest = number.value.partition(_EXPONENT)
-            if exponent and not rest:
+            if exponent and not rest and 1 <= float(digits) <= len(self._vectors) and digits.isdecimal():
                 return VectorValueNode(loc=node.loc, vector=self._vectors[int(digits) - 1])
         return None

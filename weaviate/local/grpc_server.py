@@ -7,9 +7,9 @@ from functools import partial
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, Self
 
-from weaviate.connect.message_api import RefusedCall
+from weaviate.connect.message_api import MESSAGE_HEADERS, RefusedCall
 from weaviate.connect.operations import object_or_none
-from weaviate.connect.transport import Request
+from weaviate.connect.transport import Request, Response
 from weaviate.local.http_server import MAX_BODY_BYTES, host_and_port
 from weaviate.local.messages.batch_stream import BatchStream
 from weaviate.local.messages.methods import METHODS
@@ -18,8 +18,6 @@ from weaviate.version import install_command
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
-
-    from weaviate.connect.transport import Response
 
 MAX_CALLS = 256
 """Each open stream takes a thread. Further calls are refused, because they might wait forever."""
@@ -49,6 +47,7 @@ class GrpcServer:
     """Answers calls with `respond` until the `with` block ends. Port 0 picks a free port.
 
     Raises `ValueError` if it can't listen, and `ImportError` without grpcio.
+    `admit` gets each call before its messages are read, and refuses it by returning a response.
     """
 
     def __init__(
@@ -65,6 +64,7 @@ class GrpcServer:
             raise ImportError(f"a gRPC port needs the package grpcio: {install_command('grpc')}") from error
         if not 0 <= port <= 65535:
             raise ValueError(f"the gRPC port must be from 0 to 65535, {port} was given")
+        self.admit: Callable[[Request], object] = lambda _head: None
         self._respond = respond
         self._shutdown_timeout = shutdown_timeout
         options = (
@@ -93,23 +93,49 @@ class GrpcServer:
         if path == f"{SERVICE}BatchStream":
             return self._grpc.stream_stream_rpc_method_handler(self._answer_stream)
         if path == HEALTH_CHECK or path.removeprefix(SERVICE) in METHODS:
-            return self._grpc.unary_unary_rpc_method_handler(partial(self._answer, path))
+            # For a handler of one message, grpcio would read that before the call is admitted.
+            return self._grpc.stream_unary_rpc_method_handler(partial(self._answer, path))
         return None
 
-    def _answer(self, path: str, content: bytes, context: Any) -> Any:
+    def _answer(self, path: str, requests: Iterator[bytes], context: Any) -> Any:
         try:
+            if path == HEALTH_CHECK:  # it needs no credentials, and servers ignore its message
+                return self._call(path, b"", context)
+            self._check(path, context)
+            if (content := next(requests, None)) is None:
+                return context.abort(self._grpc.StatusCode.INVALID_ARGUMENT, "the call has no message")
             return self._call(path, content, context)
         except FailedGrpcCall as error:
-            codes = self._grpc.StatusCode
-            return context.abort(codes.__members__.get(error.code, codes.UNKNOWN), str(error))
+            return self._abort(error, context)
 
     def _answer_stream(self, requests: Iterator[bytes], context: Any) -> Iterator[bytes]:
+        try:
+            self._check(f"{SERVICE}BatchObjects", context)
+        except FailedGrpcCall as error:
+            self._abort(error, context)
         return BatchStream(lambda method, content: self._call(SERVICE + method, content, context)).replies(requests)
 
+    def _abort(self, error: FailedGrpcCall, context: Any) -> Any:
+        codes = self._grpc.StatusCode
+        return context.abort(codes.__members__.get(error.code, codes.UNKNOWN), str(error))
+
+    def _check(self, path: str, context: Any) -> None:
+        """Raise `FailedGrpcCall` unless a call with messages of unknown size is admitted."""
+        refusal = self.admit(
+            Request("POST", MESSAGE_PATH + path, (*_headers(context), ("transfer-encoding", "chunked")))
+        )
+        if isinstance(refusal, Response):
+            if refusal.status_code == 401:
+                self._call(f"{SERVICE}Search", b"", context)  # raises the error that the server has for gRPC
+            raise FailedGrpcCall(refusal)
+
     def _call(self, path: str, content: bytes, context: Any) -> bytes:
-        headers = {name: value for name, value in context.invocation_metadata() if isinstance(value, str)}
-        headers |= {"connect-protocol-version": "1", "content-type": "application/proto"}
-        response = self._respond(Request("POST", MESSAGE_PATH + path, tuple(headers.items()), content))
+        response = self._respond(Request("POST", MESSAGE_PATH + path, _headers(context), content))
         if response.status_code != 200 or not response.headers.get("content-type", "").startswith("application/proto"):
             raise FailedGrpcCall(response)
         return response.content
+
+
+def _headers(context: Any) -> tuple[tuple[str, str], ...]:
+    given = {name: value for name, value in context.invocation_metadata() if isinstance(value, str)}
+    return tuple((given | dict(MESSAGE_HEADERS)).items())

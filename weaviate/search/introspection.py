@@ -11,15 +11,17 @@ from weaviate.search.graphql_errors import name_errors
 from weaviate.search.translation import answer_document
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Callable, Iterable, Mapping
 
-    from graphql import GraphQLError
+    from graphql import GraphQLError, GraphQLSchema
     from graphql.language import DocumentNode
 
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
 _FIELDS = frozenset({"__schema", "__type"})
+_FIELDS_PER_PART = 50
+"""The usual query for a whole schema returns about 10 fields for each type, field and argument."""
 
 
 def is_introspection(document: DocumentNode) -> bool:
@@ -46,7 +48,12 @@ def answer_introspection(
         return {"errors": name_errors(document, schema)}
     if errors := validate(schema, document):
         return {"errors": _formatted(errors)}
-    result = execute_sync(schema, document, variable_values=dict(variables or {}), operation_name=operation_name)
+    values, budget = dict(variables or {}), _Budget(schema)
+    try:
+        result = execute_sync(schema, document, None, None, values, operation_name, middleware=[budget])
+    except _OverBudget:
+        message = f"the introspection query returns more than {budget.size} fields: select each part of the schema once"
+        return {"errors": [{"locations": [], "message": message, "path": None}]}
     if result.errors:
         return {"errors": _formatted(result.errors)}
     rest: DocumentNode = visit(document, _WithoutSchema())
@@ -54,6 +61,27 @@ def answer_introspection(
     if "data" in answer:
         answer["data"] = dict(sorted({**(result.data or {}), **answer["data"]}.items()))
     return answer
+
+
+class _OverBudget(BaseException):
+    """Ends an execution. graphql-core would catch an `Exception`, and go on with the next field."""
+
+
+class _Budget:
+    """Limits the fields of an answer, because aliases and fragments let a short query repeat the schema without end."""
+
+    def __init__(self, schema: GraphQLSchema) -> None:
+        parts = len(schema.type_map)
+        for type_ in schema.type_map.values():
+            members: Mapping[str, object] = getattr(type_, "fields", None) or getattr(type_, "values", {})
+            parts += sum(1 + len(getattr(member, "args", ())) for member in members.values())
+        self.size = self._left = _FIELDS_PER_PART * parts
+
+    def resolve(self, resolver: Callable[..., object], /, *args: Any, **arguments: Any) -> object:
+        self._left -= 1
+        if self._left < 0:
+            raise _OverBudget
+        return resolver(*args, **arguments)
 
 
 def _formatted(errors: Iterable[GraphQLError]) -> list[JsonObject]:
