@@ -253,11 +253,13 @@ def drip(connection, over):
 
 @pytest.mark.parametrize("behave", [stall, drip])
 def test_a_server_that_does_not_get_on_with_its_hello_is_left_at_the_deadline(behave, send):
+    settings = Network(verify=AUTHORITY)
+    settings.ssl_context()  # loading it must not use up the time
     with listening(behave) as url:
         started = time.monotonic()
 
         with pytest.raises(WeaviateTimeoutError, match="GET /schema of .* timed out") as caught:
-            send(url, Network(verify=AUTHORITY), GET, Deadline(5, 5, time.monotonic() + 0.05))
+            send(url, settings, GET, Deadline(5, 5, time.monotonic() + 0.2))
 
         assert not caught.value.sent
         assert time.monotonic() - started < 2
