@@ -58,12 +58,15 @@ def test_a_file_outlasts_its_server(tmp_path):
         assert client.query.get("Article", ["title"]).do()["data"]["Get"]["Article"] == ARTICLES[:1]
 
 
-def test_what_local_mode_lacks_is_refused_by_name(weaviate_v4):
-    articles = weaviate_v4.collections.create("Article")
+def test_multi_vectors_reranking_and_generation_work_together(weaviate_v4):
+    articles = weaviate_v4.collections.create("Article", vector_config=Configure.MultiVectors.self_provided(name="v"))
+    for number, article in enumerate(ARTICLES):
+        articles.data.insert(article, vector={"v": [[1, number], [1, 0]]})
 
-    with pytest.raises(WeaviateBaseError, match="local mode does not have generative search"):
-        articles.generate.fetch_objects(grouped_task="summarize")
-    with pytest.raises(WeaviateBaseError, match="local mode does not have rerankers"):
-        articles.query.bm25("sea", rerank=Rerank(prop="title"))
-    with pytest.raises(WeaviateBaseError, match="local mode does not have multi-vectors"):
-        weaviate_v4.collections.create("Page", vector_config=Configure.MultiVectors.self_provided())
+    found = articles.generate.near_vector(
+        [[0, 1]], rerank=Rerank(prop="title", query="sea"), single_prompt="On {title}"
+    )
+
+    assert [each.generative.text for each in found.objects] == ["On the tides of the sea", "On a history of bread"]
+    with pytest.raises(WeaviateBaseError, match="local mode does not have searches by images"):
+        articles.query.near_image("aGk=")
