@@ -22,6 +22,7 @@ def article(client, name):
     return name
 
 
+@pytest.mark.not_for("reopened", reason="a file forgets that it is read-only")
 def test_the_class_is_found_changed_deleted_and_created_again(client, article):
     schema = client.schema
 

@@ -239,6 +239,7 @@ def test_references_keep_their_order(client, name, tenant):
 
 
 @pytest.mark.filterwarnings("ignore:The property .* has the integer")
+@pytest.mark.not_for("reopened", reason="a file forgets that it is read-only")
 def test_what_the_plan_does_not_name_stays(client, name, back_end):
     details = {"name": "details", "dataType": ["object"], "nestedProperties": typed(isbn="text", pages="int")}
     properties = [*typed(words="text"), details, *typed(least="int", most="int")]

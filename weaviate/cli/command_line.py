@@ -190,7 +190,7 @@ def _export(args: Namespace) -> int:
         raise UsageError("--schema must not be the file of the objects")
     where = None if args.where is None else _filter(args.where)
     with connect(args.url, args, must_exist=True) as client, RunReport("exported") as report:
-        (definition,) = _as_programs_know(client, [client.schema.get(args.class_name)])
+        (definition,) = _as_programs_know(client, [client.schema.get(str(args.class_name))])
         name, columns = definition["class"], columns_of(definition, vectors=args.vectors)
         if len(set(columns)) < len(columns):
             raise UsageError(f"--vectors: {name} has a property called vector, which would have the same column")
@@ -282,7 +282,7 @@ def _show_schema(args: Namespace) -> int:
     import orjson
 
     with connect(args.url, args, must_exist=True) as client:
-        schema: JsonObject = client.schema.get(args.class_name)
+        schema: JsonObject = client.schema.get(str(args.class_name)) if args.class_name else client.schema.get()
         stored: list[JsonObject] = [schema] if args.class_name else schema.get("classes") or []
         classes = _as_programs_know(client, stored)
     if args.json:

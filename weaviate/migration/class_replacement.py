@@ -114,13 +114,15 @@ class ClassReplacement:
 
     def freeze(self) -> Flow[None]:
         """Make the source read-only, and catch up until the gate opens."""
-        repairs = 0
+        repairs, is_in_process = 0, schema_calls.is_in_process(self._connection)
         for number in range(_ROUNDS):
             yield from self._refuse_writes()
-            if not schema_calls.is_in_process(self._connection) and (number or self._keeper.state.is_contended):
+            if not is_in_process and (number or self._keeper.state.is_contended):
                 yield Pause(_SETTLE_SECONDS)
+            # A local file forgets that it is read-only whenever it is opened again. Its lock keeps others out.
+            is_alone = is_in_process and number == _ROUNDS - 1
             try:
-                if (yield from self._gate.prove(self._mirror, self._replicas)):
+                if (yield from self._gate.prove(self._mirror, self._replicas, is_alone=is_alone)):
                     return
             except ReplicaError:  # the last writes may have missed a replica, which takes no repair while read-only
                 if (repairs := repairs + 1) > _REPAIRS:

@@ -41,6 +41,7 @@ class Gate:
         self._version = version
         self._accept = accept
         self._is_open = False
+        self._is_alone = False
 
     # Before the switch.
 
@@ -71,11 +72,14 @@ class Gate:
                 "which can lose writes and undo deletes. Pause them and apply the schema again, or --accept writers"
             )
 
-    def prove(self, mirror: ClassMirror, replicas: Replicas) -> Flow[bool]:
-        """Open the gate if the read-only source and its copy are equal on all replicas. False asks for another try."""
-        self._is_open = False
+    def prove(self, mirror: ClassMirror, replicas: Replicas, *, is_alone: bool) -> Flow[bool]:
+        """Open the gate if the read-only source and its copy are equal on all replicas. False asks for another try.
+
+        `is_alone` is True if no other program can reach the source, which then need not be read-only.
+        """
+        self._is_open, self._is_alone = False, is_alone
         copy = yield from self.check_classes()
-        was_read_only = yield from mirror.is_source_read_only(self._version)
+        was_read_only = is_alone or (yield from mirror.is_source_read_only(self._version))
         if was_read_only:
             yield from replicas.check(self._order.source_definition)
         yield from replicas.repair(copy)
@@ -89,7 +93,7 @@ class Gate:
     def is_still_open(self, mirror: ClassMirror) -> Flow[bool]:
         """Repeat the quick checks. A node that restarts forgets that a shard is read-only."""
         yield from self.check_classes()
-        self._is_open = self._is_open and (yield from mirror.is_source_read_only(self._version))
+        self._is_open = self._is_open and (self._is_alone or (yield from mirror.is_source_read_only(self._version)))
         return self._is_open
 
     def free_name(self) -> Flow[None]:
