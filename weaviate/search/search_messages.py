@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 import struct
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.connect.floats import pack_floats
 from weaviate.exceptions import GraphQLRequiredError, QueryValueError
-from weaviate.search.fields import Content, translated
+from weaviate.search.fields import Content, Untranslated, translated
 from weaviate.search.filters import filter_message, geo_range_message
 from weaviate.types import is_list
 
@@ -151,7 +151,8 @@ def _targets(search: Content) -> Any:
 def _combination(targets: Content) -> messages.Targets:
     names, method = targets.take_list("targetVectors"), targets.take_choice("combinationMethod", _COMBINATIONS)
     given: JsonObject = targets.take("weights") or {}
-    if method not in _WEIGHTED and (not given or method in {None, *_COMBINATIONS.values()}):  # a new one may weigh
+    may_weigh = bool(given and isinstance(cast("object", method), Untranslated))  # a method of a newer server
+    if method not in _WEIGHTED and not may_weigh:
         return {"targetVectors": names, "combination": method}
     weights = translated(f"{targets.name}.weights", given, lambda by_name: _weights(by_name, names))
     return {"targetVectors": names, "combination": method, "weightsForTargets": weights}
