@@ -50,6 +50,7 @@ if TYPE_CHECKING:
 
     from weaviate import responses
     from weaviate.connect.connection import AsyncConnection
+    from weaviate.connect.flow import Flow
     from weaviate.migration import MigrationPlan
     from weaviate.migration.wanted_schema import WantedClass
     from weaviate.schema.types import ClassSettings, PropertySettings
@@ -285,6 +286,10 @@ class AsyncSchema:
     async def update_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant]) -> None:
         """Set the activity status of tenants."""
         await self._connection.run(_update_tenants(class_name_of(class_name), _tenant_bodies(tenants)))
+
+    async def _run_flow(self, flow: Flow[Any]) -> Any:
+        """Run a flow for `verify` of generated modules, which gets either kind of client."""
+        return await self._connection.run(flow)
 
     def _checked(self, definition: Mapping[str, Any]) -> JsonObject:
         checked = checked_class(definition)

@@ -9,7 +9,7 @@ from datetime import date
 from typing import Any, Generic, Literal, Never, NotRequired, Required, TypeAlias, TypedDict, TypeVar, overload
 
 from weaviate_graphql import types as graphql
-from weaviate_rest import settings
+from weaviate_rest import results, settings
 
 from weaviate import responses
 from weaviate.data.replication import ConsistencyLevel
@@ -33,8 +33,8 @@ PropertyDefinition: TypeAlias = settings.Property[_Name]
 class SchemaDefinition(TypedDict, Generic[_Name]):
     classes: Sequence[ClassDefinition[_Name]]
 
-StoredDefinition: TypeAlias = responses.Class
-StoredSchema: TypeAlias = responses.Schema
+StoredDefinition: TypeAlias = results.ClassKeys
+StoredSchema: TypeAlias = results.SchemaKeys
 
 # Filters. Each has another key for its value, by which type checkers choose one and report what is wrong in it.
 

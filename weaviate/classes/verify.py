@@ -33,7 +33,7 @@ class Verifier:
     def __call__(self, client: AsyncClient[Any]) -> Coroutine[Any, Any, list[str]]: ...
     def __call__(self, client: Any) -> Any:
         """Return the differences between the server's schema and the module. With an `AsyncClient`, await it."""
-        return client._connection.run(self._compare())
+        return client.schema._run_flow(self._compare())
 
     def _compare(self) -> Flow[list[str]]:
         from weaviate.connect import operations

@@ -313,6 +313,10 @@ class Schema:
         """Set the activity status of tenants."""
         self._connection.run(_update_tenants(class_name_of(class_name), _tenant_bodies(tenants)))
 
+    def _run_flow(self, flow: Flow[Any]) -> Any:
+        """Run a flow for `verify` of generated modules, which gets either kind of client."""
+        return self._connection.run(flow)
+
     def _checked(self, definition: Mapping[str, Any]) -> JsonObject:
         checked = checked_class(definition)
         if self._check_keys:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from keyword import iskeyword
+from textwrap import indent
 from typing import Any
 
 from weaviate_codegen.output import braces, constant
@@ -37,34 +38,75 @@ _PYTHON = {"boolean": "bool", "integer": "int", "number": "float", "string": "st
 _RESULTS_TOP = '''"""The types of responses, for type checkers. At run time, responses are plain dicts and lists.
 
 Unlike TypedDicts, they fit `dict[str, Any]` and `list[dict[str, Any]]`, and take the keys of newer servers.
+
+mypy gives a variable the type of its first value, and programs assign other dicts to it later. So for mypy, each type
+is also a protocol that all dicts fit.
 """
 
-# mypy: disable-error-code="misc, override, overload-overlap"
+# mypy: disable-error-code="empty-body, misc, override, overload-overlap"
 # pyright: reportIncompatibleMethodOverride=false, reportOverlappingOverload=false, reportGeneralTypeIssues=false
+# pyright: reportRedeclaration=false, reportInvalidTypeVarUse=false, reportUnusedClass=false
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Iterator
-from typing import TYPE_CHECKING, Any, Literal, Self, SupportsIndex, TypeVar, overload
+from collections.abc import Hashable, Iterable, Iterator, KeysView
+from typing import TYPE_CHECKING, Any, Literal, Never, Protocol, SupportsIndex, TypeVar, overload
 
 T = TypeVar("T")
+MYPY = False  # mypy takes this name for True
+
+
+class _Indexed(Protocol):
+    """A protocol fits others, such as that of `random.choice`, only by the members of its bases that are protocols."""
+
+    def __getitem__(self, key: Any, /) -> Any: ...
+    def __len__(self) -> int: ...
+
+
+class _Keyed(_Indexed, Protocol):
+    def items(self) -> Any: ...
+    def keys(self) -> Any: ...
 
 
 class _Items(Iterable[T]):
     """Gives functions such as `enumerate` the type of the items."""
 
 
-class ListOf(_Items[T], list[Any]):
-    """A list of results."""
-
+class _List(_Items[T], list[Any]):
     if TYPE_CHECKING:
         def __iter__(self) -> Iterator[T]: ...
         @overload
         def __getitem__(self, index: SupportsIndex, /) -> T: ...
         @overload
-        def __getitem__(self, index: slice, /) -> Self: ...
+        def __getitem__(self, index: slice, /) -> ListOf[T]: ...
         def __getitem__(self, index: Any, /) -> Any: ...
+
+
+if MYPY:
+    class ListOf(_List[T], _Indexed, Protocol[T]): ...
+else:
+    class ListOf(_List[T]): ...
 '''
+
+_RESULT_CLASS = """\
+class {name}Keys(dict[str, Any]):
+    if TYPE_CHECKING:
+        def keys(self) -> KeysView[Any]: ...
+{get}
+{item}
+
+
+if MYPY:
+    class _{name}Call:
+{call}
+    class _{name}Lookup(_{name}Call, Protocol): ...
+    class {name}({name}Keys, _Keyed, Protocol):
+        @property
+        def __getitem__(self) -> _{name}Lookup: ...
+else:
+    class {name}({name}Keys): ...
+"""
+"""For mypy, `__getitem__` is a protocol without members, because no other overloads would fit those of a method."""
 
 _SETTINGS_TOP = '''"""Class definitions with all their settings. They take no other keys."""
 
@@ -144,14 +186,21 @@ def _result_class(name: str, members: dict[str, str]) -> str:
         type_: f"Literal{json.dumps([key for key in members if members[key] == type_])}" for type_ in members.values()
     }
     item = [f"key: {key}, /) -> {type_}" for type_, key in keys.items()] + ["key: Hashable, /) -> Any"]
+    item.insert(0, "key: Never, /) -> Any")  # checkers take the types of `{**result}` from this and from `keys`
     get = [f"key: {key}, /) -> {type_} | None" for type_, key in keys.items()]
     get += [f"key: {key}, default: {type_}, /) -> {type_}" for type_, key in keys.items() if type_ in _PYTHON.values()]
     get += ["key: str, default: Any = None, /) -> Any"]
-    lines = [f"class {name}(dict[str, Any]):", "    if TYPE_CHECKING:"]
-    for method, signatures in ("__getitem__", item), ("get", get):
-        lines += [f"        @overload\n        def {method}(self, {signature}: ..." for signature in signatures]
-        lines.append(f"        def {method}(self, *arguments: Any) -> Any: ...")
-    return "\n".join(lines) + "\n"
+    methods = {
+        "get": _overloads("get", get),
+        "call": _overloads("__call__", item),
+        "item": _overloads("__getitem__", item),
+    }
+    return _RESULT_CLASS.format(name=name, **methods)
+
+
+def _overloads(method: str, signatures: list[str]) -> str:
+    lines = [f"@overload\ndef {method}(self, {signature}: ..." for signature in signatures]
+    return indent("\n".join([*lines, f"def {method}(self, *arguments: Any) -> Any: ..."]), " " * 8)
 
 
 class _Settings(_Types):

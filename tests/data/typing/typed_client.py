@@ -1,6 +1,7 @@
 """A program for `TypedClient`. Type checkers report the marked lines and no others. `library` and `odd` are generated."""
 
 import json
+import random
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
@@ -66,6 +67,26 @@ def old_annotations_fit(client: weaviate.Client, key: str) -> list[list[dict[str
     client.schema.get("Article")["vectorIndexConfig"]["ef"] = 5
     dicts: list[dict[str, Any]] = [client.get_meta(), client.schema.get(), client.backup.create("a", key)]
     return [dicts, client.cluster.get_nodes_status(), client.schema.get()["classes"], client.batch.create_objects()]
+
+
+def variables_get_other_results(client: weaviate.Client) -> None:
+    result = client.backup.create("a", "s3")
+    result = client.backup.get_create_status("a", "s3")
+    result = client.query.get("Article", "title").do()
+    result = {"rows": result["data"]}
+    items = client.batch.create_objects()
+    items = client.batch.create_references()
+    items = [item for item in items if item["result"]]
+    nodes = client.cluster.get_nodes_status()
+    nodes = sorted(nodes, key=lambda node: node["name"])
+    print(random.choice(nodes)["name"], list(reversed(nodes)), nodes + items)
+    schema = client.schema.get()
+    schema = client.schema.get("Article")
+    copy, changed = dict(client.get_meta()), {**client.schema.get("Article"), "class": "Other"}
+    copy["own"] = [changed["properties"]]
+    copy.update(client.schema.get())
+    client.schema.create_class(changed)
+    print(result, items, nodes, {**schema}, schema | {"a": 1})
 
 
 def forms_of_v3(client: TypedClient, uuid: UUID, words: list[str]) -> None:
