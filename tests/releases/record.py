@@ -40,6 +40,8 @@ def record(folder: Path, checkout: Path) -> None:
         if RUNNABLE.search(text) and not re.search(r"^import (ray|aiohttp)", text, re.M):
             folder.joinpath("pages").mkdir(exist_ok=True)
             shutil.copyfile(page, folder / "pages" / page.name)
+    schema = shutil.copy(checkout / "examples" / "typed_library" / "library.schema.json", folder / "pages")
+    codegen("classes", "--client", "--schema", schema, "--out", folder / "pages" / "library.py")
     with tempfile.TemporaryDirectory() as temporary:
         os.chdir(temporary)
         found = store()

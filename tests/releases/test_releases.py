@@ -15,6 +15,7 @@ import pytest
 from weaviate_codegen.cli import main as codegen
 
 import weaviate
+from tests import local_mode
 from tests.docs.test_examples import blocks, shown_output
 from tests.releases import stored_library
 from tests.releases.releases import HERE, RELEASES, changes, lost_names
@@ -91,18 +92,28 @@ def test_the_examples_of_its_documentation_run(release, tmp_path_factory, monkey
     failed = {}
     for page in sorted(release.folder.glob("pages/*.md")):
         monkeypatch.chdir(tmp_path_factory.mktemp(page.stem))
-        namespace = {"__name__": "__main__"}
-        for line, code in blocks(page):
-            try:
-                exec(compile("\n" * line + "\n".join(code), page, "exec"), namespace)
-            except Exception as error:
-                failed[f"{page.name}:{line}"] = described(error)
-                continue
-            printed, shown = capsys.readouterr().out.splitlines(), list(shown_output(code))
-            if shown and printed != shown:
-                failed[f"{page.name}:{line}"] = f"shows {shown}, prints {printed}"
+        with local_mode.serving({}) as url:
+            if "from library import" in page.read_text("utf-8"):
+                monkeypatch.syspath_prepend(page.parent)
+                monkeypatch.delitem(sys.modules, "library", raising=False)
+                with weaviate.Client(url) as client:
+                    client.schema.create(str(page.with_name("library.schema.json")))
+            failed.update(failures_of(page, url, capsys))
 
     release.check("pages", failed)
+
+
+def failures_of(page, url, capsys):
+    namespace = {"__name__": "__main__"}
+    for line, code in blocks(page):
+        try:
+            exec(compile("\n" * line + "\n".join(code).replace("http://localhost:8080", url), page, "exec"), namespace)
+        except Exception as error:
+            yield f"{page.name}:{line}", described(error)
+            continue
+        printed, shown = capsys.readouterr().out.splitlines(), list(shown_output(code))
+        if shown and printed != shown:
+            yield f"{page.name}:{line}", f"shows {shown}, prints {printed}"
 
 
 def test_its_file_opens_and_can_be_written(release, unpack):
