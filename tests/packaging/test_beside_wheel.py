@@ -131,8 +131,11 @@ import weaviate_typed.gql.get
 from weaviate_codegen.cli import main
 
 def test_classes(weaviate_local):
-    assert main(["classes", "--schema", {schema!r}, "--out", "library.py"]) == 0
-    import library
+    assert main(["classes", "--client", "--schema", {schema!r}, "--out", "library.py"]) == 0
+    import library, pathlib
+    assert library.TypedClient is type(weaviate_local)
+    for stub in "library.pyi", *pathlib.Path(weaviate_typed.__file__).parent.rglob("*.pyi"):
+        assert "weaviate." not in pathlib.Path(stub).read_text()
     weaviate_local.schema.create({schema!r})
     assert library.verify(weaviate_local) == []
 
@@ -142,7 +145,7 @@ def test_docstrings():
 """)
 
     assert "2 passed" in python("-m", "pytest", "-p", "weaviate_typed.pytest_plugin")
-    assert "client: weaviate_typed.Client" in (tmp_path / "library.py").read_text()
+    assert "TypedClient(weaviate_typed.Client" in (tmp_path / "library.pyi").read_text()
 
 
 def test_help_has_the_new_name(python):

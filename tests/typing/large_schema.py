@@ -49,7 +49,7 @@ def main(folder: Path) -> None:
     folder.joinpath("program.py").write_text(start + "".join(map(CALLS.format, range(9, CLASSES, 10))))
     for name, options in ("mypy", {"cache": folder / "cache"}), ("basedpyright", dict[str, Path]()):
         before = cpu_seconds()
-        messages = getattr(checkers, name)(folder, "program.py", **options)
+        messages = getattr(checkers, name)(folder, "program.py", "large.pyi", **options)
         assert {message.line for message in messages} == {3}
         print(f"{name}: {cpu_seconds() - before:.0f} s of CPU", flush=True)
     for module in "plain", "large":

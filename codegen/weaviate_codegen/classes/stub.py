@@ -31,7 +31,7 @@ _TOP = '''\
 # mypy: ignore-errors
 # pyright: basic, reportIncompatibleMethodOverride=false, reportIncompatibleVariableOverride=false
 # pyright: reportOverlappingOverload=false, reportInvalidTypeVarUse=false, reportPrivateImportUsage=false
-# pyright: reportRedeclaration=false
+# pyright: reportRedeclaration=false, reportGeneralTypeIssues=false
 # ruff: noqa: PGH004
 # ruff: noqa
 # fmt: off
@@ -152,7 +152,11 @@ def _resource(name: str, prefix: str, sources: Sources, groups: Sequence[Group],
     declared = sources.methods(_RESOURCES[name][bool(prefix)], f"{prefix}{name}")
     changed = [signatures for definitions in declared.values() if (signatures := methods.overloads(definitions))]
     changed += [[replace(each[0], name="__call__")] for each in changed if each[0].name == "configure"]
-    start = [f"class {owner}({owner}_, typing.Generic[_State]):", *_attributes(name, prefix, "_State")]
+    # pyright takes minutes to compare filters with those of an overridden method, but does not compare base classes.
+    yield f"class {owner}Filters:"
+    yield from [line for each in changed if each[0].type_of("where") for line in _method(each)] or ["    pass"]
+    changed = [each for each in changed if not each[0].type_of("where")]
+    start = [f"class {owner}({owner}Filters, {owner}_, typing.Generic[_State]):", *_attributes(name, prefix, "_State")]
     lines = [*start, *(line for each in changed for line in _method(each))]
     if name != "Query":
         yield from lines

@@ -154,6 +154,8 @@ async def tenants(client: AsyncTypedClient, journal: Journal) -> None:
     await client.data_object.reference.add(journal, "mentions", journal)
     await client.batch.add_reference("a", "Journal", "mentions", "b", "Author", "anna")
     await client.batch.add_reference("a", "Journal", "mentions", "b", "Author")  # mistake
+    await client.with_options(tenant="anna").batch.delete_objects(Journal, Journal.title == "a")
+    await client.batch.delete_objects(Journal, Journal.title == "a")  # mistake
     await client.batch.import_objects([journal], Journal)  # mistake
 
 
