@@ -8,6 +8,7 @@ installed, direct connections are those of `speedups.py`.
 from __future__ import annotations
 
 import os
+import ssl
 import threading
 import zlib
 from contextlib import closing, suppress
@@ -149,6 +150,8 @@ class HttpTranslation:
 
     def _error(self, request: Request, deadline: Deadline, error: Exception) -> WeaviateConnectionError:
         sent, timeout = not isinstance(error, _NOT_SENT), isinstance(error, _TIMEOUTS)
+        # With the coarse clock of Windows, `ssl` can report the end of a timeout by these errors.
+        timeout = timeout or isinstance(error.__cause__, (ssl.SSLWantReadError, ssl.SSLWantWriteError))
         proxy = str(self._proxy) if self._proxy is not None and self._proxy.scheme == "https" else None
         return request_error(request, str(self._url), deadline, error, timeout=timeout, sent=sent, secure_proxy=proxy)
 

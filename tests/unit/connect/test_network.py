@@ -251,6 +251,16 @@ def drip(connection, over):
             return
 
 
+def test_a_handshake_that_has_no_time_left_is_a_timeout(monkeypatch):
+    def give_up(connection, handshake=ssl.SSLSocket.do_handshake):
+        connection.settimeout(0)
+        handshake(connection)
+
+    monkeypatch.setattr(ssl.SSLSocket, "do_handshake", give_up)
+    with listening(stall) as url, pytest.raises(WeaviateTimeoutError):
+        send_in_thread(url, Network(verify=AUTHORITY), GET, Deadline(5, 5))
+
+
 @pytest.mark.parametrize("behave", [stall, drip])
 def test_a_server_that_does_not_get_on_with_its_hello_is_left_at_the_deadline(behave, send):
     settings = Network(verify=AUTHORITY)
