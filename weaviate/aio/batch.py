@@ -165,7 +165,8 @@ class AsyncBatch:
         engine = blocks.engine_for_adding(self._block)
         await engine.wait_for_room()
         given: Any = data_object
-        if type(data_object) is not dict or self._connection.tenant is not None:
+        kind: type = type(data_object)
+        if kind is not dict or self._connection.tenant is not None:
             given, uuid = plain_object(data_object, class_name, uuid)
             tenant = tenant_of(tenant, self._connection.tenant, data_object, class_name)
             if uuid is None:
