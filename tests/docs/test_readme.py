@@ -1,0 +1,47 @@
+"""The examples of the README that need more than `import weaviate`: generated types, or a fixture."""
+
+import re
+import shutil
+import sys
+from pathlib import Path
+
+import pytest
+from weaviate_codegen.cli import main as codegen
+
+from tests.docs.test_examples import ROOT, blocks, shown_output
+from tests.typing import checkers
+
+README = ROOT / "README.md"
+TYPED, RAG = (code for _, code in blocks(README, ("py",)))
+
+
+@pytest.fixture
+def library(tmp_path, monkeypatch):
+    """Run the README's command for types in a folder like a clone."""
+    shutil.copytree(ROOT / "examples", tmp_path / "examples")
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.delitem(sys.modules, "library", raising=False)
+    assert codegen(re.search(r"^weaviate-codegen (classes .*)", README.read_text("utf-8"), re.M)[1].split()) == 0
+
+
+def test_the_typed_search_prints_what_it_shows(library, capsys):
+    capsys.readouterr()
+
+    exec("\n".join(TYPED), {})
+
+    assert capsys.readouterr().out.splitlines() == list(shown_output(TYPED))
+
+
+@pytest.mark.tools
+@pytest.mark.parametrize("check", [checkers.mypy, checkers.basedpyright])
+def test_type_checkers_find_the_mistake_in_the_last_line(library, check):
+    Path("program.py").write_text("\n".join(TYPED))
+
+    assert {message.line for message in check(Path.cwd(), "program.py") if message.is_error} == {len(TYPED)}
+
+
+def test_the_test_of_a_rag_function_passes(weaviate_local):
+    exec("\n".join(RAG), namespace := {})
+
+    namespace["test_the_model_gets_the_best_note"](weaviate_local)
