@@ -317,3 +317,28 @@ def test_older_servers_get_rest(version):
     batch.flush()
 
     assert paths(server) == [REST]
+
+
+@pytest.mark.parametrize("place", range(6))
+@pytest.mark.parametrize("number", [np.inf, -np.inf, np.nan])
+def test_an_array_with_a_number_that_is_not_finite_is_not_sent(number, place):
+    batch, server = batch_and_server(STORED)
+    vector = np.full(6, 0.5, "float32")
+    vector[place] = number
+
+    with pytest.raises(ValueError, match="vector"):
+        add(batch, IDS[0], vector=vector)
+    batch.flush()
+
+    assert server.requests == []
+
+
+def test_a_reference_is_looked_up_if_a_proxy_may_have_passed_it_on():
+    source = {"id": IDS[0], "properties": {"cites": [{"beacon": f"weaviate://localhost/Article/{IDS[1]}"}]}}
+    batch, server = batch_and_server(answer(500, b"<html>"), answer(200, source))
+
+    batch.add_reference(IDS[0], "Article", "cites", IDS[1], "Article")
+    batch.flush()
+
+    assert [request.method for request in server.requests] == ["POST", "GET"]
+    assert batch.failed_references == []

@@ -253,3 +253,29 @@ def test_requests_run_in_parallel_until_the_task_is_canceled():
 
     assert [each.stored for each in result.failed].count(None) == 3
     assert result.updated + len(result.failed) == result.matches
+
+
+def test_only_an_upsert_takes_a_class_that_does_not_exist(client):
+    rows = [{"id": A, "title": "new"}]
+
+    with pytest.raises(UnexpectedStatusCodeException, match="Note, which does not exist"):
+        client.batch.update_objects("Note", rows)
+    client.batch.update_objects("Note", rows, upsert=True)
+
+    assert client.data_object.get_by_id(A, class_name="Note")["properties"] == {"title": "new"}
+
+
+def test_an_object_with_its_metadata_is_a_row(client):
+    read = client.data_object.get_by_id(A, class_name="Article")
+    read["properties"]["title"] = "new"
+
+    client.batch.update_objects("Article", [read])
+
+    assert values(client) == ["new", "b"]
+
+
+@pytest.mark.filterwarnings("ignore::UserWarning")
+def test_a_value_that_can_not_be_sent_is_known_to_be_not_stored(client, server):
+    (failed,) = client.batch.update_objects("Article", [{"id": A, "title": "\ud800"}]).failed
+
+    assert (failed.stored, server.patches) == (False, [])

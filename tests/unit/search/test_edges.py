@@ -1,0 +1,34 @@
+"""Search messages at the edges of their arguments."""
+
+import pytest
+
+import weaviate
+
+
+@pytest.fixture
+def client():
+    with weaviate.Client(":memory:", additional_config=weaviate.Config(query_api="search")) as client:
+        for number in range(4):
+            client.data_object.create({"n": number}, "Article", vector=[1, number / 100])
+        client.data_object.create({"n": 9}, "Article", vector=[-1, 0])
+        yield client
+
+
+def test_an_object_limit_of_0_is_refused(client):
+    response = client.query.raw("{Aggregate {Article(nearVector: {vector: [1, 0]}, objectLimit: 0) {meta {count}}}}")
+
+    assert "objectLimit is 0: it must be at least 1" in response["errors"][0]["message"]
+
+
+def test_an_error_of_the_server_has_the_location_of_its_query(client):
+    response = client.query.raw("{Get {\n  Article {n}\n  wrong: Article(nearVector: {vector: [1, 0, 0]}) {n}}}")
+
+    assert response["errors"][0]["locations"] == [{"line": 3, "column": 3}]
+
+
+def test_the_offset_of_a_sorted_search_within_a_distance_is_the_same_with_autocut(client):
+    query = client.query.get("Article", ["n"]).with_near_vector([1, 0], distance=0.5).with_offset(1)
+    query.with_sort({"path": ["n"], "order": "desc"})
+
+    assert query.copy().with_autocut(9).do() == query.do()
+    assert len(query.do()["data"]["Get"]["Article"]) == 3
