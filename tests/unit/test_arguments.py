@@ -278,7 +278,6 @@ class Variable:
         ([np.array([0.5, 1.0]), np.array([1.5, 2.0])], [[0.5, 1.0], [1.5, 2.0]]),
         ([Tensor([0.5]), Tensor([1.5])], [[0.5], [1.5]]),
     ],
-    ids=repr,
 )
 def test_accepted_vectors(vector, values):
     found = get_vector(vector)
@@ -320,7 +319,6 @@ def test_accepted_vectors(vector, values):
         ([0.5, 1e39], ValueError, r"vector\[1\] is 1e\+39, a vector must hold finite numbers of 32 bits"),
         ([10**400], ValueError, r"vector\[0\] is 1000"),
     ],
-    ids=repr,
 )
 def test_refused_vectors_name_the_place(vector, error, message):
     with pytest.raises(error, match=message):

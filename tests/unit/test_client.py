@@ -95,7 +95,6 @@ def test_the_arguments_have_v3_s_order_and_defaults():
         ({"transport": "http"}, TypeError, "transport must be"),
         ({"transport": httpx2.Client()}, TypeError, "an httpx client was given"),
     ],
-    ids=str,
 )
 def test_refused_arguments_send_nothing_and_show_no_secret(arguments, error, message):
     transport = ScriptedTransport()

@@ -75,7 +75,6 @@ def test_vectors(vector, expected):
         "0.5",
         {1, 2},
     ],
-    ids=repr,
 )
 def test_other_values_are_refused_as_vectors(vector):
     with pytest.raises((TypeError, ValueError)):

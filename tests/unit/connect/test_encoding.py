@@ -452,8 +452,8 @@ BAD = [
 ]
 
 
-@pytest.mark.parametrize("others", [{}, {"big": 2**70}, {"nothing": None}], ids=["", "big", "null"])
-@pytest.mark.parametrize(("value", "error", "reason"), BAD, ids=lambda value: repr(value)[:30])
+@pytest.mark.parametrize("others", [{}, {"big": 2**70}, {"nothing": None}])
+@pytest.mark.parametrize(("value", "error", "reason"), BAD)
 def test_what_json_can_t_hold_is_refused_with_its_place(value, error, reason, others):
     body = {"class": "Article", "properties": {**others, "scores": [0.5, {"value": value}]}}
 
