@@ -1,9 +1,8 @@
-"""With `uuid="content"`, an object with a None keeps the uuid that this version gave it."""
+"""With `uuid="content"`, an object with a None has a uuid of its own."""
 
 import weaviate
 
 client = weaviate.Client(":memory:")
-client.data_object.create({"title": "Tides"}, "Book", "41eee1dc-fc64-5e04-ae66-44e5d4bb437d")  # the first import
 client.batch.import_objects([{"title": "Tides", "subtitle": None}], "Book", uuid="content", progress=False)
 
 uuids = [each["id"] for each in client.data_object.get(class_name="Book")["objects"]]

@@ -1,0 +1,10 @@
+"""A repeated import finds the object with a None under the uuid that this version gave it."""
+
+import weaviate
+
+client = weaviate.Client(":memory:")
+client.data_object.create({"title": "Tides"}, "Book", "41eee1dc-fc64-5e04-ae66-44e5d4bb437d")  # the first import
+client.batch.import_objects([{"title": "Tides", "subtitle": None}], "Book", uuid="content", progress=False)
+
+uuids = [each["id"] for each in client.data_object.get(class_name="Book")["objects"]]
+assert uuids == ["41eee1dc-fc64-5e04-ae66-44e5d4bb437d"], uuids
