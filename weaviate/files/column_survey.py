@@ -16,7 +16,7 @@ from weaviate.files.values import DATABASE_NULL, NULLS, read_structure
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Callable, Mapping, Sequence
 
     from weaviate.files.records import FileOptions
     from weaviate.files.sources import Source
@@ -47,6 +47,8 @@ class ColumnSurvey:
         self.first_line = 0
         self.values: ValueType | None = None
         self.cells: CellSurvey | None = None
+        self.test: Callable[[Any], bool] | None = None
+        """A test for each value. It is removed when one fails it."""
 
     @property
     def is_open(self) -> bool:
@@ -64,6 +66,8 @@ class ColumnSurvey:
             self._start(next((value for value in values if value is not None), None))
         if self.values is not None:
             self.values.add(values)
+        if self.test and not all(value is None or self.test(value) for value in values):
+            self.test = None
 
     def add_cells(self, lines: Sequence[int], cells: Sequence[str]) -> None:
         """Look at some cells of a CSV or Excel file."""
@@ -88,7 +92,7 @@ class CellSurvey:
 
     def __init__(self, name: str, data_type: str | None, source: Source, options: FileOptions, *, is_key: bool) -> None:
         self.name = name
-        self.is_new = data_type is None
+        self.is_new, self.is_int = data_type is None, data_type == "int"
         self.null_lines: dict[str, int] = {}
         self.marks: dict[str, tuple[int, str]] = {}
         """The first number with a decimal point, with a decimal comma, and with what can be either."""
@@ -167,6 +171,14 @@ class CellSurvey:
             return "number" if self._has_fraction[mark] else "int"
         return next(iter(self._tests), "text")
 
+    def note_on_thousands(self, decimal: str) -> Note | None:
+        """Return how 1.200 is read, if it is more than a thousand only because of the notation of the file."""
+        if not self.is_number or self.marks.keys() != {"?"} or decimal in self.marks["?"][1]:
+            return None
+        line, cell = self.marks["?"]
+        text = f"{self.name} is {cell} in line {line}, which is read as {read_float(cell, decimal):.0f}"
+        return Note(f"{text}. If it is a fraction", "decimal", cell[-4])
+
     def advice(self, first: str | None) -> Note | None:
         """Return the option that gives another type to a column that stays a text."""
         if self._needs_decimal:
@@ -221,7 +233,7 @@ _TESTS: dict[str, Callable[[str], bool]] = {
 def decimal_marks(columns: Sequence[CellSurvey], decimal: str | None, separator: str) -> dict[str, str]:
     """Return the decimal mark of each column: the one of the user, or the one that its own cells show.
 
-    1.200 alone is read with a decimal point. That raises `FileError` if the file has signs of decimal commas.
+    1.200 and 1,200 show none. Raises `FileError` for them unless the notation of the file is clear.
     """
     if decimal:
         return {column.name: decimal for column in columns}
@@ -232,10 +244,12 @@ def decimal_marks(columns: Sequence[CellSurvey], decimal: str | None, separator:
     numbers = [column for column in columns if column.marks and column.is_number]
     marks = {column.name: _own_mark(column, is_excel=separator == ";") for column in numbers}
     has_commas = "," in marks.values() or (separator == ";" and not has_points)
+    shown = {column: mark for column in numbers if (mark := marks[column.name])}
     for column in numbers:
-        if marks[column.name] is None:
+        if column not in shown:
             line, cell = column.marks["?"]
-            if has_commas or "," in cell:
+            marks[column.name] = _mark_of_file(column, shown, separator)
+            if marks[column.name] is None and (has_commas or "," in cell):
                 raise FileError(
                     f"{column.name} is {cell} in line {line}: is the {cell[-4]} a decimal mark, or is this more than "
                     "thousand? Give the decimal mark of the file",
@@ -243,6 +257,19 @@ def decimal_marks(columns: Sequence[CellSurvey], decimal: str | None, separator:
                     "," if has_commas else ".",
                 )
     return {name: mark or "." for name, mark in marks.items()}
+
+
+def _mark_of_file(column: CellSurvey, shown: Mapping[CellSurvey, str], separator: str) -> str | None:
+    """Return the mark that all other numbers have, if the separator or an `int` property confirms it.
+
+    Other columns alone don't settle it: 3,4 may be a list, and 1.5 a version.
+    """
+    marks = set(shown.values())
+    if marks == {"."} and (column.is_int or separator != ";"):
+        return "."
+    has_no_lists = any(not (other.is_new and other.may_be_lists) for other in shown)
+    is_confirmed = separator != "," and (has_no_lists or "," in column.marks["?"][1])
+    return "," if marks == {","} and (column.is_int or is_confirmed) else None
 
 
 def _own_mark(column: CellSurvey, *, is_excel: bool) -> str | None:

@@ -25,6 +25,12 @@ if TYPE_CHECKING:
 
 _SEPARATORS = ",;\t|"
 _SEPARATOR_LINE = re.compile(r'"?sep=(.)"?\s*', re.IGNORECASE)
+_DAY_OR_LABEL = re.compile(r"\d+[./-]\d+[./-]\d+|: \S")
+"""What titles have and names of columns don't."""
+
+_EVEN = 0.75
+"""The share of lines that have the same width in a table. Others may be a footer, or broken."""
+
 _SAMPLED_LINES = 200
 _SAMPLED_CHARACTERS = 2**22
 
@@ -40,6 +46,7 @@ class Layout(NamedTuple):
     """True if a space follows each separator."""
 
     notes: Sequence[Note] = ()
+    has_crlf: bool = False
 
 
 def find_layout(text: InputText, options: FileOptions, properties: Collection[str]) -> Layout:
@@ -68,7 +75,7 @@ def find_layout(text: InputText, options: FileOptions, properties: Collection[st
     cells = next(cells for line, cells in rows if line == header.line)
     has_spaces = len(cells) > 1 and all(cell.startswith(" ") for cell in cells[1:])
     header = Header(skipped + header.line, header.names, [skipped + line for line in header.titles])
-    return Layout(header.line - 1, separator, header, has_quotes, has_spaces, notes)
+    return Layout(header.line - 1, separator, header, has_quotes, has_spaces, notes, lines[0].endswith("\r\n"))
 
 
 def _sample(text: InputText, skipped: int) -> list[str]:
@@ -91,13 +98,18 @@ def _has_one_column(lines: list[str], separator: str, properties: Collection[str
         return False
     (first, (name,)), (second, names) = rows[0], wide[0]
     known = set(map(name_key, properties))
-    if is_given or name_key(name) in known or len(wide) * 2 < len(rows) - 1 > 3:
+    is_known_table = known.issuperset(map(name_key, names))
+    is_narrow = len(wide) * 2 < len(rows) - 1 > 3 and not name.startswith("# ")
+    if is_given or (not is_known_table and (name_key(name) in known or is_narrow)):
         return True
-    if _is_title(name, lines[first : second - 1], wide) or known.issuperset(map(name_key, names)):
+    if is_known_table or _is_title(name, lines[first : second - 1], wide):
         return False
-    is_even = all(len(cells) == len(names) for line, cells in rows if line > second)
-    if not is_even or (separator != "," and PROPERTY_NAME.fullmatch(name)):
+    widths = [len(cells) for line, cells in rows if line >= second]
+    if widths.count(len(names)) < _EVEN * len(widths) or (separator != "," and PROPERTY_NAME.fullmatch(name)):
         return True
+    # Programs write no bare commas or tabs into cells. People do, with a space: Smith, John.
+    if (separator in ",\t" and not names[1].startswith(" ")) or _DAY_OR_LABEL.search(name):
+        return False
     raise FileError(
         f"line {first} has 1 cell and line {second} has {len(names)}: is line {first} a title, or the header of the "
         f"only column? Give the number of lines before the header, {first - 1} or",

@@ -135,6 +135,8 @@ class ImportPlan:
             is_open = data_type in _MAY_HOLD_STRINGS and self.source.is_file and not self.source.has_cells
             if data_type is None or is_open or name in self.source.index:
                 column.values = ValueType(keeps_digits=self.source.is_file or is_key)
+            if name in self.source.index:
+                column.test = {"int": _is_whole, "uuid": is_uuid}.get(data_type or "")
         return self.columns[name]
 
     def decide(self) -> None:
@@ -226,9 +228,7 @@ class ImportPlan:
             return False
         known = self.properties.get(target)
         found = (values.definition() or {}).get("dataType")
-        if known is None or known["dataType"] in (["text"], found):
-            return True
-        return known["dataType"] == ["int"] and isinstance(self.columns[name].first, int) and found == ["number"]
+        return known is None or known["dataType"] in (["text"], found) or self.columns[name].test is not None
 
     def _check_unnamed(self) -> None:
         unnamed = [
@@ -249,7 +249,7 @@ class ImportPlan:
         r"""Return True if \N is no value also for texts, as in dumps of databases. In exports it is a string."""
         if not cells or self.source.is_sheet or self.request.options.get("null") == "":
             return False
-        is_export = self.source.separator == "," and self.source.names[0] == UUID_COLUMN
+        is_export = self.source.is_like_export and self.source.names[0] == UUID_COLUMN
         if not (is_export and is_uuid(self.columns[UUID_COLUMN].first)):
             return True
         with_nulls = (each.name for each in cells if DATABASE_NULL in each.null_lines)
@@ -278,6 +278,8 @@ class ImportPlan:
             elif self._is_left_out(name) and column.first is not None:
                 text = f"{name} is the index of pandas, which is left out. To keep it"
                 notes.append(Note(text, "rename", {name: "name"}))
+            elif column.cells and not self.request.options.get("decimal"):
+                notes += filter(None, [column.cells.note_on_thousands(self.decimals.get(name, "."))])
         new = self.new_properties()
         notes += filter(None, (self._note_on_new(name, target) for name, target in new.items()))
         return notes + self._notes_on_nulls(kept) + (self._notes_on_types(new) if self.source.is_file else [])
@@ -333,6 +335,10 @@ def _place(target: Target) -> str:
     name = target.name or ""
     place = f"vector {name.removeprefix(NAMED_VECTOR)}".strip() if target.data_type == VECTOR else name
     return f"{place} ({target.data_type or 'as in the file'})"
+
+
+def _is_whole(value: Any) -> bool:
+    return type(value) is int or (isinstance(value, float) and value.is_integer())
 
 
 def _is_vector(value: Any) -> bool:

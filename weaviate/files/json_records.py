@@ -31,7 +31,7 @@ _READ_AT_ONCE = 2**20
 _NEAR_THE_END = 16
 """An error in the last characters may be an item that continues."""
 
-_NEXT = re.compile(r"[^\s,\ufeff]")
+_NEXT = re.compile(r"[^\s,;\ufeff]")
 _CONTINUES = re.compile(r"\{(.*[{\[,])?\s*")
 _HUGE = 2.0**63
 _ENVELOPES = frozenset({"data", "hits", "items", "objects", "records", "results", "rows", "value"})
@@ -112,7 +112,7 @@ class _Cursor:
         self._at += 1
 
     def _peek(self) -> str:
-        """Go to the next character that is no space or comma, and return it. It is empty at the end."""
+        """Go to the next character that is no space, comma or semicolon, and return it. It is empty at the end."""
         while True:
             found = _NEXT.search(self._buffer, self._at)
             end = found.start() if found else len(self._buffer)
@@ -224,7 +224,8 @@ def check_single_object(item: JsonObject) -> list[Note]:
     sizes = [len(value) for value in item.values() if is_list(value) or _is_numbered(value)]
     is_by_column = len(set(sizes)) < len(sizes) or (bool(item) and all(map(_is_numbered, item.values())))
     path = _path_of_rows(item, 3)
-    if is_by_column and not has_strings and not (path and path[0] in _ENVELOPES):
+    has_scalars = any(isinstance(value, (str, int, float)) for value in item.values())
+    if is_by_column and not has_scalars and not (path and path[0] in _ENVELOPES):
         raise FileError(
             "the file is one object with the values of each column. Save a list of rows, in pandas with "
             'to_json(orient="records"). To store it as one object',
@@ -234,7 +235,7 @@ def check_single_object(item: JsonObject) -> list[Note]:
     if not path:
         return []
     key = ".".join(path)
-    if has_strings and path[0] not in _ENVELOPES:
+    if has_strings:
         return [Note(f"the file is stored as one object. If its rows are the list under {key}", "rows_key", key)]
     raise FileError(
         f"the file is one object with a list under {key}. Give the key of the rows, or {WHOLE} to store one object",

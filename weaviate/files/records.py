@@ -202,6 +202,7 @@ class DelimitedSource(CellSource):
         super().__init__(layout.header, options.get("null"))
         self._file, self._layout = file, layout
         self.separator, self.notes = layout.separator, layout.notes
+        self.is_like_export = layout.separator == "," and layout.has_crlf
 
     def older_cells(self, row: JsonObject) -> dict[str, str]:
         if self._layout.has_quotes:
@@ -310,7 +311,9 @@ def open_file(path: str, options: FileOptions, properties: Collection[str]) -> S
         else:
             source = DelimitedSource(file, options, properties)
     if path != STANDARD_INPUT and not options.get("schema") and (beside := schema_path(path)).is_file():
-        source.classes = read_classes(beside.read_bytes(), str(beside))
+        content = beside.read_bytes()
+        if b'"classes"' in content[:100] or b'"dataType"' in content:  # a JSON Schema may have this name too
+            source.classes = read_classes(content, str(beside))
     return source
 
 

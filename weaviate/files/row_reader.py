@@ -45,6 +45,7 @@ _Steps: TypeAlias = "tuple[tuple[str, Reader | None], ...]"
 
 _LEFT_OUT: _Steps = (("", lambda _: None),)
 _SHOWN_LETTERS = 100
+_NUMBER_LISTS = {"int[]": frozenset({int}), "number[]": frozenset({int, float})}
 
 
 class RowReader:
@@ -206,7 +207,11 @@ class RowReader:
         is_new = target.name not in plan.properties
         if is_new or data_type is None or not _may_need_conversion(kind, data_type, is_file=self._is_file):
             return None
-        return value_reader(data_type, decimal, order)
+        read = value_reader(data_type, decimal, order)
+        if read and kind is list and not self._is_file and data_type in _NUMBER_LISTS:
+            fitting = _NUMBER_LISTS[data_type]
+            return lambda items: items if fitting.issuperset(map(type, items)) else read(items)
+        return read
 
     def _references(self, value: Any, classes: list[str]) -> list[Any]:
         found, exported = references(value, classes), self._plan.source.classes

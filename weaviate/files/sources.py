@@ -93,6 +93,9 @@ class Source(ABC):
     had_nulls = False
     """True for the sources whose None was part of the content in version 0.1.0: dicts and polars."""
 
+    is_like_export = False
+    """True for CSV with commas and CRLF, as `weaviate export` writes it. Dumps of databases end lines with LF."""
+
     separator = ""
     names: Sequence[str] = ()
     """The columns, if all rows have the same."""

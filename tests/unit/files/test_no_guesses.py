@@ -63,7 +63,11 @@ def test_values_are_kept(books, name, content, options, values):
     ("name", "content", "options", "message"),
     [
         ("a.csv", "Page Title\nHome|Shop\nHelp|Shop\n", {}, "is line 1 a title, or the header.*skip_lines=1$"),
-        ("a.csv", "v;w\n1.200;12,50\n", DETECT, "v is 1.200 in line 2.*decimal=','$"),
+        ("a.csv", "v;w\n1.125;3,4\n", DETECT, "v is 1.125 in line 2.*decimal=','$"),
+        ("a.csv", "v;w\n1,125;1.5\n", DETECT, "v is 1,125 in line 2"),
+        ("a.csv", 'v,w\n1.125,"12,50"\n', DETECT, "v is 1.125 in line 2"),
+        ("a.csv", "name\nSmith, John\nDoe, Jane\n", {}, "is line 1 a title, or the header"),
+        ("a.csv", "Stock list\nv;w\na;b\nc;d\nEnd\n", {}, "is line 1 a title, or the header"),
         ("a.tsv", 'w\tv\n2\t"a\n3\tb"\n', {}, "a quote in line 2 would join lines.*quoting=False$"),
         ("a.json", json.dumps(PAGE), {}, "rows_key='data.Get'$"),
         ("a.json", json.dumps(PAGE), {"rows_key": "rows"}, "no key 'rows', it has total, data"),
