@@ -140,8 +140,17 @@ async def _call(function: Callable[[], None], *, in_thread: bool) -> None:
 async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIterator[Part]:
     """Yield the parts of an iterable. It stays in this thread, which a cursor of sqlite3 needs."""
     if hasattr(rows.objects, "__aiter__") and isinstance(rows.source, ObjectSource):
-        async for item in rows.objects:
-            yield rows.source.part_of(item)
+        groups, is_first = rows.groups(batch_size), True
+        try:
+            async for item in rows.objects:
+                if groups.add(item) or is_first:  # the first row makes the plan
+                    is_first = False
+                    yield groups.take()
+        except BaseException:
+            if (rest := groups.take()).rows:  # not yielded, because a cancelled task must not wait for room
+                rows.feed(rest)
+            raise
+        yield groups.take()
     else:
         for part in rows.parts(batch_size):
             yield part

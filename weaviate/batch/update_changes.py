@@ -146,7 +146,7 @@ class ChangeReader:
                 number, *objects.update_body(typed, self.class_name, uuid, None, self._tenant_of(typed)), typed
             )
         row, _ = plain_object(row, self.class_name, None, only_given=True)
-        values = detached(ObjectSource((), self.class_name, None).part_of(row).rows[0])
+        values = detached(ObjectSource((), self.class_name, None).row_of(row))
         if isinstance(values, Exception):
             raise values
         if {"class", "id", "properties"} <= values.keys() and "properties" not in (self.known or ()):

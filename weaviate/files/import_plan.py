@@ -5,8 +5,9 @@ from __future__ import annotations
 import math
 from collections.abc import Mapping
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
+from weaviate.arguments import get_valid_uuid
 from weaviate.class_parts import ABOUT, NAMED_VECTOR, properties_by_name
 from weaviate.files.column_names import (
     UUID_COLUMN,
@@ -19,10 +20,10 @@ from weaviate.files.column_names import (
 )
 from weaviate.files.column_survey import CellSurvey, ColumnSurvey, decimal_marks
 from weaviate.files.exported_schema import adapted
-from weaviate.files.identity import CONTENT, is_uuid
+from weaviate.files.identity import CANONICAL_UUID, CONTENT, is_uuid
 from weaviate.files.notes import FileError, Note
 from weaviate.files.records import FileOptions
-from weaviate.files.sources import ASSIGNED_ID
+from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS
 from weaviate.files.value_types import ValueType
 from weaviate.files.values import DATABASE_NULL, TEXT_TYPES, VECTOR
 from weaviate.types import is_list_or_tuple, is_mapping
@@ -65,6 +66,16 @@ class ImportRequest:
     def has_functions(self) -> bool:
         """True if functions of the user compute uuids or vectors."""
         return callable(self.uuid) or callable(self.vector)
+
+    def compute(self, item: Any) -> tuple[Any, Any]:
+        """Return the uuid and the vector from the user's functions. An error that fails the row is its uuid."""
+        try:
+            vector = self.vector(item) if callable(self.vector) else None
+            uuid = self.uuid(item) if callable(self.uuid) else None
+            is_ready = uuid is None or (uuid.__class__ is str and CANONICAL_UUID.fullmatch(uuid))
+            return uuid if is_ready else get_valid_uuid(cast("str", uuid)), vector
+        except ROW_ERRORS as error:
+            return error, None
 
     @property
     def roles(self) -> ColumnRoles:

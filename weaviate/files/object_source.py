@@ -5,10 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sized
 from copy import deepcopy
 from dataclasses import asdict, fields, is_dataclass
-from datetime import date, datetime
-from time import monotonic
+from datetime import datetime
 from typing import TYPE_CHECKING, Any, cast
-from uuid import UUID
 
 from weaviate.arguments import class_name_of
 from weaviate.class_parts import ABOUT
@@ -24,12 +22,9 @@ if TYPE_CHECKING:
     from weaviate.files.sources import Columns
     from weaviate.types import ClassName, JsonObject
 
-_IMMUTABLE = PLAIN_TYPES | {date, datetime, UUID}
-_GROUP_SECONDS = 0.1
-
 
 class ObjectSource(Source):
-    """An iterable of objects. Only lists and tuples are read twice."""
+    """An iterable of objects. Only lists and tuples are read twice. `RowGroups` makes the parts of the others."""
 
     had_nulls = True
 
@@ -40,55 +35,27 @@ class ObjectSource(Source):
         self.is_stream = not isinstance(objects, (list, tuple))
 
     def first_row(self) -> JsonObject:
-        row = None if self.is_stream or not self.count else self._row(self._objects[0])
+        row = None if self.is_stream or not self.count else self.row_of(self._objects[0])
         return row if is_object(row) else {}
 
     def survey(self, columns: Columns) -> None:
         for start in () if self.is_stream else range(0, len(self._objects), SURVEYED_ROWS):
             items = self._objects[start : start + SURVEYED_ROWS]
-            rows = [item if item.__class__ is dict and ABOUT not in item else self._row(item) for item in items]
+            rows = [item if item.__class__ is dict and ABOUT not in item else self.row_of(item) for item in items]
             if not survey_rows(rows, columns) and not isinstance(items[0], Mapping):
                 return  # the class has all of their fields
 
     def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
         del vectors
-        if not self.is_stream:
-            return self._slices(size)
-        return self._groups(size) if size > 1 else map(self.part_of, self._objects)
-
-    def _groups(self, size: int) -> Iterator[Part]:
-        """Yield the rows of a fast generator together. Only those wait that it can't change afterwards."""
-        rows, items, end = list[Any](), list[Any](), monotonic() + _GROUP_SECONDS
-        objects = iter(self._objects)
-        while True:
-            try:
-                item = next(objects)
-            except BaseException as error:
-                if rows:
-                    yield Part(rows, (), items)
-                if isinstance(error, StopIteration):
-                    return
-                raise
-            copy = _flat_copy(item) if item.__class__ is dict else None
-            rows.append(self._row(item) if copy is None else copy)
-            items.append(item if copy is None else copy)
-            if copy is None or len(rows) == size or monotonic() > end:
-                yield Part(rows, (), items)
-                rows, items, end = [], [], monotonic() + _GROUP_SECONDS
-
-    def _slices(self, size: int) -> Iterator[Part]:
         for start in range(0, len(self._objects), size):
             items = self._objects[start : start + size]
             if typed_object(items[-1]):  # it may refer to an earlier one, which needs its uuid first
-                yield from map(self.part_of, items)
+                yield from (Part([self.row_of(item)], (), (item,)) for item in items)
             else:
-                yield Part(list(map(self._row, items)), (), items)
+                yield Part(list(map(self.row_of, items)), (), items)
 
-    def part_of(self, item: Any) -> Part:
-        """Return the row of one object."""
-        return Part([self._row(item)], (), (item,))
-
-    def _row(self, item: Any) -> JsonObject | Exception:
+    def row_of(self, item: Any) -> JsonObject | Exception:
+        """Return the row of an object, or why it has none."""
         if item.__class__ is dict and PLAIN_TYPES.issuperset(map(type, item.values())):
             row: JsonObject = item
             return row
@@ -109,19 +76,6 @@ class ObjectSource(Source):
             row = {field.name: getattr(item, field.name) for field in fields(item)}
             return row if all(map(_is_flat, row.values())) else asdict(item)
         return _from_other(item, self._class_name)
-
-
-def _flat_copy(item: JsonObject) -> JsonObject | None:
-    """Return a copy of a dict, or None if that takes longer than to send it alone."""
-    copy = item.copy()
-    for name, value in () if _IMMUTABLE.issuperset(map(type, item.values())) else item.items():
-        kind = value.__class__
-        is_flat_list = kind is list and (not value or (value[0].__class__ in _IMMUTABLE and not references(value)))
-        if is_flat_list or (kind is dict and name != ABOUT and _IMMUTABLE.issuperset(map(type, value.values()))):
-            copy[name] = value.copy()
-        elif kind not in _IMMUTABLE:
-            return None
-    return copy
 
 
 def _is_flat(value: Any) -> bool:

@@ -23,6 +23,7 @@ from weaviate.files.notes import Note
 from weaviate.files.object_source import ObjectSource, detached
 from weaviate.files.older_uuids import OlderUuids
 from weaviate.files.records import check_options, open_file
+from weaviate.files.row_groups import PART_ROWS, RowGroups
 from weaviate.files.row_reader import RowReader
 from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows
 from weaviate.files.table_sources import TableSource, open_table
@@ -38,7 +39,6 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _UUID_OF = itemgetter(1)
-_PART_ROWS = 50
 _TABLE_ROWS = 200
 _WAITING_SECONDS = 1.0
 """Rows of a slow source don't wait longer for later ones."""
@@ -191,13 +191,23 @@ class RowImport:
             yield from self._learn_class(self.main)
         yield from self._prepare(self.main)
 
+    def groups(self, batch_size: int | None) -> RowGroups:
+        """Return what makes parts of single objects, or of the rows of a table."""
+        row_of = self.source.row_of if isinstance(self.source, ObjectSource) else dict[str, Any]
+        return RowGroups(row_of, self.request, batch_size)
+
     def parts(self, batch_size: int | None) -> Iterator[Part]:
-        """Yield the parts of the source. What a function returns is encoded before its next call."""
-        if self.request.has_functions:
-            return self.source.parts(1, ())
+        """Yield the parts of the source."""
+        source, has_functions = self.source, self.request.has_functions
+        if isinstance(source, ObjectSource) and (source.is_stream or has_functions):
+            return self.groups(batch_size).parts(self.objects)
+        if has_functions and source.is_file:  # what a function returns is encoded before its next call
+            return source.parts(1, ())
+        if has_functions:
+            return self.groups(batch_size).parts(row for part in source.parts(_TABLE_ROWS, ()) for row in part.rows)
         is_remote = self.source.counter is not None  # then each part may be a call
-        size = SURVEYED_ROWS if is_remote else min(_PART_ROWS, batch_size or _PART_ROWS)
-        if isinstance(self.source, TableSource) and size == _PART_ROWS:
+        size = SURVEYED_ROWS if is_remote else min(PART_ROWS, batch_size or PART_ROWS)
+        if isinstance(self.source, TableSource) and size == PART_ROWS:
             size = _TABLE_ROWS
         return self.source.parts(size, self.main.plan.vector_columns().values())
 

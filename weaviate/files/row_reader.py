@@ -59,8 +59,7 @@ class RowReader:
         self._plan, request = plan, plan.request
         self._class_name, self._tenant = request.class_name, request.tenant
         self._is_file, self._has_cells = plan.source.is_file, plan.source.has_cells
-        self._uuid_of = request.uuid if callable(request.uuid) else None
-        self._vector_of = request.vector if callable(request.vector) else None
+        self._compute = request.compute if request.has_functions else None
         self._has_content_uuids = request.uuid == CONTENT
         self._required = [] if self._is_file else plan.names.named_columns()
         self._kept = {name: target.name for name, target in plan.property_targets().items()}
@@ -85,9 +84,7 @@ class RowReader:
         self._computes_uuids = (self.has_uuids and not self._plain_key) or ASSIGNED in plan.columns
         self._plain_vector = plan.vector_columns().get("")
         has_columns = all(name in plan.columns for _, name in self._required)
-        self._is_plain = has_columns and not (
-            self._computes_uuids or self._vector_of or self.references or self._shared
-        )
+        self._is_plain = has_columns and not (self._computes_uuids or self._compute or self.references or self._shared)
         self.older: dict[int, list[str]] = {}
         self.wants_older = False
 
@@ -131,17 +128,20 @@ class RowReader:
             if name not in row:
                 raise ValueError(f"{argument}={name!r} is not a key of the object, which has {', '.join(row)}")
         values = self._values(row)
+        uuid: Any = None
         vector: Any = None
+        if self._compute:
+            uuid, vector = part.computed[position] if part.computed else self._compute(row)
+            if isinstance(uuid, Exception):
+                raise uuid
         if self._has_one_vector:
             vector = values.pop(NAMED_VECTOR, None)
         elif self._vectors:
             vectors = {name: values.pop(place) for name, place in self._vectors.items() if place in values}
             vector = vectors[""] if vectors.keys() == {""} else vectors or None
-        elif self._vector_of:
-            vector = self._vector_of(part.items[position] if part.items else row)
-        uuid = values.pop(UUID_COLUMN, None)
+        uuid = values.pop(UUID_COLUMN, uuid)
         if self._computes_uuids:
-            uuid = self._uuid(row, values, values.pop(ASSIGNED, uuid), part, position)
+            uuid = self._uuid(row, values, uuid, position)
         if self.references:
             for name in self.references.keys() & values.keys():
                 values[name] = self._references(values[name], self.references[name])
@@ -240,10 +240,11 @@ class RowReader:
             return values.get(ASSIGNED) or values.get(UUID_COLUMN) or ""
         return ""
 
-    def _uuid(self, row: JsonObject, values: JsonObject, key: str | None, part: Part, position: int) -> str | None:
-        if self._uuid_of:
-            given = self._uuid_of(part.items[position] if part.items else row)
-            return None if given is None else get_valid_uuid(given)
+    def _uuid(self, row: JsonObject, values: JsonObject, key: str | None, position: int) -> str | None:
+        assigned = values.pop(ASSIGNED, key)
+        if callable(self._plan.request.uuid):
+            return key
+        key = assigned
         if self._has_content_uuids:
             return self._content_uuid(row, values, position)
         if self.wants_older and key and self._plan.derives_uuids:

@@ -65,6 +65,7 @@ class Part:
     `lines`: the line of each row of a file. `items`: the user's objects, if they are not the rows.
     `shard`: the class and tenant of rows from a list of failed objects.
     `types`: the Python types in each column of a table.
+    `computed`: the uuid and the vector of each row, if the user's functions were called already.
     """
 
     rows: list[Any]
@@ -73,6 +74,7 @@ class Part:
     skipped: Sequence[SkippedRow] = ()
     shard: tuple[str, str | None] | None = None
     types: Mapping[str, Collection[Any]] | None = None
+    computed: Sequence[tuple[Any, Any]] = ()
 
 
 class Source(ABC):

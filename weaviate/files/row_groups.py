@@ -1,0 +1,90 @@
+"""Collects objects that come one by one into parts, because each part takes as long as two rows."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+from time import monotonic
+from typing import TYPE_CHECKING, Any
+from uuid import UUID
+
+from weaviate.class_parts import ABOUT
+from weaviate.files.sources import Part
+from weaviate.files.tables import PLAIN_TYPES, references
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Iterator
+
+    from weaviate.files.import_plan import ImportRequest
+
+PART_ROWS = 50
+
+_IMMUTABLE = PLAIN_TYPES | {date, datetime, UUID}
+_SECONDS = 0.1
+
+
+class RowGroups:
+    """Only copies wait, because a generator or function may fill the same dict or array for its next row.
+
+    The user's functions are called before the next object is read. A part ends where a batch is full.
+    """
+
+    def __init__(self, row_of: Callable[[Any], Any], request: ImportRequest, batch_size: int | None) -> None:
+        self._row_of, self._batch_size = row_of, batch_size or PART_ROWS
+        self._compute = request.compute if request.has_functions else None
+        self._rows, self._items, self._computed = list[Any](), list[Any](), list[Any]()
+        self._count, self._end = 0, monotonic() + _SECONDS
+
+    def add(self, item: Any) -> bool:
+        """Take an object. Return True if the part has to be read before the next one."""
+        try:
+            row = _copy(item) if item.__class__ is dict and ABOUT not in item else None
+        except RecursionError:
+            row = None
+        kept, can_wait = row, row is not None
+        if row is None:
+            row, kept = self._row_of(item), item
+        if self._compute:
+            uuid, vector = self._compute(item) if row.__class__ is dict else (None, None)
+            if vector is not None and can_wait:
+                copy = _copy(vector)
+                vector, can_wait = (vector, False) if copy is None else (copy, True)
+            self._computed.append((uuid, vector))
+        self._items.append(kept)
+        self._rows.append(row)
+        self._count += 1
+        return not (can_wait and self._count % self._batch_size % PART_ROWS) or monotonic() > self._end
+
+    def take(self) -> Part:
+        """Return the rows that wait, which may be none."""
+        part = Part(self._rows, (), self._items, computed=self._computed)
+        self._rows, self._items, self._computed, self._end = [], [], [], monotonic() + _SECONDS
+        return part
+
+    def parts(self, objects: Iterable[Any]) -> Iterator[Part]:
+        """Yield all rows. Those that were read before an error are yielded before it."""
+        try:
+            for item in objects:
+                if self.add(item):
+                    yield self.take()
+        finally:
+            if self._rows:  # none if the caller stops
+                yield self.take()
+
+
+def _copy(value: Any) -> Any:
+    """Return a copy of a dict, a list or an array, or None if it has values that need more than that."""
+    kind = value.__class__
+    if kind is dict:
+        copy = value.copy()
+        for name, item in value.items():
+            if item.__class__ not in _IMMUTABLE:
+                copy[name] = found = _copy(item)
+                if found is None:
+                    return None
+        return copy
+    if kind is list or kind is tuple:
+        if not value or value[0].__class__ in _IMMUTABLE:
+            return None if references(value) else value[:]
+        copy = list(map(_copy, value))
+        return None if any(item is None for item in copy) else copy
+    return value.copy() if kind.__module__ == "numpy" and hasattr(value, "copy") and not value.dtype.hasobject else None
