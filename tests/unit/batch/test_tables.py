@@ -135,6 +135,7 @@ def tables(draw):
     return rows[start:], pa.concat_tables(parts)[start:]
 
 
+@pytest.mark.filterwarnings("ignore:.* has a date (before|after) ")
 @settings(max_examples=40)
 @given(tables())
 def test_a_table_gives_the_same_objects_as_its_rows(rows_and_table):

@@ -448,6 +448,7 @@ PROPERTIES = [
 OBJECTS = st.fixed_dictionaries({}, optional={f"p{index}": values for index, values in enumerate(VALUES.values())})
 
 
+@pytest.mark.filterwarnings("ignore:.* has a date (before|after) ")
 @pytest.mark.parametrize("ending", ["jsonl", "csv", "parquet"])
 @given(rows=st.lists(st.tuples(OBJECTS, st.lists(FLOATS, min_size=2, max_size=2)), max_size=5))
 @example(rows=[({"p0": "\r"}, [0.0, 0.0])])
