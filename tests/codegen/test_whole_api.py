@@ -170,6 +170,23 @@ def test_a_new_field_is_sent_by_its_name(newer, query, name, value, sent):
     assert {key: newer.messages[0][key] for key in sent} == sent
 
 
+@pytest.mark.parametrize(
+    ("value", "complaint"),
+    [
+        ("valueNumber: true", "a finite number"),
+        ("valueInt: 1.5", "a whole number"),
+        ("valueGeoRange: {geoCoordinates: {latitude: 52}, distance: {max: 9}}", "needs the key 'longitude'"),
+    ],
+)
+def test_a_filter_in_a_new_argument_is_checked_like_any_other(newer, client, value, complaint):
+    among = f'{{path: "size", operator: Equal, {value}}}'
+
+    answer = client.query.raw(f"{{ Get {{ Article(sample: {{among: {among}}}) {{ title }} }} }}")
+
+    assert complaint in answer["errors"][0]["message"]
+    assert newer.messages == []
+
+
 def test_a_repeated_query_sends_its_own_values(newer, query):
     newer.reply = {"results": [found()]}
     for number in range(5):

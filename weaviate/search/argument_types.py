@@ -62,10 +62,11 @@ def _check_fields(parent: Field) -> None:
 def _check_keys(given: Mapping[str, Any], types: Mapping[str, str], prefix: str) -> None:
     for key, value in given.items():
         if value is not None and key in types:
-            _check(value, types[key].removesuffix("!"), prefix + key)
+            check_value(value, types[key].removesuffix("!"), prefix + key)
 
 
-def _check(value: Any, type_: str, path: str) -> None:
+def check_value(value: Any, type_: str, path: str) -> None:
+    """Raise `QueryTypeError` for a value that does not have this type of the tables."""
     tables = default_checker().tables
     if type_ in _SCALARS:
         expected, fits = _SCALARS[type_]
@@ -74,12 +75,12 @@ def _check(value: Any, type_: str, path: str) -> None:
     elif type_ in tables.INPUTS or type_[0] == "{":
         _check_object(value, type_, path)
     elif type_ in tables.SCALARS and type_ not in _CHECKED_BY_FILTERS:
-        _check(value, tables.SCALARS[type_], path)
+        check_value(value, tables.SCALARS[type_], path)
     elif type_.startswith("[Float]|"):
-        _check(value, "[Float]", path)
+        check_value(value, "[Float]", path)
     elif "[" in type_:  # "[String]" or "Float|[Float]": GraphQL takes one value for a list
         for item in value if is_list(value) else [value]:
-            _check(item, type_.partition("|")[0].strip("[!]"), path)
+            check_value(item, type_.partition("|")[0].strip("[!]"), path)
 
 
 def _check_object(value: Any, type_: str, path: str) -> None:

@@ -52,6 +52,8 @@ def filter_message(where: Content) -> messages.Filters:
     """Return the message for a filter, with its operands."""
     operator = where.take_choice("operator", _OPERATORS, required=True)
     if "operands" in where:
+        if keys := where.among({"path", *_VALUE_KEYS}):
+            raise QueryTypeError(f"{where.name} has both operands and {keys[0]}: give each condition its own operand")
         return {"operator": operator, "filters": where.translate_each("operands", filter_message)}
     path = where.take_list("path")
     if not path:

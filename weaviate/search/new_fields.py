@@ -16,6 +16,7 @@ from weaviate.connect.floats import read_floats
 from weaviate.connect.message_tables import spells
 from weaviate.connect.protobuf import decode
 from weaviate.exceptions import QueryTypeError, QueryValueError
+from weaviate.search.argument_types import check_value
 from weaviate.search.fields import Untranslated, select, translated
 from weaviate.search.replies import packed_vector
 from weaviate.search.search_messages import TRANSLATIONS, vector_message
@@ -99,7 +100,12 @@ def _converted(kind: str, value: Any, path: str, tables: MessageTables) -> Any:
 def _message(name: str, value: Any, path: str, tables: MessageTables) -> Any:
     kinds = tables.fields[name]
     if name in TRANSLATIONS:  # a filter in a new argument is written like `where`
-        return completed(name, translated(path, value, TRANSLATIONS[name], tables), tables)
+        type_, message_of = TRANSLATIONS[name]
+        try:
+            check_value(value, type_, path)
+            return completed(name, translated(path, value, message_of, tables), tables)
+        except (QueryTypeError, QueryValueError) as error:
+            raise NewFieldError(str(error)) from None
     if name in _LISTS:
         return {"values": _converted(kinds["values"], value, path, tables)}
     if name == "Vectors" and is_list(value):

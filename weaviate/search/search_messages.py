@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.connect.floats import pack_floats
 from weaviate.exceptions import GraphQLRequiredError, QueryValueError
+from weaviate.search.argument_types import check_value
 from weaviate.search.fields import Content, Untranslated, translated
 from weaviate.search.filters import filter_message, geo_range_message
 from weaviate.types import is_list
@@ -194,9 +195,12 @@ def boost_message(boost: Content) -> messages.Boost:
 
 
 def _condition(condition: Content) -> messages.BoostCondition:
+    where, path = condition.take("filter"), f"{condition.name}.filter"
+    if where is not None:
+        check_value(where, "Where", path)  # the tables have no boost, so the check of the query did not reach it
     return {
         "weight": condition.take("weight"),
-        "filter": condition.translate("filter", filter_message),
+        "filter": None if where is None else translated(path, where, filter_message, condition.tables),
         "numericDecay": condition.translate("numericDecay", _decay),
         "timeDecay": condition.translate("timeDecay", _decay),
         "propertyValue": condition.translate("propertyValue", _property_value),
@@ -233,21 +237,21 @@ def group_by_message(group_by: Content) -> messages.GroupBy:
     return {"path": group_by.take_list("path"), "numberOfGroups": groups, "objectsPerGroup": objects}
 
 
-TRANSLATIONS: dict[str, Callable[[Content], Any]] = {
-    "BM25": _bm25,
-    "Filters": filter_message,
-    "GeoCoordinatesFilter": geo_range_message,
-    "GroupBy": group_by_message,
-    "Hybrid": _hybrid,
-    "NearObject": SEARCHES["nearObject"][1],
-    "NearTextSearchMove": _move,
-    "NearVector": _near_vector,
-    "SearchOperatorOptions": _word_operator,
-    "SortBy": sort_message,
-    "Targets": _combination,
+TRANSLATIONS: dict[str, tuple[str, Callable[[Content], Any]]] = {
+    "BM25": ("Bm25", _bm25),
+    "Filters": ("Where", filter_message),
+    "GeoCoordinatesFilter": ("GeoRange", geo_range_message),
+    "GroupBy": ("GroupBy", group_by_message),
+    "Hybrid": ("Hybrid", _hybrid),
+    "NearObject": ("NearObject", SEARCHES["nearObject"][1]),
+    "NearTextSearchMove": ("Move", _move),
+    "NearVector": ("NearVector", _near_vector),
+    "SearchOperatorOptions": ("SearchOperator", _word_operator),
+    "SortBy": ("Sort", sort_message),
+    "Targets": ("Targets", _combination),
     **{
-        f"Near{kind}Search": SEARCHES[f"near{kind}"][1]
+        f"Near{kind}Search": (f"Near{kind}", SEARCHES[f"near{kind}"][1])
         for kind in ("Audio", "Depth", "IMU", "Image", "Text", "Thermal", "Video")
     },
 }
-"""The messages that queries write in GraphQL's form, each with its translation."""
+"""The messages that queries write in GraphQL's form, each with its type in the tables and its translation."""

@@ -23,6 +23,8 @@ GROUPS = f'{NEAR}, groupBy: {{path: "n", groups: 1, objectsPerGroup: 1}}'
         ('(limit: "1") { n }', "limit must be"),
         ("(limit: 1, limit: 2) { n }", "limit is given twice"),
         (WHERE % "valueInt: 1.5", "whole number"),
+        (WHERE % "valueInt: 1, operands: []", "both operands and path"),
+        (WHERE.replace("where:", "boost: {conditions: {filter:") % "valueNumber: true}}", "a finite number"),
         (WHERE % "valueInt: true", "whole number"),
         (WHERE % f"valueInt: [{2**64 + 1}]", "64 bits"),
         (WHERE % "valueBoolean: 2", "true or false"),
