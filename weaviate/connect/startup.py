@@ -120,6 +120,8 @@ def _log_in(
     response = yield from connection.request(OPENID)
     if response.status_code == 404 and credentials is not None:
         Warnings.auth_with_anon_weaviate()
+    elif response.status_code in {429, 502, 503, 504} and credentials is not None:
+        Warnings.auth_cannot_parse_oidc_config(f"{connection.address}{OPENID.target} (status {response.status_code})")
     if response.status_code != 200:
         return
     url, configuration = connection.address, object_or_none(response)

@@ -79,6 +79,10 @@ def test_use_without_a_login(configuration, credentials, expected):
     assert world.authorizations == [None]
 
 
+def test_a_failure_of_a_proxy_does_not_drop_the_credentials_silently():
+    assert codes(World({OPENID: status(502)}), PASSWORD) == ["Auth005"]
+
+
 def test_credentials_are_needed_for_a_server_with_a_login():
     world = World()
 
