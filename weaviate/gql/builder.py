@@ -239,11 +239,10 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         if method is not None:
             method(value)
             return self
-        return (
-            self._set_search(name, searches.near_content(value, name))
-            if name in searches.SEARCHES
-            else self._set(name, value)
-        )
+        if name in searches.SEARCHES:
+            return self._set_search(name, searches.near_content(value, name))
+        self._set(name, value)
+        return self._check_filter() if name == "hybrid" else self
 
     @abstractmethod
     def _argument_types(self) -> Mapping[str, str]:

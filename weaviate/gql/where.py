@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, cast
 from graphql.utilities import value_from_ast_untyped
 
 from weaviate.exceptions import QueryKeyError, QueryValueError
-from weaviate.far_dates import warn_of_far_dates
+from weaviate.far_dates import DATE_KEYS, warn_of_far_dates
 from weaviate.gql.argument_checker import (
     checked_mapping,
     default_checker,
@@ -118,7 +118,7 @@ def _value(
         Warnings.quotes_escaped(f"{path}.{key}")
     type_ = checker.tables.INPUTS["Where"].get(server_key)
     node = (json_value if type_ is None else checker.check(type_))(value, f"{path}.{key}")
-    if server_key == "valueDate":
+    if server_key in DATE_KEYS:
         warn_of_far_dates(value_from_ast_untyped(node), f"{path}.{key}")
     return server_key, node
 

@@ -9,7 +9,7 @@ from graphql import GraphQLError
 from graphql.language import FieldNode, ObjectFieldNode, ObjectValueNode, Visitor, visit
 from graphql.utilities import value_from_ast_untyped
 
-from weaviate.far_dates import warn_of_far_dates
+from weaviate.far_dates import DATE_KEYS, may_have_far_date, warn_of_far_dates
 from weaviate.gql.parsing import parse_document
 from weaviate.warnings import Warnings
 
@@ -29,7 +29,7 @@ def warn_of_hybrid_filter(class_name: str, arguments: Mapping[str, ValueNode]) -
 
 def warn_of_text(text: str) -> None:
     """Give the text of a query the warnings that builders have for their arguments."""
-    if "valueDate" in text or ("Aggregate" in text and "hybrid" in text):
+    if may_have_far_date(text) or ("Aggregate" in text and "hybrid" in text):
         with suppress(GraphQLError, RecursionError):  # the answer has the error
             visit(parse_document(text), _Warner())
 
@@ -40,6 +40,6 @@ class _Warner(Visitor):
             warn_of_hybrid_filter(node.name.value, {item.name.value: item.value for item in node.arguments or ()})
 
     def enter_object_field(self, node: ObjectFieldNode, *_: Any) -> Any:
-        if node.name.value == "valueDate":
-            warn_of_far_dates(value_from_ast_untyped(node.value), "where.valueDate")
-        return None if node.name.value == "operands" else self.SKIP
+        if node.name.value in DATE_KEYS:
+            warn_of_far_dates(value_from_ast_untyped(node.value), f"where.{node.name.value}")
+        return self.SKIP if node.name.value.startswith("vector") else None

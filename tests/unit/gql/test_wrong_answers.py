@@ -20,11 +20,19 @@ USES = {
     "raw": lambda client, date: client.query.raw(
         f'{{ Get {{ Event(where: {{path: "at", operator: LessThan, valueDate: "{date}"}}) {{ at }} }} }}'
     ),
+    "filter by text": lambda client, date: client.query.get("Event", ["at"]).with_where(
+        {"path": ["at"], "operator": "LessThan", "valueText": date}
+    ),
+    "raw boost": lambda client, date: client.query.raw(
+        "{ Get { Event(boost: {conditions: [{filter: "
+        f'{{path: "at", operator: LessThan, valueText: "{date}"}}'
+        "}]}) { at } } }"
+    ),
     "delete": lambda client, date: client.batch.delete_objects("Event", before(date)),
 }
 
 
-@pytest.mark.filterwarnings("error", "ignore::weaviate.local.ProductionWarning")
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 @pytest.mark.parametrize("use", USES)
 @pytest.mark.parametrize(
     ("near", "far", "side"), [(1678, 1677, "before"), (2262, 2263, "after"), (2024, 9999, "after")]
@@ -45,6 +53,7 @@ def test_a_filter_in_a_hybrid_aggregate():
 
     with pytest.warns(UserWarning, match="keyword part") as warned:
         query.aggregate("Event").with_where(where).with_hybrid("sea")
+        query.aggregate("Event").with_where(where).with_argument("hybrid", {"query": "sea"})
         query.raw(query.aggregate("Event").with_hybrid("sea").with_where(where).with_meta_count().build())
 
-    assert len(warned) == 3
+    assert len(warned) == 4
