@@ -265,6 +265,8 @@ def _mark_of_file(column: CellSurvey, shown: Mapping[CellSurvey, str], separator
     Other columns alone don't settle it: 3,4 may be a list, and 1.5 a version.
     """
     marks = set(shown.values())
+    if column.is_int and not (marks or separator):  # a text cell of Excel, whose number cells show no mark
+        return "."
     if marks == {"."} and (column.is_int or separator != ";"):
         return "."
     has_no_lists = any(not (other.is_new and other.may_be_lists) for other in shown)

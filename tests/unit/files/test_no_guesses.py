@@ -119,6 +119,14 @@ def test_cells_of_excel_keep_their_types(books, options):
     assert [books.column(name) for name in "abcde"] == [[1.125], ["3,4"], ["1.10"], ["\\N"], [1e20]]
 
 
+def test_thousands_in_a_text_cell_for_an_int(books):
+    books.create(v="int")
+
+    books.load(workbook(books, Stock=[["v", "w"], ["1,200", 2.5]]))
+
+    assert books.column("v") == [1200]
+
+
 @pytest.mark.parametrize("sheet", ["Sold", "sold", 2, "2"])
 def test_another_sheet(books, sheet):
     books.load(workbook(books, Stock=[["v"], [1]], Sold=[["v"], [2]]), sheet=sheet)
