@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
 from weaviate.class_parts import ABOUT
+from weaviate.data.objects import typed_object
 from weaviate.files.sources import Part
 from weaviate.files.tables import PLAIN_TYPES, references
 
@@ -43,6 +44,8 @@ class RowGroups:
         kept, can_wait = row, row is not None
         if row is None:
             row, kept = self._row_of(item), item
+            is_flat = row.__class__ is dict and _IMMUTABLE.issuperset(map(type, row.values()))
+            can_wait = is_flat and row is not item and not typed_object(item)  # the next one may refer to it
         if self._compute:
             uuid, vector = self._compute(item) if row.__class__ is dict else (None, None)
             if vector is not None and can_wait:

@@ -81,7 +81,7 @@ class RowReader:
             if item["dataType"][0] not in PRIMITIVE_TYPES
         }
         self.has_uuids = bool(request.uuid or plan.names.uuid)
-        self._computes_uuids = (self.has_uuids and not self._plain_key) or ASSIGNED in plan.columns
+        self._computes_uuids = self._has_content_uuids or plan.derives_uuids or ASSIGNED in plan.columns
         self._plain_vector = plan.vector_columns().get("")
         has_columns = all(name in plan.columns for _, name in self._required)
         self._is_plain = has_columns and not (self._computes_uuids or self._compute or self.references or self._shared)
