@@ -270,8 +270,8 @@ def _mark_of_file(column: CellSurvey, shown: Mapping[CellSurvey, str], separator
     if marks == {"."} and (column.is_int or separator != ";"):
         return "."
     has_no_lists = any(not (other.is_new and other.may_be_lists) for other in shown)
-    is_confirmed = separator != "," and (has_no_lists or "," in column.marks["?"][1])
-    return "," if marks == {","} and (column.is_int or is_confirmed) else None
+    is_confirmed = column.is_int or has_no_lists or "," in column.marks["?"][1]
+    return "," if marks == {","} and separator != "," and is_confirmed else None
 
 
 def _own_mark(column: CellSurvey, *, is_excel: bool) -> str | None:

@@ -119,6 +119,13 @@ def test_cells_of_excel_keep_their_types(books, options):
     assert [books.column(name) for name in "abcde"] == [[1.125], ["3,4"], ["1.10"], ["\\N"], [1e20]]
 
 
+def test_commas_between_cells_speak_against_points_between_thousands(books):
+    books.create(v="int", w="number")
+
+    with pytest.raises(ValueError, match="Give the decimal mark"):
+        books.load(books.file("a.csv", 'v,w\n1.125,"3,4"\n'))
+
+
 def test_thousands_in_a_text_cell_for_an_int(books):
     books.create(v="int")
 
