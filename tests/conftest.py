@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
 ROOT = Path(__file__).parents[1]
 REQUIRED = os.environ.get("WEAVIATE_REQUIRE_SERVERS", "").replace(" ", "").split(",")
-TOOL_FIXTURES = frozenset({"wheel", "ray_logs"})
+QUICK_BACK_ENDS = frozenset({"", "memory", "http_without_graphql"})
 RUNNING = pytest.StashKey[dict[object, servers.Server]]()
 
 
@@ -87,8 +87,10 @@ def unpacked_wheel(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Pat
 
 
 @pytest.fixture(scope="session")
-def ray_logs() -> Iterator[Path]:
+def ray_logs(request: pytest.FixtureRequest) -> Iterator[Path]:
     """Start a Ray cluster, and return the folder with its logs."""
+    if request.config.option.quick:
+        pytest.skip("--quick starts no Ray cluster")
     pytest.importorskip("ray")
     with ray_cluster.running() as logs:
         yield logs
@@ -106,7 +108,7 @@ def versions_for(test: pytest.Item) -> list[str]:
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--quick", action="store_true", help="leave out real servers, and tests that start other tools")
+    parser.addoption("--quick", action="store_true", help="leave out other tools, real servers, random and slow tests")
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -127,22 +129,27 @@ def pytest_collection() -> Iterator[None]:
     """Hide tests and libraries from the garbage collector. They stay, and each full collection would walk them all."""
     gc.disable()
     try:
-        import hypothesis  # noqa: F401 - its import asks the collector about objects of trio, which must not be hidden
+        import hypothesis  # its import asks the collector about objects of trio, which must not be hidden
 
+        # An example that takes long on a busy machine is no failure.
+        hypothesis.settings.register_profile("patient", deadline=None, suppress_health_check=["too_slow"])
+        hypothesis.settings.load_profile("patient")
         return (yield)
     finally:
         gc.freeze()
         gc.enable()
 
 
+@pytest.hookimpl(trylast=True)  # hypothesis marks its tests first
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     if config.option.quick:
-        items[:] = [item for item in items if not starts_tools(item)]
+        items[:] = [item for item in items if is_quick(item)]
 
 
-def starts_tools(test: pytest.Item) -> bool:
-    is_on_real_server = back_end_of(test).startswith(servers.VERSIONS)
-    return is_on_real_server or bool(test.get_closest_marker("tools") or TOOL_FIXTURES & set(test.fixturenames))
+def is_quick(test: pytest.Item) -> bool:
+    is_marked = any(mark.name in {"hypothesis", "slow", "tools"} for mark in test.iter_markers())
+    needs_wheel = "wheel" in test.fixturenames or test.path.parent.name == "packaging"
+    return back_end_of(test) in QUICK_BACK_ENDS and not is_marked and not needs_wheel
 
 
 def back_end_of(test: pytest.Item) -> str:

@@ -124,6 +124,7 @@ FAILURES = {
 }
 
 
+@pytest.mark.tools
 @pytest.mark.parametrize(("files", "reason"), FAILURES.values(), ids=FAILURES)
 def test_a_bad_source_gives_one_message_and_leaves_the_output_alone(tmp_path, capsys, files, reason):
     out = tmp_path / "my_messages"

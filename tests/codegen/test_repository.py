@@ -13,6 +13,8 @@ from weaviate_codegen.output import header, read_tree
 
 from tests.codegen.rest.support import ROOT, SNAPSHOTS
 
+pytestmark = pytest.mark.tools
+
 
 @pytest.fixture
 def checkout(tmp_path, monkeypatch):

@@ -92,6 +92,7 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
         assert printed == shown or not shown, f"{page}:{line}"
 
 
+@pytest.mark.tools
 @pytest.mark.parametrize("example", EXAMPLES, ids=lambda path: path.name)
 def test_an_example_runs_without_a_server(example, tmp_path):
     # The tests' own path, since a relative PYTHONPATH means something else in another folder.
@@ -145,6 +146,7 @@ def test_blocks_and_their_output_are_found(tmp_path):
     assert [list(shown_output(code)) for _, code in found] == [["1"], ["1", "2"]]
 
 
+@pytest.mark.tools
 def test_the_tests_of_the_guide_to_testing_pass(tmp_path):
     named = [code for _, code in blocks(ROOT / "docs" / "guides" / "testing.md", ("python no-run",))]
     for code in named:

@@ -67,6 +67,7 @@ def downloaded_model():
         pytest.skip(str(error))
 
 
+@pytest.mark.tools
 @pytest.mark.usefixtures("downloaded_model")
 @pytest.mark.parametrize("page", ["semantic-search.md", "notebooks.md"])
 def test_the_examples_with_a_model_print_what_they_show(page, tmp_path, monkeypatch, capsys):

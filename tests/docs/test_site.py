@@ -21,6 +21,8 @@ import weaviate
 from weaviate.classes.property import TypedProperty
 from weaviate.connect import Connection
 
+pytestmark = pytest.mark.tools
+
 ROOT = Path(__file__).parents[2]
 MODULES = [
     *("weaviate", "weaviate.auth", "weaviate.backup", "weaviate.batch", "weaviate.classes", "weaviate.classification"),

@@ -15,6 +15,8 @@ import weaviate
 from .conftest import exchange_with
 from .processes import environment, run, serving
 
+pytestmark = pytest.mark.tools
+
 
 def test_a_client_can_use_it() -> None:
     with serving() as served, weaviate.Client(served.url) as client:

@@ -111,6 +111,7 @@ def test_the_command_serves_the_hashing_vectorizer():
         assert nearest(client, "the sea") == ["sea", "bread"]
 
 
+@pytest.mark.tools
 def test_the_command_serves_a_downloaded_model_without_a_network(tmp_path):
     cached, commit = tmp_path / "models--tests--words", "0" * 40
     write_model(cached / "snapshots" / commit)
@@ -124,6 +125,7 @@ def test_the_command_serves_a_downloaded_model_without_a_network(tmp_path):
         assert nearest(client, "ocean") == ["sea", "bread"]
 
 
+@pytest.mark.tools
 def test_the_command_says_in_one_line_that_a_download_failed(tmp_path):
     done = run("--port", "0", "--model", "tests/words", env=OFFLINE | {"HF_HUB_CACHE": str(tmp_path)})
 

@@ -15,7 +15,7 @@ import weaviate
 
 from .processes import environment
 
-pytestmark = pytest.mark.skipif(not hasattr(os, "fork"), reason="this platform has no fork")
+pytestmark = [pytest.mark.tools, pytest.mark.skipif(not hasattr(os, "fork"), reason="this platform has no fork")]
 
 START = """
 import gc, os, signal, sys, weaviate

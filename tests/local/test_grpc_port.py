@@ -51,6 +51,7 @@ def test_all_calls_but_the_health_check_need_the_key():
                 call(server, "Search", {"collection": "Article"}, **metadata)
 
 
+@pytest.mark.tools
 def test_the_gateway_passes_on_calls_with_their_key():
     with serve(grpc_port=None, env=KEYS) as upstream:
         command = [sys.executable, "-m", "weaviate.gateway", "--upstream", upstream.url, "--port=0", "--grpc-port=0"]

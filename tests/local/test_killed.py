@@ -6,10 +6,14 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 import weaviate
 
 from .conftest import uid
 from .processes import environment
+
+pytestmark = pytest.mark.tools
 
 # Imports batches of 20 objects until it is killed, and prints how many objects the server has acknowledged.
 WRITER = """

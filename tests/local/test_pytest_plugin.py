@@ -7,7 +7,11 @@ import sys
 import tomllib
 from pathlib import Path
 
+import pytest
+
 from .processes import environment
+
+pytestmark = pytest.mark.tools
 
 TESTS = """
 import pytest

@@ -65,6 +65,7 @@ transport.send(Request("POST", "/v1/graphql", (), b'{"query":"{Get{A{_additional
 """
 
 
+@pytest.mark.tools
 @pytest.mark.parametrize(
     ("program", "absent"),
     [

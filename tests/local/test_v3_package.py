@@ -10,6 +10,8 @@ import pytest
 
 from .processes import serving
 
+pytestmark = pytest.mark.tools
+
 ROOT = Path(__file__).parents[2]
 PROGRAM = Path(__file__).with_name("v3_program.py")
 

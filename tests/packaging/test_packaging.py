@@ -31,8 +31,12 @@ NOT_IMPORTABLE = {
     "weaviate.classes.config",
     "weaviate.classes.init",
     "weaviate.classes.query",
+    "weaviate.connect.speedups",
     "weaviate.connect.tracing",
+    "weaviate.gateway.workers",
+    "weaviate.local.search.numpy_keywords",
     "weaviate.local.search.numpy_vectors",
+    "weaviate.local.storage.packed_postings",
     "weaviate.pytest_plugin",
     "weaviate.ray",
 }

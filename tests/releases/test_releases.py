@@ -47,12 +47,14 @@ def names_today():
     return subprocess.run(command, env=environ, check=True, capture_output=True, text=True).stdout.splitlines()
 
 
+@pytest.mark.tools
 def test_every_name_is_still_there_and_takes_the_same_arguments(release, names_today):
     lost = lost_names(release.folder.joinpath("public.txt").read_text().splitlines(), names_today)
 
     release.check("names", lost)
 
 
+@pytest.mark.tools
 @pytest.mark.filterwarnings("ignore")
 def test_its_programs_run(release, tmp_path_factory, monkeypatch):
     failed = {}
@@ -77,6 +79,7 @@ def test_its_generated_classes_work(release, monkeypatch):
     runpy.run_path(str(TYPED_PROGRAM), run_name="__main__")
 
 
+@pytest.mark.tools
 def test_type_checkers_accept_its_generated_classes(release):
     environ = os.environ | {"MYPYPATH": os.pathsep.join([str(release.folder), "generated"])}
     command = [sys.executable, "-m", "mypy", "--strict", TYPED_PROGRAM]
@@ -93,7 +96,7 @@ def test_the_examples_of_its_documentation_run(release, tmp_path_factory, monkey
     for page in sorted(release.folder.glob("pages/*.md")):
         monkeypatch.chdir(tmp_path_factory.mktemp(page.stem))
         with local_mode.serving({}) as url:
-            if "from library import" in page.read_text("utf-8"):
+            if any(line.startswith("from library import") for _, code in blocks(page) for line in code):
                 monkeypatch.syspath_prepend(page.parent)
                 monkeypatch.delitem(sys.modules, "library", raising=False)
                 with weaviate.Client(url) as client:
@@ -158,6 +161,7 @@ def test_a_file_whose_writer_was_killed_opens_whole(release, unpack):
     assert numbers == {number: [number, 1] for number in range(len(numbers))}
 
 
+@pytest.mark.tools
 def test_its_generated_code_is_up_to_date_if_the_server_is_the_same(release, unpack, capsys):
     unpack("packages.tar.xz")
     (document,) = Path().glob("graphql-*.json")

@@ -11,6 +11,8 @@ import weaviate
 from tests import servers
 from weaviate.embedded import EmbeddedDB
 
+pytestmark = pytest.mark.tools
+
 
 def test_data_is_there_after_a_restart(tmp_path: Path) -> None:
     release = servers.newest_release("1.39")

@@ -24,6 +24,8 @@ if TYPE_CHECKING:
 
     from tests.conftest import ServerFactory
 
+pytestmark = pytest.mark.tools
+
 ROOT = Path(__file__).parents[2]
 COMMAND = [sys.executable, "-m", "weaviate.gateway"]
 READY = re.compile(r"The GraphQL gateway for (http://\S+) is ready at (http://127\.0\.0\.1:\d+)\n")

@@ -9,6 +9,8 @@ import pytest
 import weaviate
 from tests.docs.test_examples import blocks, shown_output
 
+pytestmark = pytest.mark.tools
+
 ROOT = Path(__file__).parents[2]
 QUICKSTART = ROOT / "examples" / "quickstart.py"
 

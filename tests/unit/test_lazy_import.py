@@ -63,6 +63,7 @@ def test_the_client_loads_no_http_library_before_it_has_a_server():
     )
 
 
+@pytest.mark.tools
 def test_a_client_over_http_loads_its_engine_alone():
     from tests.unit.connect.loopback import Loopback, respond
 
@@ -75,6 +76,7 @@ def test_a_client_over_http_loads_its_engine_alone():
     )
 
 
+@pytest.mark.tools
 def test_a_batch_in_local_mode_does_not_load_graphql():
     assert "graphql" not in loaded("import weaviate; weaviate.Client(':memory:').batch.import_objects([{'n': 1}], 'A')")
 

@@ -46,6 +46,7 @@ def python(*arguments):
     return done.stdout
 
 
+@pytest.mark.tools
 def test_every_module_is_imported_without_the_names_that_only_unix_has():
     assert python("-c", WITHOUT_UNIX).strip() == b"1"
 
@@ -63,6 +64,7 @@ def test_redirected_json_is_utf_8(menu):
     assert json.loads(shown.decode("utf-8"))["classes"][0]["description"] == "Café 茶"
 
 
+@pytest.mark.tools
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
 def test_files_of_powershell_are_read_and_other_output_has_escapes(menu, tmp_path, encoding):
     (tmp_path / "schema.json").write_text('{"classes": [{"class": "Menu", "description": "é"}]}', encoding)

@@ -290,6 +290,7 @@ def test_statuses_are_explained():
     assert "smaller batches" in found("weaviate.exceptions.ERROR_CODE_EXPLANATION")[413]
 
 
+@pytest.mark.tools
 def test_everything_is_reachable_after_a_bare_import():
     """Of a package that is loaded anew for each, so that nothing is there because something else was used before."""
     program = f"""
@@ -321,6 +322,7 @@ def test_connection_errors_have_the_name_that_older_clients_gave_them():
         weaviate.Client("http://127.0.0.1:9", startup_period=None)
 
 
+@pytest.mark.tools
 def test_a_star_import_hides_no_module():
     program = "import types, warnings; before = types, warnings; from weaviate import *; assert before == (types, warnings); Client"
 

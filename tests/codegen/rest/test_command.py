@@ -350,6 +350,7 @@ def on_a_plain_install(*arguments):
     return subprocess.run(command, capture_output=True, text=True, cwd=ROOT / "codegen", check=False)
 
 
+@pytest.mark.tools
 def test_diff_runs_on_a_plain_install():
     document = SNAPSHOTS / "openapi-1.24.json"
 

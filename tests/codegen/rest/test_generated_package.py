@@ -264,6 +264,7 @@ def test_a_model_loads_its_closure_only():
     assert not found & {"httpx", "ssl", "dataclasses"}
 
 
+@pytest.mark.tools
 def test_every_model_can_be_imported_first():
     modules = [path.stem for path in (GENERATED / "models").glob("[!_]*.py")]
     code = (

@@ -61,6 +61,7 @@ def batches(server):
     return [exchange for exchange in server.exchanges if "/batch/" in exchange.line]
 
 
+@pytest.mark.tools
 @pytest.mark.parametrize(("workers", "dynamic"), [(1, True), (4, False)])
 @sends_signals
 def test_ctrl_c_while_the_server_stalls_returns_soon_and_reports_the_rest(workers, dynamic):
@@ -98,6 +99,7 @@ except KeyboardInterrupt:
 """
 
 
+@pytest.mark.tools
 @sends_signals
 def test_ctrl_c_ends_an_asyncio_batch_with_an_account():
     program = """
@@ -118,6 +120,7 @@ def test_ctrl_c_ends_an_asyncio_batch_with_an_account():
     assert (output, errors) == ("5 5 10\ninterrupted\n", "")
 
 
+@pytest.mark.tools
 def test_items_that_an_asyncio_program_did_not_flush_are_logged():
     with server_of(stored) as server:
         process = python(ASYNCIO.replace("BLOCK", 'await client.batch.add_data_object({}, "Article")'), server)
@@ -126,6 +129,7 @@ def test_items_that_an_asyncio_program_did_not_flush_are_logged():
     assert "1 item(s) of a batch were not stored before the" in errors
 
 
+@pytest.mark.tools
 @pytest.mark.parametrize("workers", [1, 3])
 def test_queued_items_are_sent_when_the_program_ends(workers):
     with server_of(stored) as server:
@@ -136,6 +140,7 @@ def test_queued_items_are_sent_when_the_program_ends(workers):
     assert sorted(exchange.body.count(b'"id"') for exchange in batches(server)) == [10, 20]
 
 
+@pytest.mark.tools
 @pytest.mark.parametrize(
     ("program", "when"),
     [
@@ -152,6 +157,7 @@ def test_items_that_are_lost_at_the_end_are_logged(program, when):
     assert f"30 item(s) of a batch were not stored {when}" in errors
 
 
+@pytest.mark.tools
 def test_a_callback_that_never_returns_does_not_keep_the_program_alive():
     program = """
 import threading
@@ -173,6 +179,7 @@ called.wait()
     assert "1 item(s) of a batch were not stored before the program ended" in errors
 
 
+@pytest.mark.tools
 def test_items_that_the_server_rejects_at_the_end_are_logged():
     with server_of(respond(b"{}", 422)) as server:
         process = python("add(3)", server)
@@ -181,6 +188,7 @@ def test_items_that_the_server_rejects_at_the_end_are_logged():
     assert "3 item(s) of a batch were not stored before the program ended" in errors
 
 
+@pytest.mark.tools
 def test_programs_with_idle_worker_threads_end():
     program = """
 clients = [weaviate.Client(":memory:") for _ in range(10)]
@@ -213,6 +221,7 @@ def test_a_batch_can_be_collected_while_its_queue_is_locked(caplog):
     assert "1 item(s) of a batch were not stored before the batch was dropped" in caplog.text
 
 
+@pytest.mark.tools
 @pytest.mark.parametrize("workers", [1, 3])
 @forks
 def test_a_forked_child_has_an_empty_batch_that_works(workers):

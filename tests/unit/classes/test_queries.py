@@ -466,6 +466,7 @@ def test_metrics():
         metrics[Article.word_count.agg.sum]
 
 
+@pytest.mark.tools
 def test_untyped_queries_do_not_import_typed_classes():
     program = (
         "import sys, weaviate\n"

@@ -178,6 +178,7 @@ def test_a_property_called_vector(command: Command, library: Path, tmp_path: Pat
     assert json.loads(out.read_text())["vector"] == "north"
 
 
+@pytest.mark.tools
 def test_standard_input_and_output(library: Path) -> None:
     command = [sys.executable, "-m", "weaviate"]
     options = ["--class", "Article", "--url", str(library)]
@@ -189,6 +190,7 @@ def test_standard_input_and_output(library: Path) -> None:
     assert done.stdout == rows
 
 
+@pytest.mark.tools
 @sends_signals
 def test_ctrl_c_ends_an_import_with_the_summary(library: Path) -> None:
     """The command has reported a broken line and waits for more input when it is interrupted."""
@@ -206,6 +208,7 @@ def test_ctrl_c_ends_an_import_with_the_summary(library: Path) -> None:
     assert len(articles(library)) == 150
 
 
+@pytest.mark.tools
 @sends_signals
 def test_ctrl_c_while_the_server_does_not_answer(tmp_path: Path) -> None:
     server, is_sent, is_over = Server(), threading.Event(), threading.Event()
@@ -316,6 +319,7 @@ def test_a_dry_run_shows_a_map_with_numbers_as_keys(command: Command, tmp_path: 
     assert json.loads(done.out.splitlines()[-1])["charts"] == {"1": "sea"}
 
 
+@pytest.mark.tools
 def test_csv_from_standard_input(library: Path) -> None:
     command = [sys.executable, "-m", "weaviate", "import", "-", "--class", "Article", "--url", str(library)]
     rows = "".join(f"Tides;{number}\n" for number in range(3000))

@@ -545,6 +545,7 @@ def open_files():
     return len(list(Path("/proc/self/fd").iterdir()))
 
 
+@pytest.mark.tools
 @blocking
 def test_a_program_that_ends_without_closing_its_client_ends_quietly(serve):
     _, server = serve(respond(b'{"version":"1.39.0"}'))

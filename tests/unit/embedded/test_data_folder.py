@@ -14,7 +14,7 @@ from weaviate.exceptions import WeaviateStartUpError
 
 FAKE = Path(__file__).with_name("fake_server.py")
 VERSIONS = ["1.23.0", "1.30.0", "1.39.0", "https://example.com/weaviate.zip"]
-pytestmark = runs_embedded_server
+pytestmark = [pytest.mark.tools, runs_embedded_server]
 
 
 @pytest.fixture

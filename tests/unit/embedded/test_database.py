@@ -17,6 +17,8 @@ from tests.unit.support import runs_embedded_server
 from weaviate.embedded import EmbeddedDB, EmbeddedOptions, process
 from weaviate.exceptions import WeaviateConnectionError, WeaviateStartUpError
 
+pytestmark = pytest.mark.tools
+
 FAKE = Path(__file__).with_name("fake_server.py")
 
 
