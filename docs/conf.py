@@ -100,6 +100,16 @@ def link_root_pages(_app: Sphinx, doctree: nodes.document) -> None:
             link["refdomain"], link["reftarget"] = "doc", page
 
 
+def qualify_names(app: Sphinx, doctree: nodes.document) -> None:
+    """Tell apart resources, responses and REST models of the same name, such as `Schema`."""
+    for link in doctree.findall(pending_xref):
+        name = link["reftarget"]
+        if app.env.docname == "reference/rest" and name[:1].isupper():
+            link["reftarget"] = f"weaviate_rest.models.{name}"
+        elif app.env.docname == "reference/clients" and name in {"Classification", "Schema"}:
+            link["reftarget"] = f"weaviate.{name.lower()}.{name}"
+
+
 def format_docstring(_app: Sphinx, _what: str, _name: str, _obj: Any, _options: Any, lines: list[str]) -> None:
     """Turn lines that describe arguments into a list, and the tree of exceptions into links."""
     formatted: list[str] = []
@@ -126,7 +136,7 @@ def format_signature(
         analyzer.analyze()
         analyzer.overloads.clear()
     not_for_programs = what == "exception" or (what == "class" and "connection: " in (arguments or ""))
-    return ("", "") if not_for_programs else None
+    return ("", "") if not_for_programs and arguments is not None else None
 
 
 def find_name(_app: Sphinx, env: BuildEnvironment, node: pending_xref, content: nodes.Node) -> nodes.Node | None:
@@ -151,6 +161,7 @@ def setup(app: Sphinx) -> None:
     app.connect("source-read", add_addresses)
     app.connect("include-read", lambda app, _path, page, source: add_addresses(app, page, source))
     app.connect("doctree-read", link_root_pages)
+    app.connect("doctree-read", qualify_names)
     app.connect("autodoc-process-docstring", format_docstring)
     app.connect("autodoc-process-signature", format_signature)
     app.connect("missing-reference", find_name)

@@ -29,7 +29,7 @@ MODULES = [
     *("weaviate.cluster", "weaviate.config", "weaviate.connect", "weaviate.contextionary", "weaviate.data"),
     *("weaviate.data.references", "weaviate.embedded", "weaviate.exceptions", "weaviate.gql", "weaviate.gql.filter"),
     *("weaviate.gql.get", "weaviate.local", "weaviate.schema", "weaviate.schema.properties", "weaviate.types"),
-    *("weaviate.display", "weaviate.util", "weaviate.warnings"),
+    *("weaviate.display", "weaviate.gateway", "weaviate.util", "weaviate.warnings"),
 ]
 INTERNAL = (Connection, TypedProperty)
 """Programs don't call the methods of these classes."""
