@@ -1,0 +1,351 @@
+"""The rules for requests: encoding, authorization, redirects, retries and logging."""
+
+from __future__ import annotations
+
+import logging
+import re
+import sys
+import time
+from copy import copy
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, Self, TypeVar
+from urllib.parse import urljoin, urlsplit
+
+from weaviate.arguments import release_numbers
+from weaviate.connect.encoding import ServerUrl, check_headers, encode_json, encode_query, render_path
+from weaviate.connect.flow import Concurrent, Pause, Send, Together
+from weaviate.connect.grpc_web import framed, unframed
+from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_HEADERS, is_from_message_api, with_rest_status
+from weaviate.connect.protobuf import encode
+from weaviate.connect.repeatable import is_paid, is_repeatable, may_be_timeout, may_have_run, timeout_error
+from weaviate.connect.server_apis import ServerApis
+from weaviate.connect.startup import wait_until_ready
+from weaviate.connect.transport import Request, Timeouts, connection_error
+from weaviate.exceptions import (
+    QueryValueError,
+    UnexpectedStatusCodeException,
+    WeaviateBaseError,
+    WeaviateConnectionError,
+)
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from weaviate.connect.flow import Flow, Steps
+    from weaviate.connect.message_tables import MessageTables
+    from weaviate.connect.oidc import Login
+    from weaviate.connect.operations import Operation
+    from weaviate.connect.retry import Outcome, RetryPolicy
+    from weaviate.connect.transport import AsyncTransport, Deadline, Response, Transport
+    from weaviate.exceptions import HasStatusAndBody
+    from weaviate.types import JsonObject, TimeoutConfig
+
+T = TypeVar("T")
+
+_LOG = logging.getLogger("weaviate")
+_MAX_REDIRECTS = 5
+_REDIRECTS = frozenset({307, 308})
+_UNKNOWN_ENDPOINT = re.compile(r'"message": ?"(path /v1/\S+ was not found|method [A-Z]+ is not allowed)')
+
+_SCHEMA_PATHS = ("/v1/schema", "/v1/aliases", "/v1/backups")
+
+
+class BaseConnection:
+    """The rules for requests to one server, as steps without I/O. Blocking and asyncio connections share them."""
+
+    def __init__(
+        self,
+        transport: Transport | AsyncTransport,
+        *,
+        url: ServerUrl,
+        headers: tuple[tuple[str, str], ...] = (),
+        timeouts: Timeouts,
+        retry: RetryPolicy,
+        clock: Callable[[], float] = time.monotonic,
+    ) -> None:
+        self.address = url
+        self.url = str(url)
+        self.headers = headers
+        if not any(name == "content-type" for name, _ in headers):
+            self.headers = (("content-type", "application/json"), *headers)
+        self.timeouts = timeouts
+        self.login: Login | None = None
+        self._server_version: str = ""
+        self._transport = transport
+        self.retry_policy = retry
+        self.clock = clock
+        self.tenant: str | None = None
+        self.tracing = True
+        self.trace_queries = False
+        self.returns_arrays = False
+        self.is_remote = False  # True for our own HTTP, where a request runs no code of the user or of local mode
+        self.apis = ServerApis(clock)
+        self._owns_transport = True
+        self._origin: Self | None = None
+        self._has_own_authorization = False
+
+    @property
+    def timeout_config(self) -> tuple[float, float]:
+        """The timeouts in seconds for connecting and for reading. Can be set."""
+        return self.timeouts.connect, self.timeouts.read
+
+    @timeout_config.setter
+    def timeout_config(self, value: TimeoutConfig) -> None:
+        self.timeouts = Timeouts.parse(value, self.timeouts.total)
+
+    @property
+    def origin(self) -> Self:
+        """The connection to open: this one, or the asyncio connection that `with_options` made it from."""
+        return self._origin or self
+
+    @property
+    def server_version(self) -> str:
+        """The server's version, "" if it is unknown."""
+        return self.origin._server_version
+
+    @server_version.setter
+    def server_version(self, value: str) -> None:
+        self._server_version = value
+        self.apis.release = release_numbers(value)
+
+    @property
+    def has_message_api(self) -> bool:
+        """True if servers of this version accept messages. An operator may have turned that off."""
+        return self.apis.release >= FIRST_WITH_MESSAGES
+
+    def with_messages(self, use_messages: bool | None) -> Self:
+        """Return a connection that prefers messages or avoids them. None leaves the choice to this one."""
+        if use_messages is None:
+            return self
+        fork = self.with_options()
+        fork.apis = copy(self.apis)
+        fork.apis.choice, fork.apis.has_messages = "auto" if use_messages else "graphql", use_messages
+        return fork
+
+    def wait_until_ready(self, period: int) -> Steps[None]:
+        """Return the steps of `Connection.wait_for_weaviate`."""
+        return wait_until_ready(self, period)
+
+    @property
+    def message_tables(self) -> MessageTables:
+        """The descriptions of the server's messages."""
+        return self.apis.message_tables
+
+    def use_login(self, login: Login) -> None:
+        """Send the tokens of a login instead of a fixed authorization header."""
+        self.headers = tuple(header for header in self.headers if header[0] != "authorization")
+        self.login = login
+
+    def with_options(
+        self,
+        *,
+        timeouts: Timeouts | None = None,
+        headers: tuple[tuple[str, str], ...] = (),
+        retry: RetryPolicy | None = None,
+    ) -> Self:
+        """Return a connection with other settings that shares transport and login. Closing it does nothing."""
+        fork = copy(self)
+        fork._owns_transport = False
+        fork.timeouts = timeouts or self.timeouts
+        fork.retry_policy = retry or self.retry_policy
+        replaced = {name for name, _ in headers}
+        fork.headers = (*(header for header in self.headers if header[0] not in replaced), *headers)
+        if "authorization" in replaced:
+            fork.login, fork._has_own_authorization = None, True
+        return fork
+
+    def steps(self, flow: Flow[T], *, batch_size: int | None = None) -> Steps[T]:
+        """Turn a flow into steps. If the program uses OpenTelemetry, they are a span."""
+        if self.tracing and "opentelemetry.trace" in sys.modules:
+            from weaviate.connect.tracing import traced
+
+            flow = traced(flow, self.url, batch_size, with_queries=self.trace_queries)
+        try:
+            step = next(flow)
+            while True:
+                if isinstance(step, Pause):
+                    yield step
+                    step = next(flow)
+                    continue
+                try:
+                    if isinstance(step, Concurrent):
+                        response = yield Together([self.steps(each) for each in step.flows], step.limit)
+                    else:
+                        response = yield from self.request(step)
+                except WeaviateBaseError as error:
+                    step = flow.throw(error)
+                else:
+                    step = flow.send(response)
+        except StopIteration as stop:
+            result: T = stop.value
+            return result
+        except UnexpectedStatusCodeException as error:
+            if self._server_version and _is_unknown_endpoint(error.response):
+                error.message += f" Weaviate {self._server_version} does not have this endpoint."
+            raise
+        finally:
+            flow.close()
+
+    def request(self, request: Request | Operation[Any]) -> Steps[Response]:
+        """Return the steps of `Connection.send`."""
+        send, is_paid_query = self._attempt, False
+        if isinstance(request, Request):
+            request = replace(request, headers=(*self.headers, *request.headers))
+        else:
+            operation, request = request, self._encode(request)
+            is_paid_query = not request.repeatable and is_paid(operation)
+            if operation.path.startswith("/grpc-web/"):
+                send = self._attempt_message
+        deadline = self.timeouts.deadline(self.clock)
+        attempt = 0
+        while True:
+            attempt += 1
+            outcome = yield from send(request, deadline, attempt)
+            if request.method != "GET" and request.target.startswith(_SCHEMA_PATHS):
+                self.apis.saw_schema_change()
+            if is_paid_query and may_be_timeout(outcome):
+                raise timeout_error(outcome)
+            judged = replace(request, repeatable=True) if is_paid_query and not may_have_run(outcome) else request
+            is_lasting = isinstance(outcome, WeaviateConnectionError) and outcome.is_lasting
+            wait = None if is_lasting else self.retry_policy.wait_after(attempt, judged, outcome, deadline)
+            if wait is not None:
+                yield Pause(wait)
+            elif isinstance(outcome, WeaviateConnectionError):
+                try:
+                    raise outcome
+                finally:
+                    del outcome
+            else:
+                return outcome if attempt == 1 else replace(outcome, attempts=attempt)
+
+    def ask_over_tls(self, request: Request) -> Steps[Response | None]:
+        """Send a request without headers to the same port by https. Return None if the server does not speak it."""
+        over_tls = getattr(self._transport, "over_tls", None)
+        if over_tls is None:
+            return None
+        try:
+            response: Response = yield Send(over_tls(), request, self.timeouts.deadline(self.clock))
+        except WeaviateConnectionError:
+            return None
+        return response
+
+    def _encode(self, operation: Operation[Any]) -> Request:
+        body: Any = operation.body
+        if operation.path.startswith("/grpc-web/"):  # neither its path nor its headers have values of the user
+            content = body if isinstance(body, bytes) else self._encode_message(operation.operation_id, body)
+            headers = (*[header for header in self.headers if header[0] != "content-type"], *MESSAGE_HEADERS)
+            return Request("POST", f"/v1{operation.path}", headers, content, operation.path, is_repeatable(operation))
+        headers = self.headers
+        if operation.headers:
+            own = ((name, _header_text(value)) for name, value in operation.headers.items())
+            headers = (*headers, *check_headers(own))
+        return Request(
+            operation.method,
+            f"/v1{render_path(operation.path, operation.path_values)}{encode_query(operation.query)}",
+            headers,
+            encode_body(body, operation.path),
+            operation.path,
+            is_repeatable(operation),
+        )
+
+    def _encode_message(self, method: str, message: JsonObject) -> bytes:
+        try:
+            return encode(f"{method}Request", message, self._server_version, self.message_tables)
+        except ValueError as error:
+            raise QueryValueError(str(error)) from error
+
+    def _attempt_message(self, request: Request, deadline: Deadline, attempt: int) -> Steps[Outcome]:
+        """Send a message in the framing that worked last, and in the other one if a proxy refuses that."""
+        by_grpc_web = self.apis.uses_grpc_web
+        outcome = yield from self._attempt(framed(request) if by_grpc_web else request, deadline, attempt)
+        if self.apis.needs_other_framing(outcome, repeatable=request.repeatable):
+            other = yield from self._attempt(request if by_grpc_web else framed(request), deadline, attempt)
+            if is_from_message_api(other) or may_have_run(other):
+                outcome, by_grpc_web = other, not by_grpc_web
+        self.apis.saw_message(outcome, by_grpc_web=by_grpc_web)
+        return outcome
+
+    def _attempt(self, request: Request, deadline: Deadline, attempt: int) -> Steps[Outcome]:
+        """Send a request with the current authorization. After status 401, refresh the token and send it again."""
+        login = self.login
+        if login is None:
+            return (yield from self._follow_redirects(request, deadline, attempt))
+        try:
+            token = yield from login.header(deadline)
+        except WeaviateConnectionError as error:
+            error.sent = False  # the identity provider failed, nothing was sent to Weaviate
+            return error
+        outcome = yield from self._follow_redirects(_authorized(request, token), deadline, attempt)
+        if isinstance(outcome, WeaviateConnectionError) or outcome.status_code != 401:
+            return outcome
+        if not (yield from login.renew(token, deadline)):
+            return outcome
+        token = yield from login.header(deadline)
+        return (yield from self._follow_redirects(_authorized(request, token), deadline, attempt))
+
+    def _follow_redirects(self, request: Request, deadline: Deadline, attempt: int) -> Steps[Outcome]:
+        for _ in range(_MAX_REDIRECTS):
+            started = self.clock()
+            outcome: Outcome
+            try:
+                outcome = yield Send(self._transport, request, deadline)
+            except WeaviateConnectionError as error:
+                # The traceback refers to this frame, and would keep the client alive until the next garbage collection.
+                outcome = error.with_traceback(None)
+            if _LOG.isEnabledFor(logging.DEBUG):
+                self._log(request, outcome, started, attempt)
+            if isinstance(outcome, WeaviateConnectionError):
+                return outcome
+            if outcome.status_code not in _REDIRECTS:
+                return with_rest_status(unframed(outcome)) if request.template.startswith("/grpc-web/") else outcome
+            redirected = _redirect(request, outcome, self.address)
+            if redirected is None:
+                return outcome
+            request = redirected
+        message = f"too many redirects: {request.method} {request.template} of {self.url}"
+        return connection_error(message, "ConnectionError")
+
+    def _log(self, request: Request, outcome: Outcome, started: float, attempt: int) -> None:
+        result = type(outcome).__name__ if isinstance(outcome, WeaviateConnectionError) else outcome.status_code
+        milliseconds = (self.clock() - started) * 1000
+        _LOG.debug("%s %s %s %.1f ms attempt %d", request.method, request.template, result, milliseconds, attempt)
+
+
+def _is_unknown_endpoint(response: HasStatusAndBody) -> bool:
+    """Return True for the server's answer to a path or a method that it does not know."""
+    return response.status_code in {404, 405} and bool(_UNKNOWN_ENDPOINT.search(response.text))
+
+
+def _authorized(request: Request, authorization: str) -> Request:
+    headers = (*request.headers, ("authorization", authorization))
+    return Request(  # faster than `dataclasses.replace`
+        request.method, request.target, headers, request.content, request.template, request.repeatable
+    )
+
+
+def encode_body(body: Any, template: str) -> bytes | None:
+    """Return a body as JSON, unless it is encoded already."""
+    return body if body is None or isinstance(body, bytes) else encode_json(body, f"body of {template}")
+
+
+def _header_text(value: Any) -> str:
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
+def _redirect(request: Request, response: Response, base: ServerUrl) -> Request | None:
+    """Return the redirected request, or None if the redirect leads to another server.
+
+    Only 307 and 308 are followed. Other redirects turn a write into a read.
+    """
+    location = response.headers.get("location")
+    if not location:
+        return None
+    try:
+        url = urlsplit(urljoin(f"{base}{request.target}", location))
+        target = ServerUrl.parse(f"{url.scheme}://{url.netloc}")
+    except ValueError:
+        return None
+    path = url.path.removeprefix(base.prefix)
+    if target.origin != base.origin or not url.path.startswith(base.prefix) or not path.startswith("/"):
+        return None
+    return replace(request, target=f"{path}?{url.query}" if url.query else path)
