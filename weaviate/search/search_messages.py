@@ -198,9 +198,10 @@ def _condition(condition: Content) -> messages.BoostCondition:
     where, path = condition.take("filter"), f"{condition.name}.filter"
     if where is not None:
         check_value(where, "Where", path)  # the tables have no boost, so the check of the query did not reach it
+        where = translated(path, where, filter_message, condition.tables)
     return {
         "weight": condition.take("weight"),
-        "filter": None if where is None else translated(path, where, filter_message, condition.tables),
+        "filter": cast("messages.Filters", where),  # messages leave out None
         "numericDecay": condition.translate("numericDecay", _decay),
         "timeDecay": condition.translate("timeDecay", _decay),
         "propertyValue": condition.translate("propertyValue", _property_value),
