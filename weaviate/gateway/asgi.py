@@ -7,6 +7,7 @@ from collections.abc import Awaitable, Callable, MutableMapping
 from concurrent.futures import ThreadPoolExecutor
 from contextvars import copy_context
 from dataclasses import replace
+from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias
 from urllib.parse import quote
 
@@ -79,7 +80,9 @@ class GatewayApp:
         """Compute the steps in a thread, so that other callers don't wait. Their requests stay on the event loop."""
         run, context = asyncio.get_running_loop().run_in_executor, copy_context()
         outcome: object = None
-        while not isinstance(step := await run(self._threads, context.run, _next_step, steps, outcome), Response):
+        while not isinstance(
+            step := await run(self._threads, context.run, partial(_next_step, steps, outcome)), Response
+        ):
             try:
                 outcome = await drive_async(_only(step))
             except Exception as error:  # noqa: BLE001 - the steps handle it
