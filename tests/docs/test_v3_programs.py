@@ -77,8 +77,7 @@ def folder(tmp_path_factory):
         shutil.copy(path, folder)
     schema = ROOT / "tests" / "data" / "introspection" / "library.schema.json"
     codegen(["classes", "--client", "--schema", str(schema), "--out", str(folder / "library.py")])
-    (folder / "my_rest.py").write_text("from weaviate_rest import RestApi as RestApi\n")
-    (folder / "my_graphql.py").write_text("from weaviate_graphql import tables as tables\n")
+    (folder / "my_api.py").write_text("from weaviate_rest import AsyncRestApi as AsyncRestApi, RestApi as RestApi\n")
     (folder / "pyspark").mkdir()  # not part of the development packages
     (folder / "pyspark" / "__init__.py").touch()
     (folder / "pyspark" / "sql.py").write_text("from typing import Any\n\nSparkSession: Any = None\n")
