@@ -159,6 +159,20 @@ async def tenants(client: AsyncTypedClient, journal: Journal) -> None:
     await client.batch.import_objects([journal], Journal)  # mistake
 
 
+def administration_and_ranking(client: TypedClient) -> None:
+    query = client.query.get("Article", ["title"]).with_near_text("a").with_argument("autocut", 1)
+    query = query.with_boost({"conditions": [{"filter": {"path": ["title"], "operator": "Equal", "valueText": "a"}}]})
+    assert_type(query.do()["data"]["Get"]["Article"][0], ArticleRow)
+    assert_type(client.schema.tenant_exists("Journal", "anna"), bool)
+    assert_type(client.batch.update_objects("Article", {"title": "a"}, all_objects=True).updated, int)
+    print(client.alias, client.users, client.roles.get("reader"), client.backup.get_all("s3"))
+    client.backup.create("b", "s3", base_backup_id="a", compression="BestSpeed")
+    client.backup.restore("b", "s3", restore_users=True, overwrite_aliases=True)
+    client.backup.cancel("b", "s4")  # mistake
+    client.schema.get_class_tenant("Jornal", "anna")  # mistake
+    client.batch.update_objects("Artcle", [])  # mistake
+
+
 @dataclass
 class Writer:
     name: str
