@@ -3,8 +3,6 @@
 import importlib.util
 import inspect
 import json
-import os
-import shutil
 import subprocess
 import sys
 from pathlib import Path
@@ -14,9 +12,17 @@ from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from tests.docs.test_examples import PAGES, ROOT, blocks
+from tests.typing import checkers
 from weaviate.local import HashingVectorizer
 
 PROGRAMS = sorted((ROOT / "tests" / "data" / "typing" / "v3").glob("*.py"))
+
+# Undoes --strict for one file. Options of the command would need a cache of their own.
+MYPY_DEFAULTS = """
+# mypy: allow-untyped-defs, allow-incomplete-defs, allow-untyped-calls, allow-untyped-decorators, no-check-untyped-defs
+# mypy: allow-any-generics, allow-subclassing-any, no-warn-return-any, no-warn-unused-ignores, no-strict-equality
+# mypy: no-extra-checks, disable-error-code=import-untyped
+"""
 
 
 def functions(*names):
@@ -74,7 +80,7 @@ def folder(tmp_path_factory):
     """All programs, and one module for each example of the documentation."""
     folder = tmp_path_factory.mktemp("programs")
     for path in PROGRAMS:
-        shutil.copy(path, folder)
+        (folder / path.name).write_text(path.read_text() + MYPY_DEFAULTS)
     schema = ROOT / "tests" / "data" / "introspection" / "library.schema.json"
     codegen(["classes", "--client", "--schema", str(schema), "--out", str(folder / "library.py")])
     (folder / "my_api.py").write_text("from weaviate_rest import AsyncRestApi as AsyncRestApi, RestApi as RestApi\n")
@@ -83,7 +89,7 @@ def folder(tmp_path_factory):
     (folder / "pyspark" / "sql.py").write_text("from typing import Any\n\nSparkSession: Any = None\n")
     for page in PAGES:
         for line, code in programs_of(page):
-            (folder / f"{page.stem.lower()}_line_{line}.py").write_text(code)
+            (folder / f"{page.stem.lower()}_line_{line}.py").write_text(code + MYPY_DEFAULTS)
     return folder
 
 
@@ -97,15 +103,14 @@ def check(folder, tool, *arguments):
     return finished.stdout
 
 
+@pytest.mark.tools
 def test_mypy_accepts_every_program_and_example(folder):
-    cache = ROOT / ".mypy_cache" / "v3_programs"
+    pytest.importorskip("mypy")
 
-    untyped = ("--disable-error-code", "import-untyped")  # pandas and pyarrow
-    output = check(folder, "mypy", "--config-file", os.devnull, "--cache-dir", cache, *untyped)
-
-    assert output.startswith("Success"), output
+    assert [message for message in checkers.mypy(folder, ".") if message.is_error] == []
 
 
+@pytest.mark.tools
 def test_pyright_accepts_every_program_and_example(folder):
     # A page may call functions of its reader.
     settings = {"typeCheckingMode": "standard", "reportUndefinedVariable": False}

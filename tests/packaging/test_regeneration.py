@@ -10,6 +10,7 @@ from weaviate_codegen.cli import main
 
 from tests.docs.test_examples import ROOT, blocks
 from tests.newer_server import SNAPSHOTS, newer_server
+from tests.typing import checkers
 
 GUIDE = ROOT / "docs" / "guides" / "new-servers.md"
 
@@ -61,13 +62,6 @@ def test_a_client_with_a_package_is_a_client_for_type_checkers(tmp_path):
     with newer_server(tmp_path / "proto") as server:
         assert main(["all", "--url", server.url, "--proto", str(server.proto), "--out", str(tmp_path / "my_api")]) == 0
     (tmp_path / "program.py").write_text(TYPED)
-    (tmp_path / "pyrightconfig.json").write_text('{"typeCheckingMode": "strict"}')
-    environ = os.environ | {"MYPYPATH": os.pathsep.join([str(tmp_path), "generated"])}
 
-    for command in (["mypy", "--strict"], ["basedpyright", "--pythonpath", sys.executable, "-p", tmp_path]):
-        files = [tmp_path / "program.py", tmp_path / "my_api" / "__init__.py"]
-        done = subprocess.run(
-            [sys.executable, "-m", *command, *files], cwd=ROOT, env=environ, capture_output=True, text=True, check=False
-        )
-
-        assert done.returncode == 0, done.stdout + done.stderr
+    for check in checkers.mypy, checkers.basedpyright:
+        assert check(tmp_path, "program.py", "my_api/__init__.py") == []

@@ -1,16 +1,16 @@
 """mypy and basedpyright report every marked line of mistakes.py, and no other line."""
 
 import json
-import os
 import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 
+from tests.typing import checkers
+
 ROOT = Path(__file__).parents[2]
 MISTAKES = ROOT / "tests" / "data" / "typing" / "mistakes.py"
-ENVIRON = os.environ | {"MYPYPATH": os.pathsep.join(map(str, [ROOT, ROOT / "generated", ROOT / "codegen"]))}
 
 
 def marked():
@@ -21,7 +21,7 @@ def output(*command):
     tool = Path(sys.executable).with_name(command[0])
     if not tool.exists():
         pytest.skip(f"{command[0]} is not installed next to this Python")
-    done = subprocess.run([tool, *command[1:]], cwd=ROOT, env=ENVIRON, capture_output=True, text=True, check=False)
+    done = subprocess.run([tool, *command[1:]], cwd=ROOT, capture_output=True, text=True, check=False)
     assert done.stdout, done.stderr
     return done.stdout
 
@@ -31,9 +31,9 @@ def test_there_are_many_mistakes():
 
 
 def test_mypy_reports_every_mistake():
-    printed = output("mypy", "--strict", "--no-error-summary", str(MISTAKES))
+    pytest.importorskip("mypy")
 
-    found = {int(line.split(":")[1]) for line in printed.splitlines() if ": error:" in line}
+    found = {message.line for message in checkers.mypy(MISTAKES.parent, MISTAKES.name) if message.is_error}
     assert found == marked()
 
 

@@ -19,6 +19,7 @@ from tests import local_mode
 from tests.docs.test_examples import blocks, shown_output
 from tests.releases import stored_library
 from tests.releases.releases import HERE, RELEASES, changes, lost_names
+from tests.typing import checkers
 
 TYPED_PROGRAM = HERE / "typed_program.py"
 
@@ -81,12 +82,7 @@ def test_its_generated_classes_work(release, monkeypatch):
 
 @pytest.mark.tools
 def test_type_checkers_accept_its_generated_classes(release):
-    environ = os.environ | {"MYPYPATH": os.pathsep.join([str(release.folder), "generated"])}
-    command = [sys.executable, "-m", "mypy", "--strict", TYPED_PROGRAM]
-
-    done = subprocess.run(command, cwd=HERE.parents[1], env=environ, capture_output=True, text=True, check=False)
-
-    assert done.returncode == 0, done.stdout + done.stderr
+    assert checkers.mypy(release.folder, str(TYPED_PROGRAM)) == []
 
 
 @pytest.mark.filterwarnings("ignore")

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import json
 import os
+import sqlite3
 import subprocess
 import sys
+from contextlib import closing
 from pathlib import Path
 from typing import NamedTuple
 
@@ -20,9 +22,15 @@ class Message(NamedTuple):
     text: str
 
 
-def mypy(folder: Path, *files: str, cache: Path = ROOT / ".mypy_cache" / "programs") -> list[Message]:
-    options = ["--strict", "--follow-imports=silent", "--output=json", f"--cache-dir={cache}"]
-    found = [json.loads(line) for line in _run(folder, "mypy", *options, *files).splitlines() if line]
+def mypy(folder: Path, *files: str, cache: Path = ROOT / ".mypy_cache") -> list[Message]:
+    """Use the options and cache of scripts/lint. With any other option, mypy would check the whole package again."""
+    options = ["--output=json", f"--cache-dir={cache}"]
+    cache.mkdir(exist_ok=True)
+    # Runs take turns, because their modules have equal names. SQLite has a lock that works on all systems.
+    with closing(sqlite3.connect(cache / "tests.lock", timeout=600)) as lock:
+        lock.execute("BEGIN EXCLUSIVE")
+        printed = _run(ROOT, "mypy", *options, *(str(folder / file) for file in files), MYPYPATH=str(folder))
+    found = [json.loads(line) for line in printed.splitlines() if line]
     return [
         Message(Path(item["file"]).name, item["line"], item["severity"] == "error", item["message"]) for item in found
     ]
@@ -44,10 +52,10 @@ def basedpyright(folder: Path, *files: str) -> list[Message]:
     ]
 
 
-def _run(folder: Path, *command: str) -> str:
-    environ = os.environ | {"MYPYPATH": os.pathsep.join(PATHS)}
+def _run(folder: Path, *command: str, **variables: str) -> str:
+    environ = os.environ | variables
     done = subprocess.run(
         [sys.executable, "-m", *command], cwd=folder, env=environ, capture_output=True, encoding="utf-8"
     )
-    assert done.returncode in (0, 1), done.stdout + done.stderr
+    assert done.returncode == 0 or (done.returncode == 1 and done.stdout), done.stdout + done.stderr
     return done.stdout
