@@ -124,8 +124,10 @@ class ChangeReader:
         _, properties = objects.class_and_properties(changes, self.class_name, self._tenant_of())
         if not properties:
             raise ValueError('changes is empty: give the new values, such as {"status": "archived"}')
-        encode_json(dict(properties), "changes")
-        return self._change(0, properties, None, None)
+        values = dict(properties)
+        vectors = self._pop_vectors(values)
+        encode_json(values, "changes")
+        return self._change(0, values, None, _given(vectors))
 
     def uuid_of(self, row: Any) -> Any:
         """Return the uuid of a row, unchecked. None for an object of a typed class, which knows its own."""
@@ -158,9 +160,13 @@ class ChangeReader:
                 for key, value in values.items()
                 if key != self.uuid and key.partition(".")[0] not in {"id", ABOUT}
             }
-            keys = [key for key in properties if key.partition(".")[0] == ("vectors" if "." in key else "vector")]
-            vectors = {key.partition(".")[2]: properties.pop(key) for key in keys if key not in (self.known or ())}
+            vectors = self._pop_vectors(properties)
         return self._change(number, properties, get_valid_uuid(uuid), _given(vectors))
+
+    def _pop_vectors(self, values: JsonObject) -> JsonObject:
+        """Remove `vector` and `vectors.NAME`, unless the class has such a property, and return the vectors by name."""
+        keys = [key for key in map(str, values) if key == "vector" or key.startswith("vectors.")]
+        return {key.partition(".")[2]: values.pop(key) for key in keys if key not in (self.known or ())}
 
     def _change(self, number: int, given: Mapping[str, Any], uuid: str | None, vector: Any) -> Change:
         """Servers append the references of a patch. They are replaced instead, so that an update can be repeated."""

@@ -279,3 +279,10 @@ def test_a_value_that_can_not_be_sent_is_known_to_be_not_stored(client, server):
     (failed,) = client.batch.update_objects("Article", [{"id": A, "title": "\ud800"}]).failed
 
     assert (failed.stored, server.patches) == (False, [])
+
+
+def test_a_vector_for_all_matches_does_not_become_a_property(client):
+    client.batch.update_objects("Article", {"vector": [1.0, 2.0]}, where=ANY_TITLE)
+
+    assert client.data_object.get_by_id(A, class_name="Article", with_vector=True)["vector"] == [1, 2]
+    assert values(client, "vector") == [None, None]
