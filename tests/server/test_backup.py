@@ -97,7 +97,7 @@ def test_a_backup_in_another_location_is_restored_from_there(client, article, ba
 
 @pytest.mark.only("1.24")
 def test_an_option_that_an_old_server_would_ignore_is_refused(client, backup_id):
-    with pytest.raises(ServerTooOldError, match=r"restore_users needs Weaviate 1\.30\.10"):
+    with pytest.raises(ServerTooOldError, match=r"restore_users needs Weaviate 1\.30\.9"):
         client.backup.restore(backup_id, "filesystem", restore_users=True)
     with pytest.raises(ServerTooOldError, match=r"get_all needs Weaviate 1\.30"):
         client.backup.get_all("filesystem")

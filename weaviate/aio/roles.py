@@ -74,8 +74,8 @@ class AsyncRoles:
         return sorted(RoleMember(each.user_id or "", each.user_type == "oidc") for each in found)
 
     async def get_groups(self, role: str) -> list[str]:
-        """Return the OIDC groups that were assigned a role (server 1.32 and later)."""
-        require_server("1.32", "roles.get_groups", self._connection.server_version)
+        """Return the OIDC groups that were assigned a role (server 1.32.5 and later)."""
+        require_server("1.32.5", "roles.get_groups", self._connection.server_version)
         found = await self._run(typed_result(operations.get_groups_for_role.build(role), f"Get groups of role {role}"))
         return sorted(each.group_id or "" for each in found)
 

@@ -38,15 +38,15 @@ class AsyncGroups:
         await self._run("1.30", typed_result(operation, f"Revoke roles from group {group}"))
 
     async def get_roles(self, group: str) -> list[str]:
-        """Return the names of the roles of a group (server 1.32 and later)."""
+        """Return the names of the roles of a group (server 1.32.5 and later)."""
         operation = operations.get_roles_for_group.build(group, "oidc")
-        found = await self._run("1.32", typed_result(operation, f"Get roles of group {group}"))
+        found = await self._run("1.32.5", typed_result(operation, f"Get roles of group {group}"))
         return sorted(each.name for each in found)
 
     async def get_all(self) -> list[str]:
-        """Return the names of the groups that have roles (server 1.32 and later)."""
+        """Return the names of the groups that have roles (server 1.32.5 and later)."""
         flow = typed_result(operations.get_groups.build("oidc"), "Get groups")
-        return sorted(await self._run("1.32", flow))
+        return sorted(await self._run("1.32.5", flow))
 
     async def _run(self, since: str, flow: Flow[T]) -> T:
         require_server(since, "this method of client.users.groups", self._connection.server_version)

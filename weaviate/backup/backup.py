@@ -133,9 +133,9 @@ class Backup:
         )
 
     def get_all(self, backend: str) -> list[BackupInfo]:
-        """List the backups in a storage, also running and failed ones, the oldest first (server 1.30 and later)."""
+        """List the backups in a storage, also running and failed ones, the oldest first (since 1.30.12 and 1.31.5)."""
         _, storage = _check_place("", backend)
-        require_server("1.30", "backup.get_all", self._connection.server_version)
+        require_server("1.30.12, 1.31.5", "backup.get_all", self._connection.server_version)
         found = self._connection.run(typed_result(operations.backups_list.build(storage), "List backups"))
         backups = [_info(each.to_dict()) for each in found]
         return sorted(backups, key=lambda each: (each.started_at.timestamp() if each.started_at else 0, each.backup_id))
@@ -143,7 +143,7 @@ class Backup:
     def cancel(self, backup_id: str, backend: str, **location: Unpack[BackupLocation]) -> None:
         """Stop a backup that is running. The server refuses it for one that is complete."""
         name, storage = _check_place(backup_id, backend)
-        require_server("1.24.25", "backup.cancel", self._connection.server_version)
+        require_server("1.24.25, 1.25.17, 1.26.5", "backup.cancel", self._connection.server_version)
         operation = operations.backups_cancel.build(storage, name, **self._checked(location))
         self._connection.run(typed_result(operation, f"Cancel backup {name}"))
 

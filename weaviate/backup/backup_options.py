@@ -32,8 +32,8 @@ class BackupLocation(TypedDict, total=False):
 class BackupOptions(BackupLocation, total=False):
     """The options of `backup.create`, beside `bucket` and `path`.
 
-    `base_backup_id`: save only what changed since this backup, which a restore needs too (server 1.37 and later).
-    `compression`: gzip by default. Zstandard and "NoCompression" need server 1.35.
+    `base_backup_id`: save only what changed since this backup, which a restore needs too (server 1.36.3 and later).
+    `compression`: gzip by default. Zstandard and "NoCompression" need server 1.34.1.
     `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
     """
 
@@ -45,8 +45,8 @@ class BackupOptions(BackupLocation, total=False):
 class RestoreOptions(BackupLocation, total=False):
     """The options of `backup.restore`, beside `bucket` and `path`.
 
-    `restore_users`, `restore_roles`: replace the server's users or roles by those of the backup (1.30.10 and later).
-    `overwrite_aliases`: point existing aliases back to the restored classes (server 1.32 and later).
+    `restore_users`, `restore_roles`: replace the server's users or roles by those of the backup (1.31.2 and later).
+    `overwrite_aliases`: point existing aliases back to the restored classes (server 1.32.5 and later).
     `node_mapping`: the new name of each node, for a cluster with other names.
     `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
     """
@@ -59,17 +59,17 @@ class RestoreOptions(BackupLocation, total=False):
 
 
 _OPTIONS: dict[str, tuple[type, str, str]] = {
-    "base_backup_id": (str, "1.37", "incremental_base_backup_id"),
+    "base_backup_id": (str, "1.34.18, 1.35.13, 1.36.3", "incremental_base_backup_id"),
     "bucket": (str, "1.27.2", "config.Bucket"),
     "compression": (str, "1.24", "config.CompressionLevel"),
     "cpu_percentage": (int, "1.24", "config.CPUPercentage"),
     "node_mapping": (Mapping, "1.24", "node_mapping"),
-    "overwrite_aliases": (bool, "1.32", "overwriteAlias"),
+    "overwrite_aliases": (bool, "1.32.5", "overwriteAlias"),
     "path": (str, "1.27.2", "config.Path"),
-    "restore_roles": (bool, "1.30.10", "config.rolesOptions"),
-    "restore_users": (bool, "1.30.10", "config.usersOptions"),
+    "restore_roles": (bool, "1.30.9, 1.31.2", "config.rolesOptions"),
+    "restore_users": (bool, "1.30.9, 1.31.2", "config.usersOptions"),
 }
-"""The type of each option, the first server version that has it, and its place in the request."""
+"""The type of each option, the first server versions that have it, and its place in the request."""
 
 
 def options_body(options: Mapping[str, Any], kind: type, server_version: str) -> JsonObject:
@@ -94,7 +94,7 @@ def _value(name: str, value: Any, server_version: str) -> Any:
         case "compression" if value not in get_args(Compression):
             raise ValueError(f"compression must be one of {', '.join(get_args(Compression))}, {value!r} was given")
         case "compression" if value.startswith(("Zstd", "No")):
-            require_server("1.35", f"compression={value!r}", server_version)
+            require_server("1.32.18, 1.33.6, 1.34.1", f"compression={value!r}", server_version)
             return value
         case "cpu_percentage" if not 1 <= value <= 80:
             raise ValueError(f"cpu_percentage must be between 1 and 80, {value} was given")

@@ -89,9 +89,14 @@ def is_not_found(response: Response) -> bool:
 
 
 def require_server(minimum: str, feature: str, version: str) -> None:
-    """Raise `ServerTooOldError` if a server's version is below `minimum`. An unknown version counts as new."""
-    if () < release_numbers(version) < release_numbers(minimum):
-        raise ServerTooOldError(f"{feature} needs Weaviate {minimum} or newer, the server is {version}")
+    """Raise `ServerTooOldError` if a server's version is below `minimum`. An unknown version counts as new.
+
+    A feature that came in patches of several minor versions lists them in order: "1.30.9, 1.31.2" excludes 1.31.0.
+    """
+    release, firsts = release_numbers(version), minimum.split(", ")
+    needed = next((first for first in firsts if release[:2] <= release_numbers(first)[:2]), firsts[-1])
+    if () < release < release_numbers(needed):
+        raise ServerTooOldError(f"{feature} needs Weaviate {needed} or newer, the server is {version}")
 
 
 def _parsed(operation: Operation[T], response: Response, context: str) -> T:

@@ -28,7 +28,7 @@ _KEYS = {
 """For the last word of an action: the server's keys that limit it, and their fields in `Permission`."""
 
 _FIXED = {"data": {"object": "*"}, "groups": {"groupType": "oidc"}}
-_SINCE = {"aliases": "1.32", "groups": "1.32", "mcp": "1.37", "replicate": "1.31"}
+_SINCE = {"aliases": "1.32", "groups": "1.32.5", "mcp": "1.37.1", "namespaces": "1.38", "replicate": "1.31"}
 
 
 @dataclass(frozen=True, slots=True, repr=False)
