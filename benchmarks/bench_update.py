@@ -1,7 +1,10 @@
-"""Change one property of 100,000 objects on a real server, next to a loop of `update` of weaviate-client 4.
+"""Change one property of 50,000 objects on a real server, next to a loop of `update` of weaviate-client 4.
 
 Needs the binary of a server of 1.39, as the tests do. Each run is a process of its own. Version 4 is given the uuids;
 `update_objects` has to find them by a filter, which its change makes them leave.
+
+To save time, the loop changes a tenth as many objects, in the same class. The ratio compares the time for one object.
+It grows with the number of objects: `python -m benchmarks.bench_update 100000` takes twice as many.
 """
 
 from __future__ import annotations
@@ -19,7 +22,7 @@ from tests import servers
 from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.database import free_ports
 
-OBJECTS = int(sys.argv[1]) if len(sys.argv) > 1 else 100_000
+OBJECTS = int(sys.argv[1]) if len(sys.argv) > 1 else 50_000
 
 BY_FILTER = """
 import time, weaviate
@@ -48,10 +51,11 @@ def main() -> None:
     release = servers.newest_release("1.39")
     if release is None:
         sys.exit("there is no binary of Weaviate 1.39: CONTRIBUTING.md says how to get it")
-    runs = [
-        ("update_objects", Path(sys.executable), BY_FILTER, OBJECTS // 10),
-        ("update_objects", Path(sys.executable), BY_FILTER, OBJECTS),
-        ("weaviate-client 4, loop", environment("v4"), LOOP, OBJECTS),
+    tenth = OBJECTS // 10
+    runs = [  # with the number of objects to update, and the size of a new class for them
+        ("update_objects", Path(sys.executable), BY_FILTER, tenth, tenth),
+        ("weaviate-client 4, loop", environment("v4"), LOOP, tenth, tenth + OBJECTS),
+        ("update_objects", Path(sys.executable), BY_FILTER, OBJECTS, None),
     ]
     (grpc_port,) = free_ports(1)
     figures: list[list[float]] = []
@@ -60,17 +64,19 @@ def main() -> None:
         running.callback(database.stop)
         database.start()
         client = running.enter_context(weaviate.Client(database.url))
-        for name, python, program, objects in runs:
-            fill(client, objects)
+        for name, python, program, objects, size in runs:
+            if size is not None:
+                fill(client, size)
+            before = archived(client)
             source = program.format(port=database.url.rpartition(":")[2], grpc_port=grpc_port, objects=objects)
             case = Case(name, [python, "-I", "-c", source + REPORT])
             case.run()
-            assert archived(client) == objects
+            assert archived(client) == before + objects
             figures.append([float(word) for word in case.printed[0].split()])
-    v4 = figures[-1][0] / OBJECTS
+    v4 = figures[1][0] / tenth
     rows = [
         [name, f"{objects:,}", f"{wall:.1f}", f"{cpu:.1f}", f"{memory / 1024:.0f}", f"{wall / objects / v4:.2f}"]
-        for (name, _, _, objects), (wall, cpu, memory) in zip(runs, figures, strict=True)
+        for (name, _, _, objects, _), (wall, cpu, memory) in zip(runs, figures, strict=True)
     ]
     header = ["", "objects", "wall", "client CPU", "MB at the end", "wall per object to v4"]
     print_table(header, rows, f"One property changed on Weaviate {release}, in seconds")
