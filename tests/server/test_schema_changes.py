@@ -8,7 +8,7 @@ from uuid import UUID, uuid4
 import pytest
 
 import weaviate
-from tests.local_mode import IN_PROCESS
+from tests.local_mode import BACK_ENDS, IN_PROCESS
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 
@@ -29,8 +29,10 @@ def classes_like(client, name):
 
 
 @pytest.fixture
-def name(client, back_end):
+def name(client, back_end, request, monkeypatch):
     """A name for a class. Classes and aliases that start with it are gone after the test."""
+    if request.node.callspec.params["back_end"] in BACK_ENDS:  # only real servers get the wait for writers
+        monkeypatch.setattr("weaviate.migration.class_replacement._WATCH_SECONDS", 0.0)
     name = f"Test{uuid4().hex}"
     yield name
     for item in (client.rest.aliases.get().aliases or ()) if back_end.version >= "1.32" else ():
