@@ -229,6 +229,7 @@ def _add_copy(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--delete", action="store_true", help="delete the objects and tenants of copied classes that the source lacks"
     )
+    parser.add_argument("--overwrite", action="store_true", help="also replace objects that are newer at the target")
     parser.add_argument("--objects-per-minute", metavar="N", type=float, help="write no faster than this")
     _add_failed(parser)
     add_connection_options(parser, "from")
@@ -248,14 +249,14 @@ def _copy(args: Namespace) -> int:
     ):
         copy = ServerCopy(source, target, ObjectWriter(target, report, args.objects_per_minute), report)
         classes = copy.create_classes(args.classes, any_definition=args.any_definition)
-        sys.stdout.write(f"{copy.copy_objects(classes, delete=args.delete)}\n")
+        sys.stdout.write(f"{copy.copy_objects(classes, delete=args.delete, overwrite=args.overwrite)}\n")
         return report.status
 
 
 _COPY_NOTES = """\
 notes:
   Objects keep their uuids, vectors and references. After an interruption, run the
-  same command again: objects that are equal at the target are skipped.
+  same command again: objects that are equal or newer at the target are skipped.
 """
 
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, TypeVar
 
 from weaviate.arguments import count_text
@@ -10,7 +10,7 @@ from weaviate.class_parts import omit, reference_targets, replication_factor, se
 from weaviate.cli.class_definitions import names_of_hashes
 from weaviate.cli.connection_options import connection_of
 from weaviate.cli.object_rows import NewObject, failed_row, new_object
-from weaviate.migration.object_access import ObjectAccess, Pairs
+from weaviate.migration.object_access import ObjectAccess, Pairs, fingerprint
 from weaviate.migration.replicas import ReplicaError, Replicas
 from weaviate.migration.value_conversion import ObjectConverter
 
@@ -26,6 +26,16 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 
+_ROUNDS = 10
+
+
+@dataclass
+class Written:
+    """What a run wrote to a class or tenant: the fingerprints of the originals, and the uuids that were new there."""
+
+    fingerprints: dict[str, int | None] = field(default_factory=dict[str, int | None])
+    created: set[str] = field(default_factory=set[str])
+
 
 @dataclass
 class CopyCheck:
@@ -33,6 +43,7 @@ class CopyCheck:
 
     checked: int = 0
     different: int = 0
+    newer: int = 0
     surplus: int = 0
     surplus_tenants: int = 0
     deleted: int = 0
@@ -41,6 +52,7 @@ class CopyCheck:
     def __str__(self) -> str:
         texts = {
             "different (copy again when no program writes to them)": self.different,
+            "different and newer at the target (--overwrite replaces them)": self.newer,
             "only at the target (--delete removes them)": self.surplus,
             "of the tenants only at the target (--delete removes them)": self.surplus_tenants,
             "without their references to deleted objects, which tenants can't be given": self.dangling,
@@ -79,7 +91,8 @@ class ClassEnd:
 class ObjectCopy:
     """Copies the objects of one class or tenant. It compares contents, as a schema change does."""
 
-    def __init__(self, source: ClassEnd, target: ClassEnd, report: RunReport) -> None:
+    def __init__(self, source: ClassEnd, target: ClassEnd, report: RunReport, written: Written) -> None:
+        self._written = written
         self._source = source
         self._target = target
         self._report = report
@@ -89,12 +102,13 @@ class ObjectCopy:
         vectors = {name: name for name in vectors_by_name(source.definition)}
         self._converter = ObjectConverter(source.definition, source.definition, vectors, {})
 
-    def write(self, writer: ObjectWriter, created: set[str]) -> None:
-        """Write what the target lacks or has differently, and add the uuids of the former to `created`."""
+    def write(self, writer: ObjectWriter, *, overwrite: bool) -> None:
+        """Write what the target lacks or has differently. What is newer there takes `overwrite`."""
         name = self._target.objects.name
-        writer.write(self._new_objects(created), name if self._tenant is None else f"{name}, tenant {self._tenant}")
+        objects = self._new_objects(overwrite=overwrite)
+        writer.write(objects, name if self._tenant is None else f"{name}, tenant {self._tenant}")
 
-    def check(self, result: CopyCheck, created: set[str], *, delete: bool) -> None:
+    def check(self, result: CopyCheck, *, delete: bool) -> None:
         """Compare both sides, and complete references, whose targets are all there by now.
 
         Of the objects that only the target has, those are deleted that this run created, and with `delete` all.
@@ -103,31 +117,60 @@ class ObjectCopy:
         for doubt in doubts:
             self._report.say(f"only one replica is checked, and nothing is deleted: {doubt}")
         target = self._target.objects
-        for pairs, contents in self._pages():
+        for pairs, contents in self._pages(catch_up=True):
             unequal, stored = self._target.run(target.unequal(contents, pairs.copies)), pairs.copies
             if unequal and self._references:
                 stored = stored | self._link(pairs, unequal)
                 unequal = self._target.run(target.unequal(unequal, stored))
-            gone = [uuid for uuid in pairs.surplus if not doubts and (delete or uuid in created)]
+            gone = [uuid for uuid in pairs.surplus if not doubts and (delete or uuid in self._written.created)]
             for uuid in gone:
                 self._target.client.data_object.delete(uuid, target.name, target.level, self._tenant)
             result.checked += len(contents)
-            result.different += len(unequal)
+            newer = sum(self._is_newer(pairs, uuid, content) for uuid, content in unequal.items())
+            result.newer += newer
+            result.different += len(unequal) - newer
             result.surplus += len(pairs.surplus) - len(gone)
             result.deleted += len(gone)
             if self._references:
                 equal = contents.keys() - unequal.keys()
                 result.dangling += sum(bool(target.differences(stored[uuid], contents[uuid])) for uuid in equal)
 
-    def _new_objects(self, created: set[str]) -> Iterator[NewObject]:
+    def _new_objects(self, *, overwrite: bool) -> Iterator[NewObject]:
         for end in (self._source, self._target):
             end.doubt_about_replicas()  # `check` reports what stays
         for pairs, contents in self._pages():
             unequal = self._target.run(self._target.objects.unequal(contents, pairs.copies))
+            if not overwrite:
+                unequal = {uuid: each for uuid, each in unequal.items() if not self._is_newer(pairs, uuid, each)}
             self._report.unchanged += len(contents) - len(unequal)
-            created.update(unequal.keys() - pairs.copies.keys())
+            self._written.created.update(unequal.keys() - pairs.copies.keys())
             for uuid, content in unequal.items():
+                self._written.fingerprints[uuid] = fingerprint(pairs.originals[uuid])
                 yield self._new_object(pairs.originals[uuid], content)
+
+    def _is_newer(self, pairs: Pairs, uuid: str, content: ObjectContent) -> bool:
+        """Return True if the target has other values or vectors, which it got after the last change at the source."""
+        stored = pairs.copies.get(uuid)
+        return (
+            stored is not None
+            and stored["lastUpdateTimeUnix"] >= pairs.originals[uuid]["lastUpdateTimeUnix"]
+            and not self._target.objects.differences(stored, content) <= self._references
+        )
+
+    def _catch_up(self, pairs: Pairs) -> bool:
+        """Write objects again that changed between their read and their write. Return True if there were any.
+
+        The next run would keep their outdated copies, because these have the later time.
+        """
+        known, outdated = self._written.fingerprints, dict[str, "ObjectContent"]()
+        for uuid, item in pairs.originals.items():
+            if uuid in known and known[uuid] != fingerprint(item):
+                content = self._converter.convert(item)
+                if self._is_newer(pairs, uuid, content):
+                    known[uuid], outdated[uuid] = fingerprint(item), content
+        if outdated:
+            self._target.run(self._target.objects.write(outdated))  # the comparison counts what is refused
+        return bool(outdated)
 
     def _link(self, pairs: Pairs, unequal: dict[str, ObjectContent]) -> dict[str, JsonObject]:
         """Write the objects again that differ only in references, and return them as they are stored."""
@@ -146,11 +189,14 @@ class ObjectCopy:
     def _new_object(self, item: JsonObject, content: ObjectContent) -> NewObject:
         return new_object(item | {"class": self._target.objects.name, "properties": content.properties}, self._tenant)
 
-    def _pages(self) -> Iterator[tuple[Pairs, dict[str, ObjectContent]]]:
-        after, limit = "", self._source.objects.limit
+    def _pages(self, *, catch_up: bool = False) -> Iterator[tuple[Pairs, dict[str, ObjectContent]]]:
+        after, limit, rounds = "", self._source.objects.limit, 0
         while pairs := Pairs.of(self._page(self._source, after), self._page(self._target, after), limit):
+            if catch_up and rounds < _ROUNDS and self._catch_up(pairs):
+                rounds += 1
+                continue
             yield pairs, {uuid: self._converter.convert(item) for uuid, item in pairs.originals.items()}
-            after = pairs.last
+            after, rounds = pairs.last, 0
 
     def _page(self, end: ClassEnd, after: str) -> dict[str, JsonObject]:
         page = end.run(end.objects.page(after, vectors=True))

@@ -12,7 +12,7 @@ from weaviate.arguments import class_name_of
 from weaviate.class_parts import has_tenants, reference_targets, replication_factor, vectorizers, without_named_vectors
 from weaviate.cli.class_definitions import as_allowed, differences, names_of_hashes, portable
 from weaviate.cli.connection_options import UsageError, connection_of
-from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy
+from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, Written
 from weaviate.connect.alias_resolution import as_programs_know, resolve, with_aliases
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.migration.schema_calls import create_alias, read_catalog
@@ -35,12 +35,12 @@ _INACTIVE = frozenset({TenantActivityStatus.COLD, TenantActivityStatus.INACTIVE}
 
 
 class _Part(NamedTuple):
-    """A class under its names at both ends, or one of its tenants, with the uuids that this run created."""
+    """A class under its names at both ends, or one of its tenants, with what this run wrote there."""
 
     source: str
     target: str
     tenant: Tenant | None
-    created: set[str]
+    written: Written
 
 
 class ServerCopy:
@@ -144,16 +144,16 @@ class ServerCopy:
                 except UnexpectedStatusCodeException as error:
                     self._report.say(f"{name} lacks its alias {alias} at the target: {error}")
 
-    def copy_objects(self, classes: Mapping[str, JsonObject], *, delete: bool) -> CopyCheck:
+    def copy_objects(self, classes: Mapping[str, JsonObject], *, delete: bool, overwrite: bool) -> CopyCheck:
         """Copy the tenants and objects of classes that both servers have, and then check them all."""
         parts = [part for name, definition in classes.items() for part in self._parts(name, definition)]
         for part in parts:
             with self._opened(part) as objects:
-                objects.write(self._writer, part.created)
+                objects.write(self._writer, overwrite=overwrite)
         result = CopyCheck()
         for part in parts:
             with self._opened(part) as objects:
-                objects.check(result, part.created, delete=delete)
+                objects.check(result, delete=delete)
         for name, tenant in self._surplus_tenants:
             if delete:
                 self._target.schema.remove_class_tenants(name, [tenant])
@@ -167,9 +167,9 @@ class ServerCopy:
         for property_name in names_of_hashes(definition):
             self._report.say(f"{target}.{property_name} stays empty: the server has only the hashes of these blobs")
         if not has_tenants(definition):
-            return [_Part(source, target, None, set())]
+            return [_Part(source, target, None, Written())]
         tenants = self._create_tenants(target, self._source.schema.get_class_tenants(source))
-        return [_Part(source, target, tenant, set()) for tenant in tenants]
+        return [_Part(source, target, tenant, Written()) for tenant in tenants]
 
     def _create_tenants(self, name: str, tenants: Sequence[Tenant]) -> list[Tenant]:
         """Create the tenants that the target lacks. Return all that can be read."""
@@ -207,7 +207,7 @@ class ServerCopy:
                 for name in {part.target}.union(*reference_targets(target.definition).values()):
                     if (name, key) in self._inactive:
                         _activate(stack, self._target, name, key)
-            yield ObjectCopy(source, target, self._report)
+            yield ObjectCopy(source, target, self._report, part.written)
 
 
 def _check_references(definition: JsonObject, names: Collection[str]) -> None:

@@ -213,7 +213,7 @@ def test_a_quiet_second_copy_completes_one_during_which_the_source_changed(comma
 
         with weaviate.Client(second) as new:
             assert [item["vector"] for item in new.data_object.iterate("Article", include=["vector"])] == [[9.0]]
-    assert "1 different" in runs[0].out
+    assert "all are equal at the target. Deleted 1 object" in runs[0].out
     assert runs[1].out == "Copy checked, 1 object: all are equal at the target.\n"
 
 
@@ -251,3 +251,21 @@ def test_references_of_inactive_tenants_to_a_later_class(command: Command, tmp_p
         copied = next(iter(client.data_object.iterate("A", tenant="a")))
         assert [item["beacon"] for item in copied["properties"]["to"]] == beacons
         assert client.schema.get_class_tenants("B")[0].activity_status == "COLD"
+
+
+def test_what_is_newer_at_the_target_stays_without_overwrite(command: Command, library: Path, target: Path) -> None:
+    def name():
+        with weaviate.Client(path=target) as client:
+            return client.data_object.get_by_id(UUIDS[1], class_name="CopiedAuthor")["properties"]["name"]
+
+    command("copy", "--from", library, "--to", target)
+    with weaviate.Client(path=target) as client:
+        client.data_object.update({"name": "Anna"}, "CopiedAuthor", UUIDS[1])
+
+    kept = command("copy", "--from", library, "--to", target)
+    assert (kept.status, name()) == (0, "Anna")
+    assert "1 different and newer at the target (--overwrite replaces them)" in kept.out
+
+    replaced = command("copy", "--from", library, "--to", target, "--overwrite")
+    assert name() == "Ann"
+    assert "all are equal" in replaced.out
