@@ -179,12 +179,13 @@ class AsyncSchema:
     ) -> MigrationPlan:
         """Return what `apply` would do with these arguments, and change nothing."""
         from weaviate.migration.migration_plan import ApplyOptions, accepted_harms
-        from weaviate.migration.planning import read_plan
+        from weaviate.migration.planning import read_plan, with_unfit_values
 
         options = ApplyOptions(accepted_harms(accept), keep_old)
-        return await self._connection.run(
+        plan = await self._connection.run(
             read_plan(self._connection, await self._wanted(wanted, rename, drop, alias), options)
         )
+        return await self._connection.run(with_unfit_values(plan))
 
     async def apply(
         self,

@@ -35,7 +35,12 @@ class Permissions:
     own: Sequence[JsonObject]
     roles: Mapping[str, Sequence[JsonObject]]
 
-    def reason_to_keep(self, source: str, successor: str) -> str | None:
+    @property
+    def may_miss_roles(self) -> bool:
+        """True if the server can have roles that the caller does not see."""
+        return bool(self.own) and not any(map(_reads_all_roles, self.own))
+
+    def reason_to_keep(self, source: str, successor: str, *, has_alias: bool) -> str | None:
         """Return why the objects of a class have to stay under its name, or None if they can move to another."""
         if not self.own:
             return None
@@ -43,7 +48,7 @@ class Permissions:
             return f"the role {role} has permissions for {source} that it lacks for {successor}"
         if not (_allows(self.own, "read_collections", _ALL) and _allows(self.own, "read_aliases", _ALL)):
             return f"you may not read all classes and aliases, and others may lead to {source}"
-        if not any(map(_reads_all_roles, self.own)):
+        if self.may_miss_roles and not has_alias:  # an alias moves without a gap, and a refill is the greater risk
             return f"you may not read all roles, and some may name {source}"
         return None
 

@@ -11,6 +11,7 @@ from weaviate.alias_mark import is_later_version, marked_alias, split_version, u
 from weaviate.class_parts import properties_by_name, reference_targets, section, vectors_by_name, without_properties
 from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, resolve_all
 from weaviate.data.object_reader import ObjectReader
+from weaviate.exceptions import MigrationError
 from weaviate.migration import schema_calls
 from weaviate.migration.checkpoints import (
     CHECKPOINT_MARK,
@@ -22,6 +23,7 @@ from weaviate.migration.checkpoints import (
     read_checkpoint,
 )
 from weaviate.migration.class_comparison import compare_class
+from weaviate.migration.class_mirror import try_conversion
 from weaviate.migration.copy_effects import with_effects
 from weaviate.migration.evidence import is_unmarked_copy
 from weaviate.migration.index_changes import can_change_in_place
@@ -58,13 +60,37 @@ def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], option
                 f"{wanted.name} belongs to an unfinished migration: remove it and the copy from the wanted schema"
             )
         plan = yield from planner.plan(wanted)
-        if plan.changes or plan.obstacles:
+        if plan.changes or plan.obstacles or plan.effects:
             plans.append(plan)
     if len(copied := [plan for plan in plans if plan.order]) > 1:
         seconds = sum(plan.read_only_seconds + plan.unavailable_seconds for plan in copied)
         text = f"All copied classes are read-only together, and are switched in turn: up to about {seconds:,} seconds."
         plans = [replace(plan, effects=(*plan.effects, text)) if plan.order else plan for plan in plans]
     return MigrationPlan(tuple(plans))
+
+
+def with_unfit_values(plan: MigrationPlan) -> Flow[MigrationPlan]:
+    """Add the values that can't be converted to a plan, as obstacles. `apply` raises with all of them instead."""
+    plans: list[ClassPlan] = []
+    for each in plan.classes:
+        obstacles = each.obstacles
+        if each.order and not each.is_switched and not obstacles and _converts_values(each.order):
+            try:
+                yield from try_conversion(each.order)
+            except MigrationError as error:
+                if not error.failed:
+                    raise
+                obstacles = (f"values have to be corrected first, such as {'; '.join(error.failed_lines()[:3])}",)
+        plans.append(replace(each, obstacles=obstacles))
+    return MigrationPlan(tuple(plans))
+
+
+def _converts_values(order: CopyOrder) -> bool:
+    old, new = properties_by_name(order.source_definition), properties_by_name(order.definition)
+    keys = "dataType", "nestedProperties"
+    return bool(order.renames) or any(
+        old[name].get(key) != new[name].get(key) for name in old.keys() & new.keys() for key in keys
+    )
 
 
 def under_aliases(classes: Sequence[WantedClass], catalog: Catalog) -> list[WantedClass]:
@@ -126,7 +152,7 @@ class _Planner:
             return ClassPlan(name, source, (SchemaChange("create the class", "call"),), obstacles=obstacles)
         stored = catalog.classes[source]
         difference = compare_class(wanted, stored, catalog.version)
-        effects = tuple(_unknown_drops(wanted, stored))
+        effects = tuple(_unknown_drops(wanted, stored, is_applied=not difference.changes))
         plan = ClassPlan(name, source, difference.changes, effects=effects, obstacles=obstacles + difference.obstacles)
         if name != source and {name, source} <= self._referenced:
             return replace(plan, obstacles=(f"references can't lead to the alias {name}: let them lead to {source}",))
@@ -156,12 +182,16 @@ class _Planner:
         """Choose between an alias and a refill. `earlier` is the copy of an interrupted run."""
         order, permissions = self._order(wanted, difference), (yield from read_permissions(self._catalog.version))
         effects, obstacles = list(plan.effects), [*plan.obstacles, *_copy_obstacles(wanted, order, self._catalog)]
-        if not order.refills and (reason := permissions.reason_to_keep(order.source, earlier or order.copy)):
+        copy = earlier or order.copy
+        reason = permissions.reason_to_keep(order.source, copy, has_alias=order.name != order.source)
+        if not order.refills and reason:
             order = replace(order, name=order.source, refills=True)
             effects.append(f"The class keeps the name {order.source}, because {reason}.")
+        if not order.refills and permissions.may_miss_roles:
+            effects.append(f"You may not read all roles. A role that names {order.source} needs {copy} too.")
         if order.refills and (role := permissions.locked_out(order.source, order.name)):
             obstacles.append(f"the role {role} would lose its access: give it its permissions for {order.name} too")
-        if missing := permissions.missing(wanted.name, replace(order, copy=earlier or order.copy)):
+        if missing := permissions.missing(wanted.name, replace(order, copy=copy)):
             obstacles.append(f"your roles lack permissions that the switch needs: add {', '.join(missing)}")
         if self._options.keep_old and order.name == order.source:
             obstacles.append(f"--keep-old can't keep {order.source}, whose name is needed: use --backup instead")
@@ -196,13 +226,14 @@ class _Planner:
         return name
 
 
-def _unknown_drops(wanted: WantedClass, stored: JsonObject) -> Iterator[str]:
+def _unknown_drops(wanted: WantedClass, stored: JsonObject, *, is_applied: bool) -> Iterator[str]:
     """Point out drops of what is not there. They are no error, because the same command can be run twice."""
     names = [*properties_by_name(stored), *(name or "vector" for name in vectors_by_name(stored))]
     for path in sorted(wanted.drops):
         if path not in names and not has_path(stored, path):
             hints = [f" Did you mean {name}?" for name in get_close_matches(path, names, n=1)]
-            yield f"There is no {path} to drop.{''.join(hints)}"
+            if hints or not is_applied:
+                yield f"There is no {path} to drop.{''.join(hints)}"
 
 
 def _wrong_names(wanted: WantedClass, classes: Sequence[WantedClass], catalog: Catalog) -> Iterator[str]:

@@ -200,10 +200,11 @@ class Schema:
           call     add title (text)
         """
         from weaviate.migration.migration_plan import ApplyOptions, accepted_harms
-        from weaviate.migration.planning import read_plan
+        from weaviate.migration.planning import read_plan, with_unfit_values
 
         options = ApplyOptions(accepted_harms(accept), keep_old)
-        return self._connection.run(read_plan(self._connection, self._wanted(wanted, rename, drop, alias), options))
+        plan = self._connection.run(read_plan(self._connection, self._wanted(wanted, rename, drop, alias), options))
+        return self._connection.run(with_unfit_values(plan))
 
     def apply(
         self,

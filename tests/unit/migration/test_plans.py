@@ -252,3 +252,23 @@ def test_a_class_whose_alias_the_user_deleted_goes_by_its_own_name():
     client.alias.delete("Article")
 
     assert not client.schema.diff(client.schema.get())
+
+
+def test_a_misspelled_drop_is_pointed_out_if_nothing_else_differs():
+    wanted = article(*typed(title="text"))
+    client = client_with(wanted, {"title": "Tides"})
+
+    assert "Did you mean title?" in str(client.schema.apply(wanted, drop=["Article.tilte"]))
+    assert str(client.schema.apply(wanted, drop=["Article.gone"])) == "Nothing to change."
+
+
+def test_diff_finds_the_values_that_would_stop_the_run():
+    client = client_with(article(*typed(words="text")), {"words": "7"})
+    wanted = article(*typed(words="int"))
+    assert not client.schema.diff(wanted).obstacles
+
+    uuid = client.data_object.create({"words": "n/a"}, "Article")
+
+    (obstacle,) = client.schema.diff(wanted).obstacles
+    assert uuid in obstacle
+    assert "n/a" in obstacle

@@ -231,6 +231,16 @@ def test_the_class_keeps_its_name_if_an_alias_may_break_roles_or_references(role
     assert (classes(scene), scene.objects()) == ([name], CONVERTED)
 
 
+def test_an_alias_moves_also_for_a_caller_that_may_not_read_roles(caplog):
+    scene = Roles(role("*", without=["read_roles"]))
+    scene.client.schema.apply({"class": "Article", "vectorIndexType": "flat"})
+
+    scene.apply()
+
+    assert (classes(scene), scene.objects()) == (["Article_v3"], CONVERTED)
+    assert "A role that names Article_v2 needs" in caplog.text
+
+
 def test_a_missing_permission_shows_before_any_change():
     scene = Roles(role("*", without=["update_aliases"]))
 
