@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Literal, TypeAlias
 from weaviate.arguments import release_numbers
 from weaviate.class_parts import creatable, has_tenants, section, without_named_vectors
 from weaviate.connect import operations
-from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES
+from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, send_to_class
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_list, decode_object, expect, expect_success
 from weaviate.connect.startup import META
@@ -62,7 +62,8 @@ def read_catalog(version: tuple[int, ...] = ()) -> Flow[Catalog]:
 
 
 def read_class(name: str) -> Flow[JsonObject]:
-    return decode_object((yield operations.schema_objects_get.build(name)), f"Get class {name}")
+    """Read a class, also by an alias that the leader has and this node does not know yet."""
+    return decode_object((yield from send_to_class(name, operations.schema_objects_get.build)), f"Get class {name}")
 
 
 def create_class(definition: JsonObject) -> Flow[None]:

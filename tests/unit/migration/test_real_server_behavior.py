@@ -289,3 +289,19 @@ def test_only_the_part_of_a_query_that_failed_for_an_alias_is_asked_again():
 
     assert result == {"data": {"Get": {"Article": [{"a": 2}], "Book": [{"a": 1}]}}}
     assert "Article:Article_v2{a}Book:Book@skip(if:true){a}" in "".join(server.bodies[-1]["query"].split())
+
+
+class LateFollower(Remote):
+    """A node that has not heard of the new alias yet."""
+
+    def respond(self, line, body, send):
+        is_unknown = line == "GET /v1/schema/Article" and "Article" not in classes(self)
+        return answer(404, {}) if is_unknown else send()
+
+
+def test_a_run_finishes_on_a_node_that_learns_of_the_alias_late():
+    scene = LateFollower()
+
+    scene.apply()
+
+    assert (classes(scene), scene.objects()) == (["Article_v2"], CONVERTED)
