@@ -46,6 +46,41 @@ def test_indexes_that_have_seen_writes_answer_as_new_ones(tmp_path):
     assert list(map(len, after)) == [40] * 5
 
 
+DATES = [
+    f"2024-01-{day}T{time}" for day in range(10, 30) for time in ("09:00:00+08:00", "02:00:00Z", "02:00:00.000000001Z")
+]
+
+
+@pytest.mark.filterwarnings("ignore:.*has a date before")
+@pytest.mark.parametrize("order", ["asc", "desc"])
+@pytest.mark.parametrize(
+    ("data_type", "ascending"),
+    [
+        ("int", range(-30, 30)),
+        ("boolean", [False, True]),
+        ("text", "aBcDeF"),
+        ("date", DATES),
+        ("date", ["0000-01-01T00:00:00Z", *DATES]),
+    ],
+)
+def test_short_and_long_pages_are_sorted_between_writes(data_type, ascending, order, monkeypatch):
+    monkeypatch.setattr("weaviate.local.storage.sort_order.SAMPLE_STEP", 3)
+    draw, client, values, ranks = random.Random(1), weaviate.Client(":memory:"), [None, *ascending], {}
+    client.schema.create_class({"class": "A", "properties": [prop("v", data_type)]})
+
+    for writes, limit in [(100, 3), *[(8, 3)] * 6, (8, 70), (8, 200)]:
+        with client.batch as batch:
+            for id in map(uid, draw.sample(range(150), writes)):
+                ranks[id] = draw.randrange(len(values))
+                batch.add_data_object({"v": values[ranks[id]]}, "A", id)
+        query = client.query.get("A").with_additional("id").with_sort({"path": ["v"], "order": order})
+        found = [row["_additional"]["id"] for row in rows(query.with_limit(limit))]
+
+        assert found == sorted(sorted(ranks), key=ranks.get, reverse=order == "desc")[:limit]
+        client.data_object.delete(found[0], "A")
+        del ranks[found[0]]
+
+
 @pytest.mark.parametrize("hashes_collide", [False, True])
 @pytest.mark.parametrize("tokenization", ["word", "field", "lowercase", "trigram"])
 def test_an_index_that_is_built_at_once_equals_one_that_grew(tokenization, hashes_collide, monkeypatch):

@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+from datetime import datetime
+from functools import partial
 from itertools import islice
+from math import inf
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
@@ -45,7 +49,23 @@ def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]
     """Return the keys for some paths and orders. Properties without an order have none."""
     # An unknown order is no error on the server:
     # "listing" in tests/local/recordings/objects.json
-    return [SortKey(path[0], value, order == "desc") for path, order in wanted if (value := _key_of(collection, path))]
+    return [
+        SortKey(path[0], value, order == "desc", partial(_rough_values, collection, path[0]))
+        for path, order in wanted
+        if (value := _key_of(collection, path))
+    ]
+
+
+def _rough_values(collection: Collection, name: str, objects: Iterable[StoredObject]) -> list[float] | None:
+    """Return numbers in the order of a property, or None if there is no fast way to get them."""
+    data_type, missing = collection.properties.get(name, {}).get("dataType"), -inf
+    if data_type in (["int"], ["number"], ["boolean"]):
+        return [missing if (value := each.properties.get(name)) is None else value for each in objects]
+    if data_type == ["date"]:
+        parse = datetime.fromisoformat
+        with suppress(ValueError):  # Python has no year 0
+            return [parse(text).timestamp() if (text := each.properties.get(name)) else missing for each in objects]
+    return None
 
 
 def _key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObject], Any] | None:
@@ -79,7 +99,7 @@ def first_sorted(
 ) -> list[StoredObject]:
     """Return the first objects in an order. Equal ones come by id, or by insertion if there is a filter."""
     if allowed is None:
-        return partition.ordered((*keys, BY_ID))[:count]
+        return list(islice(partition.ordered((*keys, BY_ID)), count))
     if len(allowed) * 20 < len(partition.documents):
         return sort(partition.inserted(allowed), keys)[:count]
     return list(islice((each for each in partition.ordered((*keys, BY_INSERTION)) if each.document in allowed), count))

@@ -156,14 +156,14 @@ class Partition:
         """All ids in order."""
         return self._ids.values
 
-    def ordered(self, keys: tuple[SortKey, ...]) -> list[StoredObject]:
-        """Return all objects sorted by keys, of which the last is unique. The caller must not change the list."""
+    def ordered(self, keys: tuple[SortKey, ...]) -> Iterable[StoredObject]:
+        """Return all objects sorted by keys, of which the last is unique."""
         order = self._orders.pop(keys) if keys in self._orders else SortOrder(self.documents.values(), keys)
         self._orders[keys] = order
         if len(self._orders) > MAX_ORDERS:
             del self._orders[next(iter(self._orders))]
         order.unread_writes = 0
-        return order.objects
+        return order
 
     def listed(self, offset: int = 0, limit: int | None = None) -> Iterator[StoredObject]:
         """Iterate over the objects in the order of their ids."""
