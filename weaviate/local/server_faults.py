@@ -19,6 +19,7 @@ FAR_DATE = (
     "finds other objects: dates before 1678 or after 2261 overflow in filters and sorts on '{}'. Use dates in between."
 )
 BOOST_PROPERTY = "ignores a boost by '{}', because the query does not return that property. Return it too."
+EXPIRED_OBJECTS = "can return expired objects, because the query does not return their date '{}'. Return it too."
 GROUP_BY_REFERENCE = "fails to group a filtered or searched aggregate by the reference '{}'. Group by a plain property."
 EMPTY_REFERENCES = (
     "fails to add references in a batch while '{}' is an empty list. Add the first one with a single request."

@@ -41,7 +41,10 @@ def get_results(
         if arguments.get("tenant"):
             _check_tenant(info, rows, list(_selected_below(info, info.field_nodes)))
 
-    results = ObjectSearch(server, collection, arguments, set(additional), check_references).results()
+    def is_returned(name: str) -> bool:
+        return any(node.name.value == name for node in _selected_below(info, info.field_nodes))
+
+    results = ObjectSearch(server, collection, arguments, set(additional), check_references).results(is_returned)
     if "rerank" in additional:
         results = rerank(server, results, _additional_arguments(info, additional["rerank"]))
     if "generate" in additional:

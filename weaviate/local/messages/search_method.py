@@ -87,7 +87,8 @@ class SearchCall:
         page = {"offset": offset, "limit": limit, "after": request["after"] or None, "autocut": request["autocut"]}
         selected = {"id" if name == "uuid" else name for name, wanted in self.metadata.items() if wanted}
         arguments = {**self.arguments, **page, "sort": sort, "groupBy": group_by}
-        return ObjectSearch(self.server, self.collection, arguments, selected).results()
+        search = ObjectSearch(self.server, self.collection, arguments, selected)
+        return search.results(lambda name: name in self.returned_fields({}).values)
 
     def rows(self) -> list[Row]:
         """Return the page of the request. A boost decides what is on it, MMR chooses among that."""

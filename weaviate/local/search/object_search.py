@@ -76,13 +76,21 @@ class ObjectSearch:
         self.evaluation = Evaluation(collection, self.tenant, server.store)
         self.allowed = None if self.clause is None else self.evaluation.found(self.clause)
 
-    def results(self) -> Sequence[Row | grouping.RowGroup]:
-        """Run the query. Expired objects are taken from the finished page, as on the server."""
+    def results(self, is_returned: Callable[[str], bool]) -> Sequence[Row | grouping.RowGroup]:
+        """Run the query. Expired objects are taken from the finished page, as on the server.
+
+        `is_returned` tells whether the query returns a property.
+        """
         results, settings = self.all_results(), self.collection.time_to_live
         if not settings.get("filterExpiredObjects"):
             return results
         now = self.server.store.now()
-        return [each for each in results if not has_expired(grouping.first_row(each).stored, settings, now)]
+        kept = [each for each in results if not has_expired(grouping.first_row(each).stored, settings, now)]
+        name = settings["deleteOn"]
+        is_search = self.near is not None or any(map(self.arguments.get, ("where", "bm25", "hybrid")))
+        if len(kept) < len(results) and is_search and name in self.collection.properties and not is_returned(name):
+            self.server.store.faults.append(server_faults.EXPIRED_OBJECTS.format(name))
+        return kept
 
     def all_results(self) -> Sequence[Row | grouping.RowGroup]:
         """Run the search that the arguments ask for."""
