@@ -132,6 +132,26 @@ def test_an_import_reads_its_file_in_another_thread(tmp_path, monkeypatch):
     assert threads and threading.current_thread() not in threads
 
 
+@pytest.mark.parametrize("method", ["create", "create_class", "contains", "diff", "apply"])
+def test_a_schema_file_is_read_in_another_thread(tmp_path, monkeypatch, method):
+    file, threads = tmp_path / "schema.json", []
+    file.write_text('{"class": "Article"}' if method == "create_class" else '{"classes": [{"class": "Article"}]}')
+
+    def open_file(path, *arguments, real=Path.open, **options):
+        if path == file:
+            threads.append(threading.current_thread())
+        return real(path, *arguments, **options)
+
+    monkeypatch.setattr(Path, "open", open_file)
+
+    async def main():
+        async with weaviate.AsyncClient(":memory:") as client:
+            await getattr(client.schema, method)(file)
+
+    asyncio.run(main())
+    assert threads and threading.current_thread() not in threads
+
+
 @pytest.mark.usefixtures("parser")
 def test_certificates_are_read_in_another_thread(monkeypatch):
     threads = []

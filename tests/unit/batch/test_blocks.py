@@ -125,6 +125,23 @@ def test_configure_is_for_all_later_blocks_and_for_no_open_one(batch, anna, ben)
     assert (anna(lambda: batch.batch_size), ben(lambda: batch.batch_size), batch.batch_size) == (7, 9, 9)
 
 
+def test_configure_of_a_thread_replaces_earlier_settings_of_the_main_program(batch, anna):
+    batch.configure(batch_size=7)
+    anna(batch.configure, 9)
+
+    with batch:
+        assert batch.batch_size == 9
+
+
+def test_the_main_program_keeps_its_settings_beside_an_open_block(batch, anna):
+    chosen = batch(batch_size=7)
+    anna(batch.configure, 9)
+    anna.begin(batch)
+
+    with chosen:
+        assert (batch.batch_size, anna(lambda: batch.batch_size)) == (7, 9)
+
+
 def test_settings_stay_for_the_next_block_while_none_overlap(batch, anna, ben):
     anna.begin(batch, batch_size=7)
     anna.end()

@@ -1,7 +1,9 @@
 """`AsyncClient.batch`: tasks that share a batch, are cancelled, or run in several event loops."""
 
 import asyncio
+import itertools
 import random
+import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager, suppress
 from dataclasses import replace
@@ -56,9 +58,10 @@ class Server:
         await asyncio.gather(*self.requests, return_exceptions=True)
 
 
-def batch_on(server, *, use_messages=False, **settings):
+def batch_on(server, *, use_messages=False, clock=time.monotonic, **settings):
     retry = RetryPolicy(Retry(base=1e-9, cap=1e-9))
     connection = AsyncConnection(url=ServerUrl.parse(URL), timeouts=Timeouts(2, 5), retry=retry)
+    connection.clock = clock
     connection.open(server)
     connection.server_version = "1.39.0"
     connection.apis.has_messages = use_messages
@@ -96,6 +99,34 @@ def test_requests_are_sent_while_others_are_added():
 
     assert server.most == 3
     assert batch.snapshot().stored == len(server.faults.objects) == 100
+
+
+def test_a_task_that_only_adds_lets_others_run_again_and_again():
+    batch = batch_on(Server(), batch_size=None, clock=itertools.count(step=0.001).__next__)
+
+    async def main():
+        adding, seen = asyncio.create_task(add(batch, 100)), set()
+        while not adding.done():
+            seen.add(batch.num_objects())
+            await asyncio.sleep(0)
+        batch.empty_objects()
+        return seen
+
+    assert 5 < len(asyncio.run(main())) < 100
+
+
+def test_a_flush_without_time_counts_queued_and_unanswered_items():
+    server = Server()
+
+    async def main():
+        server.may_answer = asyncio.Event()
+        batch = batch_on(server, batch_size=3)
+        await add(batch, 5)
+        counts, left = batch.snapshot(), await batch.flush(timeout=0)
+        server.may_answer.set()
+        return counts.sent, counts.pending, left, await batch.flush()
+
+    assert asyncio.run(main()) == (3, 2, 5, None)
 
 
 def test_tasks_that_add_wait_for_a_slow_server():
