@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any, Self, TypeAlias, Unpack, cast, overload
 
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid
 from weaviate.batch import maintenance
-from weaviate.batch.blocks import Block, Blocks, calling_frame, only_for_block
-from weaviate.batch.failures import read, report_failures
+from weaviate.batch.blocks import Blocks, calling_frame, only_for_block
+from weaviate.batch.failures import report_failures
 from weaviate.batch.item_encoding import content_keys, encode_object, encode_reference, without_uuid
 from weaviate.batch.maintenance import Shard
 from weaviate.batch.settings import (
@@ -18,6 +18,7 @@ from weaviate.batch.settings import (
     BatchSettings,
     WeaviateErrorRetryConf,
 )
+from weaviate.batch.state import BatchState
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
 from weaviate.data.objects import class_and_properties, optional_class, reference_name, uuid_and_class
@@ -32,7 +33,7 @@ if TYPE_CHECKING:
     from types import TracebackType
 
     from weaviate import responses
-    from weaviate.batch.results import BatchSnapshot, FailedItem, ImportResult, Kind
+    from weaviate.batch.results import ImportResult, Kind
     from weaviate.batch.settings import Callback
     from weaviate.batch.updates import UpdateResult
     from weaviate.classes.expressions import Condition
@@ -42,7 +43,7 @@ if TYPE_CHECKING:
     from weaviate.files.records import FileOptions
     from weaviate.files.sources import Objects, UuidSource, VectorSource
     from weaviate.gql.argument_checker import Where
-    from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
+    from weaviate.types import UUID, AnyDict, ClassName, PydanticModel, VectorInput
 
 __all__ = ["MAX_BYTES", "Batch", "BatchResponse", "Shard", "WeaviateErrorRetryConf"]
 
@@ -52,7 +53,7 @@ _SEE_FAILED = "See batch.failed_objects and batch.failed_references for what was
 _NOT_ADDED = f"{_SEE_FAILED} The item of this call was not added. It is listed there until you add it again."
 
 
-class Batch:
+class Batch(BatchState[ThreadEngine]):
     """Sends objects and references in batches. Threads and tasks can share it, each with its own `with` block.
 
     Every item is stored, or reported with the reason: in `failed_objects` and `failed_references`, by a warning at the
@@ -67,19 +68,13 @@ class Batch:
     0
     """
 
-    __slots__ = ("__dict__", "__weakref__", "_block")
-
     def __init__(self, connection: Connection, *, use_messages: bool | None = None) -> None:
         connection = connection.with_messages(use_messages)
         self._connection = connection
         self._blocks = Blocks(ThreadEngine(connection, BatchSettings(self._default_creation_time())))
-        self._block: Block | None = None
+        self._block = None
         self._shards: dict[Shard, None] = {}
         self._last_shard: tuple[str, str | None] = ("", None)
-
-    @property
-    def _engine(self) -> ThreadEngine:
-        return self._blocks.engine(self._block)
 
     def configure(
         self,
@@ -454,143 +449,6 @@ class Batch:
             self._engine.drop_request_errors()
         if is_outermost:
             self._engine.queue.give_up(f"the `with` block ended with {type(error).__name__}")
-
-    @property
-    def failed_objects(self) -> list[FailedItem]:
-        """The objects that were not stored, or may not have been.
-
-        In and after a `with` block, these are the objects of this thread or task. Elsewhere, they are those of all.
-        The next outermost `with` block forgets those that you have read here, or in a `BatchError`.
-        """
-        return read(self._blocks.results(self._block).failures(), "object")
-
-    @property
-    def failed_references(self) -> list[FailedItem]:
-        """The references that were not stored, or may not have been. See `failed_objects`."""
-        return read(self._blocks.results(self._block).failures(), "reference")
-
-    @property
-    def number_errors(self) -> int:
-        """The number of failed objects and references. Counts as reading them, see `failed_objects`."""
-        return self._blocks.results(self._block).read_number()
-
-    def snapshot(self) -> BatchSnapshot:
-        """Return how many items were added, stored, failed and so on since the outermost `with` block began."""
-        return self._blocks.results(self._block).counts()
-
-    def num_objects(self) -> int:
-        """Return the number of objects in the queue."""
-        return self._engine.queue.waiting("object")
-
-    def num_references(self) -> int:
-        """Return the number of references in the queue."""
-        return self._engine.queue.waiting("reference")
-
-    @property
-    def shape(self) -> tuple[int, int]:
-        """The number of objects and the number of references in the queue."""
-        return self.num_objects(), self.num_references()
-
-    def is_empty_objects(self) -> bool:
-        """Return True if there are no objects in the queue."""
-        return self.num_objects() == 0
-
-    def is_empty_references(self) -> bool:
-        """Return True if there are no references in the queue."""
-        return self.num_references() == 0
-
-    def pop_object(self, index: int = -1) -> JsonObject:
-        """Remove an object from the queue and return it, by default the last one."""
-        return self._engine.queue.pop("object", index).json
-
-    def pop_reference(self, index: int = -1) -> JsonObject:
-        """Remove a reference from the queue and return it, by default the last one."""
-        return self._engine.queue.pop("reference", index).json
-
-    def empty_objects(self) -> None:
-        """Remove all objects from the queue."""
-        self._engine.queue.clear("object")
-
-    def empty_references(self) -> None:
-        """Remove all references from the queue."""
-        self._engine.queue.clear("reference")
-
-    @property
-    def settings(self) -> BatchSettings:
-        """All arguments of `configure`."""
-        return self._blocks.settings(self._block)
-
-    @property
-    def batch_size(self) -> int | None:
-        """The number of items in a request, or None if requests are sent by hand. Can be set, as can what follows."""
-        return self.settings.batch_size
-
-    @batch_size.setter
-    def batch_size(self, value: int | None) -> None:
-        self._resize(value, dynamic=self.dynamic and value is not None)
-
-    @property
-    def dynamic(self) -> bool:
-        """True if the number of items in a request adapts to the server. Has no effect if requests are sent by hand."""
-        return self.settings.dynamic
-
-    @dynamic.setter
-    def dynamic(self, value: bool) -> None:
-        if self.batch_size is not None:
-            self._resize(self.batch_size, dynamic=value)
-
-    def _resize(self, batch_size: int | None, *, dynamic: bool) -> None:
-        engine = self._blocks.change(self._block, batch_size=batch_size, dynamic=dynamic)
-        engine.use(engine.settings)
-        engine.send_full()
-
-    @property
-    def creation_time(self) -> float:
-        """The seconds that a dynamic request may take."""
-        return self.settings.creation_time
-
-    @creation_time.setter
-    def creation_time(self, value: float) -> None:
-        self._blocks.change(self._block, creation_time=value)
-        self._engine.sizer.rescale(value)
-        self._engine.send_full()
-
-    @property
-    def timeout_retries(self) -> int:
-        """The number of retries after a timeout."""
-        return self.settings.timeout_retries
-
-    @timeout_retries.setter
-    def timeout_retries(self, value: int) -> None:
-        self._blocks.change(self._block, timeout_retries=value)
-
-    @property
-    def connection_error_retries(self) -> int:
-        """The number of retries after a connection error or a transient status."""
-        return self.settings.connection_error_retries
-
-    @connection_error_retries.setter
-    def connection_error_retries(self, value: int) -> None:
-        self._blocks.change(self._block, connection_error_retries=value)
-
-    @property
-    def consistency_level(self) -> str | None:
-        """The consistency level of all requests."""
-        return self.settings.consistency_level
-
-    @consistency_level.setter
-    def consistency_level(self, value: ConsistencyLevel | str | None) -> None:
-        self._blocks.change(self._block, consistency_level=consistency_value(value))
-
-    @property
-    def recommended_num_objects(self) -> int | None:
-        """The current number of objects in a request."""
-        return None if self.batch_size is None else self._engine.sizer.size("object")
-
-    @property
-    def recommended_num_references(self) -> int | None:
-        """The current number of references in a request."""
-        return None if self.batch_size is None else self._engine.sizer.size("reference")
 
     def _default_creation_time(self) -> float:
         return min(self._connection.timeouts.read / 10, 2.0)
