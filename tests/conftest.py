@@ -10,6 +10,7 @@ from __future__ import annotations
 import compileall
 import gc
 import os
+import signal
 import subprocess
 import sys
 import zipfile
@@ -113,6 +114,8 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.stash[RUNNING] = {}
+    # Shells let background jobs ignore Ctrl-C, and the programs that tests interrupt would inherit that.
+    signal.signal(signal.SIGINT, signal.default_int_handler)
     config.addinivalue_line("markers", 'since(version): run on this server version and newer ones, as in since("1.30")')
     config.addinivalue_line("markers", 'only(*versions): run on these server versions, as in only("1.24", "1.39")')
 
