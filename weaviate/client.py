@@ -66,13 +66,13 @@ else:
 
 ConnectionT = TypeVar("ConnectionT", bound="BaseConnection")
 TransportT = TypeVar("TransportT")
-ApiT = TypeVar("ApiT")
+ApiT_co = TypeVar("ApiT_co", covariant=True)
 HttpT = TypeVar("HttpT", bound="HttpTranslation")
 
 IN_MEMORY = ":memory:"
 
 
-class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT, RestT_co]):
+class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
     """The arguments and settings of `Client` and `AsyncClient`."""
 
     _connection: ConnectionT
@@ -93,7 +93,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT, RestT_co]):
         verify: Verify = True,
         cert: Certificate | None = None,
         transport: TransportT | None = None,
-        api: ApiT | None = None,
+        api: ApiT_co | None = None,
         rest: Callable[[Any], RestT_co] | None = None,
         query_types: ModuleType | None = None,
         vectorizer: Callable[[list[str]], Any] | None = None,
