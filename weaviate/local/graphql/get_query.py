@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast
 
-from graphql import get_argument_values, get_named_type
+from graphql import get_named_type
+from graphql.execution.values import get_argument_values
 
 from weaviate.local.errors import Refusal, lacking
 from weaviate.local.graphql.resolvers import (
