@@ -9,8 +9,8 @@ from weaviate_rest import Operation
 from tests.unit.support import UUID, Clock, ScriptedTransport, answer, connection_over
 from weaviate.config import Retry
 from weaviate.connect import operations
-from weaviate.connect.connection import is_repeatable
 from weaviate.connect.flow import Pause, drive, drive_async
+from weaviate.connect.repeatable import is_repeatable
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
 
