@@ -160,6 +160,11 @@ def back_end_of(test: pytest.Item) -> str:
     return parameters.get("back_end") or parameters.get("weaviate_server") or ""
 
 
+def pytest_make_parametrize_id(val: object, argname: str) -> str | None:
+    """Keep bytes out of the ids of tests, which must be the same in each process. Archives contain the time."""
+    return argname if isinstance(val, bytes) else None
+
+
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     if "weaviate_server" in metafunc.fixturenames:
         metafunc.parametrize("weaviate_server", versions_for(metafunc.definition), indirect=True, scope="session")
