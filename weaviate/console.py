@@ -1,4 +1,4 @@
-"""What all commands have in common: output in any encoding, and errors that show no key."""
+"""Shared code of the commands: output in any encoding, and errors that show no key."""
 
 from __future__ import annotations
 

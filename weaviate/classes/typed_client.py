@@ -1,4 +1,4 @@
-"""What a module of `weaviate-codegen classes --client` needs at run time. Its types are in its stub file."""
+"""Runtime support for modules of `weaviate-codegen classes --client`. Their types are in their stub files."""
 
 from __future__ import annotations
 

@@ -31,7 +31,7 @@ _ROUNDS = 10
 
 @dataclass
 class Written:
-    """What a run wrote to a class or tenant: the fingerprints of the originals, and the uuids that were new there."""
+    """The writes of a run to a class or tenant: fingerprints of the originals, and the uuids that it created."""
 
     fingerprints: dict[str, int | None] = field(default_factory=dict[str, int | None])
     created: set[str] = field(default_factory=set[str])

@@ -1,4 +1,4 @@
-"""What all HTTP connections share: the state of an exchange, and the rules for using an idle connection again."""
+"""The connection pool: the state of an exchange, and the rules for reusing idle connections."""
 
 from __future__ import annotations
 
@@ -111,7 +111,7 @@ class Exchange:
 
 
 class Pooled(Protocol):
-    """What a pool needs of a connection."""
+    """The interface of a pooled connection."""
 
     exchange: Exchange
 

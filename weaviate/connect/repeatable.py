@@ -1,4 +1,4 @@
-"""Which requests may be sent again.
+"""Rules for requests that are safe to retry.
 
 Paid queries run a language model or a reranker. They are sent again only if they surely did not run.
 """

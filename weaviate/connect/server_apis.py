@@ -1,4 +1,4 @@
-"""Which APIs a server has: the one place that decides it, from what callers report."""
+"""Detects a server's APIs from the responses that callers report."""
 
 from __future__ import annotations
 

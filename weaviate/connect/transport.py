@@ -48,7 +48,7 @@ class Request:
 
     @property
     def is_free_read(self) -> bool:
-        """True if the request is repeatable and writes nothing, so that nobody has to know how often it was sent."""
+        """True for a repeatable read. It can be sent again without counting as a retry."""
         return self.repeatable and (self.method in {"GET", "HEAD"} or self.template.endswith(_QUERIES))
 
 

@@ -88,7 +88,7 @@ class ColumnSurvey:
 
 
 class CellSurvey:
-    """What the strings of a column can be read as. `data_type`: that of its property, or None for a new one."""
+    """The possible types of a column of strings. `data_type`: that of its property, or None for a new one."""
 
     def __init__(self, name: str, data_type: str | None, source: Source, options: FileOptions, *, is_key: bool) -> None:
         self.name = name

@@ -1,4 +1,4 @@
-"""What all sources of an import have in common: they yield rows with their own types and their place."""
+"""The base of import sources, which yield rows with their own types and their place."""
 
 from __future__ import annotations
 

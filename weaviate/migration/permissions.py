@@ -1,4 +1,4 @@
-"""What roles allow: the caller's permissions for a copy, and the access of others after it.
+"""Checks of roles: the caller's permissions for a copy, and the access of others after it.
 
 Servers check a request for an alias against the class behind it, and leave out of lists what the caller may not read.
 """

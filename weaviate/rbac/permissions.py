@@ -1,4 +1,4 @@
-"""What a role allows, and its form in the REST API."""
+"""The permissions of a role, and their form in the REST API."""
 
 from __future__ import annotations
 

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 
 class ModuleCalls:
-    """What a `SearchRequest` asks of modules. Clients for servers before 1.27 use other fields for texts."""
+    """The module options of a `SearchRequest`. Clients for servers before 1.27 use other fields for texts."""
 
     def __init__(self, request: JsonObject) -> None:
         self.rerank: JsonObject | None = request["rerank"]

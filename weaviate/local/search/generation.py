@@ -1,4 +1,4 @@
-"""What modules do with the results of a search: rerank them, and generate texts from them."""
+"""Reranking and generation for the results of a search."""
 
 from __future__ import annotations
 
