@@ -63,11 +63,10 @@ def _all(args: Namespace) -> int:
         described = tuple(f"{part}/{start}" for part, starts in _API.items() for start in starts)
         return _report(outdated(out, whole_api.generate(api, like=out), described))
     files = whole_api.generate(api)
+    lines, name = news(api), out.absolute().name  # `--out .` replaces the working directory
     replace_folder(out, files)
-    sys.stdout.writelines(f"{line}\n" for line in news(api))
-    sys.stderr.write(
-        f"{out}: {len(files)} files for Weaviate {api.version}. Use Client(url, api={out.absolute().name})\n"
-    )
+    sys.stdout.writelines(f"{line}\n" for line in lines)
+    sys.stderr.write(f"{out}: {len(files)} files for Weaviate {api.version}. Use Client(url, api={name})\n")
     return 0
 
 

@@ -1,10 +1,11 @@
-"""Writes generated files: all of them or none, and never over files that were written by hand."""
+"""Writes generated files: all of them or none, and never over files of users or of another command."""
 
 from __future__ import annotations
 
 import ast
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -23,12 +24,12 @@ if TYPE_CHECKING:
 Files = dict[str, bytes]
 """The content of a package's files by their relative paths, with forward slashes."""
 
-_START = "# Made by `"
+_HEADER = re.compile(rb"# Made by `(weaviate-codegen \w+|scripts/codegen)`")
 
 
 def header(subcommand: str) -> str:
     """The first line of every generated module. It names no server version, so that an upgrade changes few files."""
-    return f"{_START}weaviate-codegen {subcommand}`. Not to be edited: run it again instead.\n"
+    return f"# Made by `weaviate-codegen {subcommand}`. Not to be edited: run it again instead.\n"
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,10 +51,12 @@ class Difference:
 
 def read_tree(folder: Path) -> Files:
     """Read all files of a folder, without Python's caches and the line ends that git and tools write on Windows."""
-    if not folder.is_dir():
-        return {}
-    found = (path for path in sorted(folder.rglob("*")) if path.is_file() and "__pycache__" not in path.parts)
-    return {path.relative_to(folder).as_posix(): read_source(path) for path in found}
+    return {name: read_source(folder / name) for name in _names_in(folder) if (folder / name).is_file()}
+
+
+def _names_in(folder: Path) -> list[str]:
+    found = (path.relative_to(folder) for path in sorted(folder.rglob("*")))
+    return [path.as_posix() for path in found if "__pycache__" not in path.parts]
 
 
 def read_source(path: Path) -> bytes:
@@ -77,7 +80,8 @@ def outdated(folder: Path, files: Mapping[str, bytes], api: tuple[str, ...]) -> 
     The other files, comments and docstrings depend on the version of this program.
     """
     found = read_tree(folder)
-    all_differences = compare(folder, files)
+    of_others = {name: content for name, content in found.items() if _is_of_another_command(content, files)}
+    all_differences = compare(folder, {**of_others, **files})
     changed = (name for name in all_differences.changed if _code(found[name]) != _code(files[name]))
     parts = (all_differences.missing, all_differences.extra, changed)
     difference = Difference(*(tuple(name for name in names if name.startswith(api)) for names in parts))
@@ -111,9 +115,12 @@ def _is_text(statement: ast.stmt) -> bool:
 
 
 def replace_folder(folder: Path, files: Mapping[str, bytes]) -> None:
-    """Replace a folder by these files in one step. If anything fails, it stays as it was."""
-    folder = folder.absolute()
-    _only_generated(folder)
+    """Replace a folder by these files in one step. If anything fails, it stays as it was.
+
+    Other generated code in it stays, such as a module of typed classes.
+    """
+    folder = folder.resolve()
+    files = {**_files_to_keep(folder, files), **files}
     with _failing_as(folder):
         folder.parent.mkdir(parents=True, exist_ok=True)
         workshop = Path(tempfile.mkdtemp(prefix=f".{folder.name}-", dir=folder.parent))
@@ -124,14 +131,13 @@ def replace_folder(folder: Path, files: Mapping[str, bytes]) -> None:
                 path = new / name
                 path.parent.mkdir(parents=True, exist_ok=True)
                 path.write_bytes(content)
-            if folder.exists():
-                folder.rename(old)
             try:
+                if folder.exists():
+                    folder.rename(old)
                 new.rename(folder)
-            except OSError:
-                if old.exists():
+            finally:
+                if old.exists() and not folder.exists():
                     old.rename(folder)
-                raise
     finally:
         shutil.rmtree(workshop, ignore_errors=True)
 
@@ -159,17 +165,42 @@ def check_package_name(folder: Path) -> None:
         raise CodegenError(f"the folder becomes a package, and {name!r} cannot be imported", folder)
 
 
-def _only_generated(folder: Path) -> None:
-    """Raise an error if a folder has files that this program did not write."""
+def _files_to_keep(folder: Path, files: Mapping[str, bytes]) -> Files:
+    """Return the files of other commands, and those of inner packages, which have a `py.typed` of their own.
+
+    Raises an error if one of them is in the way, or if a file was not generated.
+    """
     nearest = next(path for path in (folder, *folder.parents) if path.exists())
     if not nearest.is_dir():
         raise CodegenError("expected a folder, found a file", nearest)
-    for name, content in read_tree(folder).items():
-        if not content.startswith(_START.encode()) and (content or not name.endswith("py.typed")):
-            raise CodegenError(
-                f"the folder has a file that was not generated, {name!r}: choose another folder or move the file",
-                folder,
-            )
+    kept: Files = {}
+    inner = tuple(name.removesuffix("py.typed") for name in _names_in(folder) if name.endswith("/py.typed"))
+    for name in _names_in(folder):
+        path = folder / name
+        if path.is_dir() and not path.is_symlink():
+            continue
+        content = path.read_bytes() if path.is_file() else b""
+        if not content and path.name == "py.typed":
+            kept[name] = content
+        elif _command_of(content) is None:
+            advice = "choose another folder or move the file"
+            raise CodegenError(f"the folder has a file that was not generated, {name!r}: {advice}", folder)
+        elif name.startswith(inner) or _is_of_another_command(content, files):
+            if name in files:
+                advice = "choose another folder, or delete the output of that command"
+                raise CodegenError(f"this would overwrite {name!r} of `{_command_of(content)}`: {advice}", folder)
+            kept[name] = content
+    return kept
+
+
+def _command_of(content: bytes) -> str | None:
+    found = _HEADER.match(content)
+    return found[1].decode() if found else None
+
+
+def _is_of_another_command(content: bytes, files: Mapping[str, bytes]) -> bool:
+    command = _command_of(content)
+    return command is not None and command not in map(_command_of, files.values())
 
 
 @contextmanager

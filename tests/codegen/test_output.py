@@ -1,11 +1,15 @@
 """How generated files reach their place."""
 
+import os
+from pathlib import Path
+
 import pytest
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import (
     check_package_name,
     compare,
     header,
+    outdated,
     read_tree,
     replace_file,
     replace_folder,
@@ -44,6 +48,71 @@ def test_what_was_not_generated_is_not_replaced(tmp_path, name, content):
         replace_folder(tmp_path / "p", {"x.py": MADE})
 
     assert read_tree(tmp_path / "p") == {name: content}
+
+
+@pytest.mark.parametrize(("folder", "content"), [("p", b"# Made by `make`"), ("__pycache__/p", b"x = 1")])
+def test_a_similar_header_or_a_place_in_a_cache_does_not_make_a_file_generated(tmp_path, folder, content):
+    replace_file(tmp_path / folder / "mine.py", content)
+
+    with pytest.raises(CodegenError, match="has a file that was not generated"):
+        replace_folder(tmp_path / folder, {"x.py": MADE})
+
+
+def test_typed_classes_in_a_package_stay_and_are_no_difference(tmp_path):
+    classes = header("classes").encode()
+    replace_file(tmp_path / "p" / "library.py", classes)
+
+    replace_folder(tmp_path / "p", {"x.py": MADE})
+
+    assert read_tree(tmp_path / "p") == {"library.py": classes, "x.py": MADE}
+    assert outdated(tmp_path / "p", {"x.py": MADE}, ("",)) == []
+
+
+def test_a_package_further_down_stays(tmp_path):
+    package = {"x.py": MADE, "py.typed": b""}
+    replace_folder(tmp_path / "p" / "staging", package)
+
+    replace_folder(tmp_path / "p", package)
+
+    assert read_tree(tmp_path / "p" / "staging") == package
+
+
+def test_the_package_of_another_command_is_not_overwritten(tmp_path):
+    replace_folder(tmp_path / "p", {"__init__.py": MADE})
+
+    with pytest.raises(CodegenError, match=r"would overwrite '__init__\.py' of `weaviate-codegen rest`"):
+        replace_folder(tmp_path / "p", {"__init__.py": header("all").encode()})
+
+    assert read_tree(tmp_path / "p") == {"__init__.py": MADE}
+
+
+@pytest.mark.skipif(os.name == "nt", reason="links need a privilege on Windows")
+def test_a_link_is_followed_and_never_deleted(tmp_path):
+    replace_folder(tmp_path / "shared", {"old.py": MADE})
+    link = tmp_path / "app" / "p"
+    link.parent.mkdir()
+    link.symlink_to(tmp_path / "shared")
+
+    replace_folder(link, {"x.py": MADE})
+    with pytest.raises(CodegenError, match="not generated, 'p'"):
+        replace_folder(link.parent, {"x.py": MADE})
+
+    assert (link.is_symlink(), read_tree(tmp_path / "shared")) == (True, {"x.py": MADE})
+
+
+def test_an_interrupt_during_the_switch_brings_the_old_package_back(tmp_path, monkeypatch):
+    replace_folder(tmp_path / "p", {"old.py": MADE})
+
+    def interrupted(path, target):
+        monkeypatch.undo()
+        path.rename(target)
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(Path, "rename", interrupted)
+    with pytest.raises(KeyboardInterrupt):
+        replace_folder(tmp_path / "p", {"x.py": MADE})
+
+    assert read_tree(tmp_path) == {"p/old.py": MADE}
 
 
 def test_an_empty_folder_may_be_filled(tmp_path):
