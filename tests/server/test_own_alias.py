@@ -49,6 +49,21 @@ def test_an_alias_of_the_user_is_not_deleted_through_even_after_it_was_moved(cli
     assert client.schema.get(name)["class"] == f"{name}_v3"
 
 
+def test_no_tenant_is_removed_and_no_time_to_live_is_set_through_an_alias_of_the_user(client, name):
+    client.schema.create_class({"class": f"{name}_v2", "multiTenancyConfig": {"enabled": True}})
+    client.rest.aliases.create(body={"alias": name, "class": f"{name}_v2"})
+    client.schema.add_class_tenants(name, ["a"])
+    ttl = {"enabled": True, "deleteOn": "_creationTimeUnix", "defaultTtl": 60}
+
+    with pytest.raises(weaviate.UnexpectedStatusCodeException, match=f"nothing is deleted through it: use {name}_v2"):
+        client.schema.remove_class_tenants(name, ["a"])
+    with pytest.raises(weaviate.UnexpectedStatusCodeException, match=f"nothing is deleted through it: use {name}_v2"):
+        client.schema.update_config(name, {"objectTtlConfig": ttl})
+
+    assert client.schema.get_class_tenants(name) == [Tenant("a")]
+    assert not client.schema.get(name).get("objectTtlConfig", {}).get("enabled")
+
+
 def test_tenants_are_added_changed_and_removed(client, name):
     client.schema.create_class({"class": name, "multiTenancyConfig": {"enabled": True}})
     client.schema.apply({"class": name, "vectorIndexType": "flat"})

@@ -12,21 +12,18 @@ from weaviate.arguments import check_type, class_name_of, release_numbers
 from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, with_aliases
 from weaviate.connect.json_source import json_object_async
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
+from weaviate.schema.alias_deletes import delete_behind_alias, delete_own_alias, delete_tenants, update_class
 from weaviate.schema.crud_schema import (
     Tenant,
     _create_class,
     _create_tenants,
-    _delete_behind_alias,
     _delete_class,
-    _delete_own_alias,
-    _delete_tenants,
     _exists,
     _get,
     _get_shards,
     _get_tenant,
     _get_tenants,
     _listed,
-    _replace,
     _tenant_bodies,
     _update_shard,
     _update_tenants,
@@ -125,13 +122,13 @@ class AsyncSchema:
         name = class_name_of(class_name)
         await self._connection.run(_delete_class(name))
         if release_numbers(self._connection.server_version) >= FIRST_WITH_ALIASES:
-            await self._connection.run(_delete_behind_alias(name))
+            await self._connection.run(delete_behind_alias(name))
 
     async def delete_all(self) -> None:
         """Delete all classes with all their objects, and the aliases that `apply` made for them."""
         for definition in (await self.get()).get("classes") or ():
             await self.delete_class(definition["class"])
-            await self._connection.run(_delete_own_alias(definition))
+            await self._connection.run(delete_own_alias(definition))
 
     async def exists(self, class_name: ClassName) -> bool:
         """Return True if the class exists."""
@@ -161,11 +158,9 @@ class AsyncSchema:
             warn_of_unknown_keys(changes, "Class", f"class {name}")
         stored = await self.get(name)
         definition = merged(stored, changes)
-        if stored.get("class", name) != name:
-            name = definition["class"] = stored["class"]
         if marks := marks_of(stored):
             definition = with_marks(definition, marks)
-        await self._connection.run(_replace(name, definition))
+        await self._connection.run(update_class(name, stored, definition))
 
     async def diff(
         self,
@@ -266,10 +261,10 @@ class AsyncSchema:
         await self._connection.run(_create_tenants(class_name_of(class_name), _tenant_bodies(given)))
 
     async def remove_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant | str]) -> None:
-        """Delete tenants with all their objects. Unknown names are no error."""
+        """Delete tenants with all their objects. Unknown names are no error. Follows only aliases of `apply`."""
         given = [item.name if isinstance(item, Tenant) else item for item in _listed(tenants, "Tenant or str")]
         names = [check_type(name, str, "the name of a tenant") for name in given]
-        await self._connection.run(_delete_tenants(class_name_of(class_name), names))
+        await self._connection.run(delete_tenants(class_name_of(class_name), names))
 
     async def get_class_tenants(self, class_name: ClassName) -> list[Tenant]:
         """Return the tenants of a class."""

@@ -7,7 +7,7 @@ from functools import partial
 from itertools import islice
 from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate.alias_mark import is_later_version, split_version
+from weaviate.alias_mark import is_later_version, marked_alias, split_version
 from weaviate.arguments import class_name_of
 from weaviate.class_parts import has_tenants, reference_targets, replication_factor, vectorizers, without_named_vectors
 from weaviate.cli.class_definitions import as_allowed, differences, names_of_hashes, portable
@@ -146,6 +146,8 @@ class ServerCopy:
 
     def copy_objects(self, classes: Mapping[str, JsonObject], *, delete: bool, overwrite: bool) -> CopyCheck:
         """Copy the tenants and objects of classes that both servers have, and then check them all."""
+        for definition in classes.values() if delete else ():
+            _check_no_foreign_alias(definition["class"], self._target.schema.get(definition["class"]))
         parts = [part for name, definition in classes.items() for part in self._parts(name, definition)]
         for part in parts:
             with self._opened(part) as objects:
@@ -217,6 +219,14 @@ def _check_references(definition: JsonObject, names: Collection[str]) -> None:
         for target in reference["dataType"]:
             if target not in names:
                 raise UsageError(f"{name}.{reference['name']} refers to {target}: add --class {target}")
+
+
+def _check_no_foreign_alias(name: str, stored: JsonObject) -> None:
+    if name not in {stored["class"], marked_alias(stored)}:
+        raise UsageError(
+            f"--delete: {name} is an alias of {stored['class']} at the target, without the mark of schema apply. "
+            "Nothing is deleted through it: leave --delete out, or delete the alias"
+        )
 
 
 def _check_same(wanted: JsonObject, existing: JsonObject) -> None:

@@ -45,11 +45,15 @@ def resolve_all(names: Iterable[str]) -> Flow[dict[str, str]]:
     return classes
 
 
+def is_unknown_class(response: Response) -> bool:
+    """Return True for the response of a server that does not follow an alias."""
+    return response.status_code == 404 or (response.status_code == 422 and bool(_UNKNOWN.search(response.text)))
+
+
 def send_to_class(name: str, build: Callable[[str], Operation[Any]]) -> Flow[Response]:
     """Send the operation for a class. If the server does not find an alias, send it for the class behind that."""
     response = yield build(name)
-    is_unknown = response.status_code == 404 or (response.status_code == 422 and _UNKNOWN.search(response.text))
-    if not is_unknown or (stored := (yield from resolve(name))) == name:
+    if not is_unknown_class(response) or (stored := (yield from resolve(name))) == name:
         return response
     return (yield build(stored))
 

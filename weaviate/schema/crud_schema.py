@@ -7,13 +7,14 @@ from enum import Enum
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate.alias_mark import is_later_version, marked_alias, marks_of, with_marks
+from weaviate.alias_mark import is_later_version, marks_of, with_marks
 from weaviate.arguments import check_type, class_name_of, is_at_least, release_numbers
 from weaviate.connect import operations
-from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, resolve, send_to_class, with_aliases
+from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, send_to_class, with_aliases
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_list, decode_object, expect, is_not_found
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
+from weaviate.schema.alias_deletes import delete_behind_alias, delete_own_alias, delete_tenants, update_class
 from weaviate.schema.definitions import (
     checked_class,
     is_contained,
@@ -26,7 +27,6 @@ from weaviate.schema.definitions import (
 from weaviate.schema.properties.crud_properties import Property, add_property, check_data_types
 from weaviate.schema.types import CLASS_KEYS, PROPERTY_KEYS
 from weaviate.types import resource
-from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -130,13 +130,13 @@ class Schema:
         name = class_name_of(class_name)
         self._connection.run(_delete_class(name))
         if release_numbers(self._connection.server_version) >= FIRST_WITH_ALIASES:
-            self._connection.run(_delete_behind_alias(name))
+            self._connection.run(delete_behind_alias(name))
 
     def delete_all(self) -> None:
         """Delete all classes with all their objects, and the aliases that `apply` made for them."""
         for definition in self.get().get("classes") or ():
             self.delete_class(definition["class"])
-            self._connection.run(_delete_own_alias(definition))
+            self._connection.run(delete_own_alias(definition))
 
     def exists(self, class_name: ClassName) -> bool:
         """Return True if the class exists."""
@@ -174,11 +174,9 @@ class Schema:
             warn_of_unknown_keys(changes, "Class", f"class {name}")
         stored = self.get(name)
         definition = merged(stored, changes)
-        if stored.get("class", name) != name:  # an alias
-            name = definition["class"] = stored["class"]
         if marks := marks_of(stored):
             definition = with_marks(definition, marks)
-        self._connection.run(_replace(name, definition))
+        self._connection.run(update_class(name, stored, definition))
 
     def diff(
         self,
@@ -292,10 +290,10 @@ class Schema:
         self._connection.run(_create_tenants(class_name_of(class_name), _tenant_bodies(given)))
 
     def remove_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant | str]) -> None:
-        """Delete tenants with all their objects. Unknown names are no error."""
+        """Delete tenants with all their objects. Unknown names are no error. Follows only aliases of `apply`."""
         given = [item.name if isinstance(item, Tenant) else item for item in _listed(tenants, "Tenant or str")]
         names = [check_type(name, str, "the name of a tenant") for name in given]
-        self._connection.run(_delete_tenants(class_name_of(class_name), names))
+        self._connection.run(delete_tenants(class_name_of(class_name), names))
 
     def get_class_tenants(self, class_name: ClassName) -> list[Tenant]:
         """Return the tenants of a class."""
@@ -382,25 +380,6 @@ def _delete_class(class_name: str) -> Flow[None]:
     expect(response, f"Delete class {class_name}", 200)
 
 
-def _delete_behind_alias(name: str) -> Flow[None]:
-    """Finish the delete of a name that may be an alias. Servers ignore that delete, and answer as for a class."""
-    stored = yield from resolve(name)
-    if stored == name:
-        return
-    definition = (yield from _get(stored)) if (yield from _exists(stored)) else {}
-    if marked_alias(definition) == name:
-        yield from _delete_class(stored)
-        yield from _delete_own_alias(definition)
-    else:
-        Warnings.alias_not_deleted(name, stored)
-
-
-def _delete_own_alias(definition: JsonObject) -> Flow[None]:
-    alias = marked_alias(definition)
-    if alias is not None and (yield from resolve(alias)) == definition["class"]:
-        expect((yield operations.aliases_delete.build(alias)), f"Delete alias {alias}", 204, 404)
-
-
 def _exists(class_name: str) -> Flow[bool]:
     response = yield operations.schema_objects_get.build(class_name)
     return expect(response, f"Check if class {class_name} exists", 200, 404).status_code == 200
@@ -413,11 +392,6 @@ def _get(class_name: str | None) -> Flow[JsonObject]:
     response = yield operations.schema_objects_get.build(class_name)
     missing = ", which does not exist" if response.status_code == 404 else ""
     return decode_object(response, f"Get class {class_name}{missing}")
-
-
-def _replace(class_name: str, definition: JsonObject) -> Flow[None]:
-    response = yield operations.schema_objects_update.build(class_name, body=definition)
-    expect(response, f"Update class {class_name}", 200)
 
 
 def _get_shards(class_name: str) -> Flow[list[Any]]:
@@ -436,11 +410,6 @@ def _update_shard(class_name: str, shard_name: str, status: str) -> Flow[JsonObj
 def _create_tenants(class_name: str, tenants: list[JsonObject]) -> Flow[None]:
     response = yield from send_to_class(class_name, partial(operations.tenants_create.build, body=tenants))
     expect(response, f"Add tenants to class {class_name}", 200)
-
-
-def _delete_tenants(class_name: str, names: list[str]) -> Flow[None]:
-    response = yield from send_to_class(class_name, partial(operations.tenants_delete.build, body=names))
-    expect(response, f"Remove tenants of class {class_name}", 200)
 
 
 def _get_tenants(class_name: str) -> Flow[list[Tenant]]:

@@ -232,6 +232,19 @@ def test_what_only_the_target_has_stays_without_delete(command: Command, library
         assert copied_library.contents(new) == copied_library.contents(old)
 
 
+def test_nothing_is_deleted_through_an_alias_of_the_user(command: Command, tmp_path: Path, target: Path) -> None:
+    with weaviate.Client(path=tmp_path / "source.db") as old, weaviate.Client(path=target) as new:
+        old.data_object.create({}, "Article")
+        uuid = new.data_object.create({}, "Live")
+        new.rest.aliases.create(body={"alias": "Article", "class": "Live"})
+
+    run = command("copy", "--from", tmp_path / "source.db", "--to", target, "--delete", "--any-definition")
+
+    assert "Article is an alias of Live at the target" in run.err
+    with weaviate.Client(path=target) as new:
+        assert [item["id"] for item in new.data_object.iterate("Live")] == [uuid]
+
+
 def test_references_of_inactive_tenants_to_a_later_class(command: Command, tmp_path: Path, target: Path) -> None:
     source, tenancy = tmp_path / "source.db", {"multiTenancyConfig": {"enabled": True}}
     beacons = [f"weaviate://localhost/B/{UUIDS[number]}" for number in (1, 0, 1)]
