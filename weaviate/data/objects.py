@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 
+from weaviate.alias_mark import split_version
 from weaviate.arguments import check_type, class_name_of, get_valid_uuid, split_vectors
 from weaviate.class_parts import UNNAMED, module_of, omit, section, vectors_by_name
 from weaviate.connect import operations
@@ -327,8 +328,13 @@ def get_object(
         node_name=node_name,
         tenant=tenant,
     )
-    response = yield _scoped(operation, class_name)
-    return _found(response, "Get object")
+    found = _found((yield _scoped(operation, class_name)), "Get object")
+    may_be_copy = class_name is None and found and split_version(found.get("class", ""))[1] > 1
+    if may_be_copy and (name := (yield from _class_to_ask(uuid, tenant))):
+        return (
+            yield from get_object(uuid, name, include=include, node_name=node_name, consistency_level=consistency_level)
+        )
+    return found
 
 
 def list_objects(
@@ -404,7 +410,10 @@ def object_exists(
         class_name or "", uuid, consistency_level=consistency_level, tenant=tenant
     )
     response = yield _scoped(operation, class_name)
-    return expect(response, "Check if object exists", 204, 404).status_code == 204
+    exists = expect(response, "Check if object exists", 204, 404).status_code == 204
+    if exists and class_name is None and (name := (yield from _class_to_ask(uuid, tenant))):
+        return (yield from object_exists(uuid, name, consistency_level=consistency_level, tenant=tenant))
+    return exists
 
 
 def delete_object(
@@ -442,9 +451,17 @@ def change_references(
 ) -> Flow[None]:
     """Add, delete or replace references of a property. `build` creates the operation."""
     class_name, uuid, name, level, tenant = source
+    class_name = class_name or (yield from _class_to_ask(uuid, tenant))
     operation = build(class_name or "", uuid, name, body=body, consistency_level=level, tenant=tenant)
     response = yield _scoped(operation, class_name)
     _expect_object(response, f"{action} of property {name}", class_name, uuid, tenant, status)
+
+
+def _class_to_ask(uuid: str, tenant: str | None) -> Flow[str | None]:
+    """Avoid the copy of a migration. With a tenant, servers refuse calls without a class until it has ended."""
+    from weaviate.migration.unfinished_copies import class_to_ask
+
+    return (yield from class_to_ask(uuid)) if tenant is None else None
 
 
 def _scoped(operation: Operation[T], class_name: str | None) -> Operation[T]:

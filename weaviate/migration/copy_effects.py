@@ -63,6 +63,11 @@ def with_effects(
             f"With several nodes, pause all programs that write to {order.name}{unless}. Nodes retry refused writes "
             "among each other. If a class with this name exists again by then, they are acknowledged and lost."
         )
+    if nodes != "in process" and reference_targets(stored) and not has_tenants(stored):
+        effects.append(
+            "Pause other clients that change references without a class name. The server may send such a change to "
+            f"{order.copy}, where it is undone."
+        )
     if replication_factor(stored) > 1:
         effects.append("All nodes must be up. The replicas are compared, and the server repairs those that are behind.")
     obstacles = [
