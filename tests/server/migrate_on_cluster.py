@@ -2,8 +2,8 @@
 
     python -m tests.server.migrate_on_cluster VERSION FIRST_SEED LAST_SEED
 
-A run must succeed with every acknowledged write and delete in effect, or stop with an error. After an error, the writer
-pauses and does what the error says. Then the command must succeed, again with everything in effect.
+A run must succeed with every acknowledged write and delete in effect, or stop with an error and a class that takes
+writes. Then the writer pauses and does what the error says, and the command must succeed with everything in effect.
 """
 
 import argparse
@@ -175,6 +175,11 @@ class Run:
             return False
         return number in self.states.get(uuid, {None})
 
+    def is_usable(self, error):
+        """Return True if a stopped run has left a class that takes writes, and does not call it incomplete."""
+        is_left_unusable = re.search("still read-only|may be read-only|may be missing", error)
+        return not is_left_unusable and self.put(generate_uuid5("last"), self.number)
+
     def clear(self):
         """Delete all classes, and return their number."""
         names = [item["class"] for item in self.call("GET", "/schema").json()["classes"]]
@@ -190,7 +195,7 @@ class Run:
         if self.restart == "before":
             self.restart_node(writes=15)
         errors = [self.apply_with_faults()]
-        is_locked = "old schema and takes writes" in errors[0] and not self.put(generate_uuid5("last"), self.number)
+        is_locked = bool(errors[0]) and not self.is_usable(errors[0])
         while errors[-1] and len(errors) < 5:
             errors.append(self.follow(errors[-1]))
         wrong, classes = () if errors[-1] else self.wrong(), self.clear()

@@ -17,6 +17,7 @@ from weaviate.migration.checkpoints import REFILL_MARK
 from weaviate.migration.class_mirror import activate_tenants
 from weaviate.migration.evidence import Writes, unplanned_settings
 from weaviate.migration.object_access import ObjectAccess, fingerprint, read_pairs
+from weaviate.migration.outages import IncompleteError
 from weaviate.migration.replicas import ReplicaError
 
 if TYPE_CHECKING:
@@ -182,7 +183,7 @@ class ClassRefill:
 
     def _check(self, target: ObjectAccess, failed: Mapping[str, str]) -> None:
         if failed:
-            raise MigrationError(
+            raise IncompleteError(
                 f"{target.name} is incomplete, because the server refused objects. All are safe in "
                 f"{self._order.copy}: remove the cause, then apply the schema again",
                 {(target.tenant, uuid): reason for uuid, reason in failed.items()},

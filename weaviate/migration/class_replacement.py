@@ -6,12 +6,12 @@ Each step can be repeated, and what it is about to do is in the checkpoint befor
 from __future__ import annotations
 
 from contextlib import suppress
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Literal, TypeAlias
 
 from weaviate.alias_mark import marked_alias, with_marks
 from weaviate.class_parts import has_tenants
 from weaviate.connect.flow import Pause
-from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateConnectionError
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import schema_calls, shard_states
 from weaviate.migration.checkpoints import FORMAT, REFILL_MARK, TakenOverError, is_source_in_use
 from weaviate.migration.class_mirror import ClassMirror, activate_tenants
@@ -21,6 +21,7 @@ from weaviate.migration.evidence import is_unmarked_copy
 from weaviate.migration.gate import Gate, delete_if_half_created
 from weaviate.migration.migration_plan import LOG
 from weaviate.migration.name_switch import NameSwitch
+from weaviate.migration.outages import SERVER_ERRORS, despite_outage
 from weaviate.migration.replicas import ReplicaError, Replicas
 
 if TYPE_CHECKING:
@@ -42,6 +43,9 @@ _SETTLE_SECONDS = 0.2
 
 _WATCH_SECONDS = 2.0
 """The time to look for writers before and after a refill, on top of the time that copying takes."""
+
+_Condition: TypeAlias = Literal["writable", "read-only", "switching", "incomplete", "complete", "unknown"]
+"""The state of the class for other programs, as far as the server has confirmed it."""
 
 
 class ClassReplacement:
@@ -67,8 +71,7 @@ class ClassReplacement:
         self._replicas = Replicas(connection, is_accepted="replicas" in options.accept)
         self._switch = NameSwitch(connection, keeper, self._gate, self._replicas, version)
         self._watches = "writers" not in options.accept and not schema_calls.is_in_process(connection)
-        self._may_be_deleted = False
-        self._is_discarded = False
+        self._condition: _Condition = "read-only" if keeper.state.is_read_only else "writable"
 
     def upgrade_checkpoint(self) -> Flow[None]:
         """Give the copy of a checkpoint in format 1 its mark, if it is that copy."""
@@ -134,31 +137,46 @@ class ClassReplacement:
     def switch(self) -> Steps[None]:
         """Take the frozen source out of use, and give its name to the complete successor."""
         yield from self._steps(self._switch.check_room())
-        for _ in range(_ROUNDS):
-            copy = yield from self._steps(self._gate.check_classes())
-            yield from self._steps(self._keeper.save(phase="switch", keeps_source=self._options.keep_old))
-            if (yield from self._steps(self._gate.is_still_open(self._mirror))):
-                break
-            yield from self._steps(self._keeper.save(phase="copy"))
-            yield from self._steps(self.freeze())
-        else:
-            raise self._restless()
-        self._may_be_deleted = True
+        copy = yield from self._steps(self._pass_gate())
+        self._condition = "switching"
         try:
             yield from self._switch.begin(copy)
-        except UnexpectedStatusCodeException as error:
+        except SERVER_ERRORS as error:
             # Without a clear refusal, the server may still delete the class, and with it any later write.
-            self._may_be_deleted = error.status_code >= 500
-            raise
+            if isinstance(error, UnexpectedStatusCodeException) and error.status_code < 500:
+                self._condition = "read-only"
+                raise
+            yield from despite_outage(self._connection, f"switch {self.order.name}", self._repeat_switch)
         yield from self.finish_switch()
+
+    def _repeat_switch(self) -> Steps[None]:
+        if (yield from self._steps(self._is_source_in_use())):
+            copy = yield from self._steps(self._pass_gate())
+            self._condition = "switching"
+            yield from self._switch.begin(copy)
+
+    def _pass_gate(self) -> Flow[JsonObject]:
+        """Note the switch in the checkpoint, check that the gate is still open, and return the copy."""
+        for _ in range(_ROUNDS):
+            copy = yield from self._gate.check_classes()
+            yield from self._keeper.save(phase="switch", keeps_source=self._options.keep_old)
+            if (yield from self._gate.is_still_open(self._mirror)):
+                return copy
+            yield from self._keeper.save(phase="copy")
+            yield from self.freeze()
+        raise self._restless()
 
     def finish_switch(self) -> Steps[None]:
         """Go on from the moment at which the source went out of use."""
-        self._may_be_deleted = True
+        self._condition = "complete" if self._keeper.state.phase == "clean up" else "incomplete"
+        yield from despite_outage(self._connection, f"complete {self.order.name}", self._complete)
+
+    def _complete(self) -> Steps[None]:
         if self._keeper.state.phase == "switch":
             yield from self._switch.finish()
         if self.order.refills:
             yield from self._refill()
+        self._condition = "complete"
         yield from self._steps(self._keeper.save(phase="clean up", is_source_gone=True))
         yield from self._steps(self._describe_successor())
 
@@ -201,42 +219,59 @@ class ClassReplacement:
         yield from self._gate.discard_copy()
         yield from self.release()
         yield from self._gate.delete_checkpoint()
-        self._is_discarded = True
+        self._condition = "unknown"
 
-    def stop(self) -> Flow[str]:
-        """Let the source take writes again after an error or Ctrl-C. Return what the user has to know."""
-        order, state = self.order, self._keeper.state
-        if self._is_discarded:
-            return ""
+    def stop(self) -> Flow[None]:
+        """Release the source after an error or Ctrl-C. Raises the server's error if another try is needed."""
+        if self._condition not in {"writable", "read-only"}:
+            return
         try:
-            with suppress(UnexpectedStatusCodeException, WeaviateConnectionError):  # its node may be down
+            with suppress(*SERVER_ERRORS):  # its node may be down
                 yield from self._keeper.check()
-            if not self._may_be_deleted:
-                if not (yield from is_source_in_use(state, (yield from schema_calls.read_catalog(self._version)))):
-                    return ""
+            if (yield from self._is_source_in_use()):
                 yield from self.release()
+            else:
+                self._condition = "unknown" if self._keeper.state.phase == "copy" else "incomplete"
         except TakenOverError:
-            yield from self._gate.delete_late_copy()
+            self._condition = "unknown"
+            with suppress(*SERVER_ERRORS):
+                yield from self._gate.delete_late_copy()
             raise
-        except (UnexpectedStatusCodeException, WeaviateConnectionError):  # the first error says more
-            if state.is_read_only and not self._may_be_deleted:
-                with suppress(UnexpectedStatusCodeException, WeaviateConnectionError):
-                    yield from self._set_shards("READY")
-        if state.phase == "clean up":
-            return f"{order.name} has the new schema: apply it again to clean up."
-        if self._keeper.state.is_read_only:
-            return (
-                f"{order.name} may be read-only, missing or incomplete until the schema is applied again. Don't "
-                f"delete {order.copy}."
-            )
-        return self.waiting_text()
+        except SERVER_ERRORS:
+            if self._condition == "read-only":  # this needs neither the checkpoint's node nor those of the shards
+                yield from self._set_shards("READY")
+                self._condition = "writable"
+            if self._keeper.state.inactive_tenants:
+                raise
 
-    def waiting_text(self) -> str:
-        """Describe a migration that rests before its switch."""
-        return (
-            f"{self.order.name} has its old schema and takes writes. The copy {self.order.copy} stays for the next "
-            "run, and calls without a class name can reach it. Applying the old schema deletes it."
-        )
+    def describe(self) -> str:
+        """Return the state in which the run leaves the class, and the next step."""
+        name, copy, state = self.order.name, self.order.copy, self._keeper.state
+        texts: dict[_Condition, str] = {
+            "writable": (
+                f"{name} has its old schema and takes writes. The copy {copy} stays for the next run, and requests "
+                "without a class name can reach it. Applying the old schema deletes it."
+            ),
+            "read-only": (
+                f"{name} has its old schema and all objects, but is still read-only. When the server works again, "
+                f"apply the schema again, or apply the old schema to give up and delete the copy {copy}."
+            ),
+            "switching": (
+                f"The server did not confirm the switch, so {name} may be read-only or missing. All objects are in "
+                f"{copy}: don't delete it, and apply the schema again."
+            ),
+            "incomplete": (
+                f"{name} may be missing or incomplete until the schema is applied again. All objects are in {copy}: "
+                "don't delete it."
+            ),
+            "complete": f"{name} has the new schema and takes writes: apply it again to check it and clean up.",
+        }
+        is_reset = self._condition == "complete" and self.order.refills and state.phase == "switch"
+        text = texts.get("incomplete" if is_reset else self._condition, "")
+        return f"{text} Tenants that were inactive are active until then." if text and state.inactive_tenants else text
+
+    def _is_source_in_use(self) -> Flow[bool]:
+        return (yield from is_source_in_use(self._keeper.state, (yield from schema_calls.read_catalog(self._version))))
 
     def _create_copy(self, wanted: JsonObject) -> Flow[None]:
         """Create the copy unless it exists. If the server does not take its definition, nothing is left behind."""
@@ -244,7 +279,7 @@ class ClassReplacement:
         is_new = (yield from delete_if_half_created(order.copy, catalog)) or order.copy not in catalog.classes
         if is_new and not (yield from is_source_in_use(self._keeper.state, catalog)):
             yield from self._gate.delete_checkpoint()
-            self._is_discarded = True
+            self._condition = "unknown"
             raise MigrationError(f"{order.source} was replaced after the plan: apply the schema again")
         definition = order.marked(order.definition)
         try:
@@ -273,12 +308,15 @@ class ClassReplacement:
             shards = yield from schema_calls.read_shards(self.order.source)
             read_only = [name for name, status in shards.items() if status == "READONLY"]
             yield from self._keeper.save(is_read_only=True, read_only_shards=read_only)
+        if self._condition == "writable":
+            self._condition = "read-only"
         yield from self._set_shards("READONLY")
 
     def _allow_writes(self) -> Flow[None]:
         if self._keeper.state.is_read_only:
             yield from self._keeper.save(phase="copy")
             yield from self._set_shards("READY")
+            self._condition = "writable"
             yield from self._keeper.save(is_read_only=False)
 
     def _set_shards(self, status: str) -> Flow[None]:
@@ -305,6 +343,7 @@ class ClassReplacement:
         refill = ClassRefill(self._connection, self._keeper, self._gate.own_copy(catalog), self._replicas)
         with self._bar(f"{self.order.name}: refill") as advance:
             yield from refill.run(advance)
+        self._condition = "complete"
         if self._watches:
             yield Pause(_WATCH_SECONDS)
         yield from self._steps(refill.compare())

@@ -18,6 +18,7 @@ from weaviate.migration.class_mirror import adopt_properties
 from weaviate.migration.evidence import read_all, stray_vectors
 from weaviate.migration.gate import delete_if_half_created
 from weaviate.migration.object_access import ObjectAccess
+from weaviate.migration.outages import IncompleteError
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
 
 if TYPE_CHECKING:
@@ -98,7 +99,7 @@ class NameSwitch:
             else:
                 refusal = yield from self._steps(self._claim(copy))
         reason = refusal or "other programs create it again and again by writing to it. Pause them"
-        raise MigrationError(
+        raise IncompleteError(
             f"{order.name} is not available: {reason}. Its objects are safe in {order.copy}: apply the schema again"
         )
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
@@ -16,6 +17,7 @@ from weaviate.migration.class_replacement import ClassReplacement
 from weaviate.migration.class_settings import change_by_calls, check_settings, create_without_references
 from weaviate.migration.index_changes import change_indexes
 from weaviate.migration.migration_plan import LOG, PLAN_LOG
+from weaviate.migration.outages import SERVER_ERRORS, despite_outage
 from weaviate.migration.planning import read_plan, under_aliases
 from weaviate.progress import progress_bar
 
@@ -70,7 +72,12 @@ class _Execution:
         except GeneratorExit:
             raise
         except BaseException as error:
-            notes = yield from self._steps(self._stop())
+            with suppress(*SERVER_ERRORS):  # the first error says more
+                if isinstance(error, Exception):
+                    yield from despite_outage(self._connection, "restore the classes", self._stop)
+                else:  # Ctrl-C and a canceled task don't wait
+                    yield from self._stop()
+            notes = [note for each in self._unfinished.values() if (note := each.describe())]
             if isinstance(error, MigrationError) and notes:
                 raise MigrationError(" ".join([f"{error.args[0].rstrip('.')}.", *notes]), error.failed) from None
             for note in notes:
@@ -92,7 +99,7 @@ class _Execution:
             yield from steps(try_conversion(order))
         if self._options.switch and (refused := (yield from steps(self._change_indexes(plans)))):
             LOG.warning("The server does not change the indexes of %s in place, so it takes a copy.", refused)
-            yield from steps(self._stop())
+            yield from self._stop()
             return [
                 replace(each, may_reindex=each.may_reindex and each.name != refused) for each in self._wanted.values()
             ]
@@ -117,7 +124,7 @@ class _Execution:
         if not self._options.switch:
             for each in replacements:
                 yield from steps(each.release())
-                LOG.info("Copied and checked. %s", each.waiting_text())
+                LOG.info("Copied and checked. %s", each.describe())
             return
         for each in replacements:
             yield from steps(each.look_for_writers())
@@ -202,15 +209,15 @@ class _Execution:
         if kept:
             raise MigrationError(". ".join(kept))
 
-    def _stop(self) -> Flow[list[str]]:
-        """Release all classes, and return what the user has to know about them."""
-        notes: list[str] = []
-        takeovers: list[TakenOverError] = []
+    def _stop(self) -> Steps[None]:
+        """Release all classes, also if that fails for one."""
+        errors: list[Exception] = []
         for replacement in self._unfinished.values():
             try:
-                notes.append((yield from replacement.stop()))
+                yield from self._steps(replacement.stop())
             except TakenOverError as error:
-                takeovers.append(error)
-        if takeovers:
-            raise takeovers[0]
-        return [note for note in notes if note]
+                errors.insert(0, error)
+            except SERVER_ERRORS as error:
+                errors.append(error)
+        if errors:
+            raise errors[0]
