@@ -32,12 +32,13 @@ if TYPE_CHECKING:
 
     AddAll = Callable[["FragileServer", dict[str, list[float]]], tuple[Batch | AsyncBatch, int]]
 
-SETTINGS: dict[str, Any] = {"batch_size": 100, "dynamic": False, "num_workers": 4, "connection_error_retries": 8}
+SETTINGS: dict[str, Any] = {"batch_size": 100, "dynamic": False, "num_workers": 4}
 
 KILL_AT = (0.3, 0.6)
 """Shares of the import after which the server is killed."""
 
-DOWN_SECONDS = 2.0
+DOWN_SECONDS = (2.0, 20.0)
+"""The first outage ends within the retries of a request, the second does not."""
 
 
 class FragileServer:
@@ -71,12 +72,12 @@ def killing(server: FragileServer, batch: Batch | AsyncBatch, count: int) -> Ite
 
 def torment(server: FragileServer, batch: Batch | AsyncBatch, count: int) -> None:
     """Kill the server when the import has come so far, and start it again a moment later."""
-    for share in KILL_AT:
+    for share, seconds in zip(KILL_AT, DOWN_SECONDS, strict=True):
         while batch.snapshot().stored < share * count:
             time.sleep(0.01)
         print(f"killed with {batch.snapshot()}", flush=True)
         server.kill()
-        time.sleep(DOWN_SECONDS)
+        time.sleep(seconds)
         server.start()
 
 

@@ -87,7 +87,8 @@ class AsyncBatch(BatchState[TaskEngine]):
         `create_references`.
         `creation_time`: the seconds that a request may take if `dynamic` is True.
         `timeout_retries`: retries after a timeout, with growing waits.
-        `connection_error_retries`: retries after a connection error, and after statuses such as 429 and 503.
+        `connection_error_retries`: retries after a connection error, and after statuses such as 429 and 503. Unless
+        you set it, a batch that has reached its server also waits three minutes for a restart.
         `weaviate_error_retries`: retries for single items that the server rejected.
         `callback`: called with the server's results of each request. The default prints the first 10 rejected items.
         `dynamic`: adapt the number of items to the speed of the server, so that `batch_size` is only the first size. On

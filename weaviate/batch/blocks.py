@@ -260,8 +260,7 @@ class Blocks(Generic[EngineT]):
         else:
             engine, self._first = self._shared, block
             self._start_anew()
-            if engine.settings != settings:
-                engine.use(settings)
+            engine.switch_to(settings)
         if caller is threading.main_thread():
             self._last_of_main = block
         engine.queue.expect_again(block.report.failures)
@@ -323,8 +322,7 @@ class Blocks(Generic[EngineT]):
             engine.last_reported = engine.queue.last_failure
             if block is self._first:
                 self._first, self._has_deferred = None, False
-                if engine.settings != self._defaults():
-                    engine.use(self._defaults())
+                engine.switch_to(self._defaults())
             self._unowned.add(engine)
             return failures, self._collect()
 

@@ -28,6 +28,7 @@ if TYPE_CHECKING:
     from weaviate.batch.results import FailedItem
     from weaviate.batch.task_engine import TaskEngine
     from weaviate.batch.thread_engine import ThreadEngine
+    from weaviate.connect.flow import Flow
     from weaviate.files.import_plan import ImportRequest
     from weaviate.files.sources import Part
 
@@ -39,7 +40,11 @@ _READ_SECONDS = 0.005  # a change of threads for each row would take longer than
 
 def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
     """Send all objects with an engine that is used for nothing else."""
-    rows, ask = run.rows, engine.connection.run
+
+    def ask(flow: Flow[None]) -> None:
+        engine.connection.run(_outlasting(engine, flow))
+
+    rows = run.rows
     try:
         rows.open()
         ask(rows.find_class())
@@ -82,7 +87,11 @@ def _end_round(engine: ThreadEngine, run: BulkImport) -> None:
 
 async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportResult:
     """`import_objects` for asyncio. Files are read in a thread."""
-    rows, ask = run.rows, engine.connection.run
+
+    async def ask(flow: Flow[None]) -> None:
+        await engine.connection.run(_outlasting(engine, flow))
+
+    rows = run.rows
     reads_files = rows.is_file or is_arrow(rows.objects)
     try:
         await _call(rows.open, in_thread=reads_files)
@@ -123,6 +132,11 @@ async def _end_round_async(engine: TaskEngine, run: BulkImport) -> None:
     await engine.flush()
     run.raise_errors()
     run.queue.end_round()
+
+
+def _outlasting(engine: Engine, flow: Flow[None]) -> Flow[None]:
+    """Let the requests for the class and for older uuids wait for a restart, as those with objects do."""
+    return engine.restarts.outlast(flow) if engine.restarts else flow
 
 
 def _is_of_the_source(error: BaseException) -> bool:

@@ -7,23 +7,21 @@ from __future__ import annotations
 
 import logging
 import math
-from collections import Counter
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.arguments import target_of
 from weaviate.batch.item_encoding import batch_request, fit_single_rows, is_message, with_single_rows
+from weaviate.batch.look_ups import LOOKUPS_AT_ONCE, find_references, has_object
 from weaviate.batch.queue import State
 from weaviate.batch.rejections import LONG_WAITS, SHORT_WAITS, is_after_storing, seconds_before, waits_for
 from weaviate.batch.responses import all_stored, item_results
-from weaviate.batch.settings import WeaviateErrorRetryConf
+from weaviate.batch.restarts import PROBE_SECONDS, RestartWatch, may_be_restart
+from weaviate.batch.settings import DefaultRetries, WeaviateErrorRetryConf
 from weaviate.connect.flow import Pause, Together, respond
 from weaviate.connect.message_api import may_have_stored, needs_rest
 from weaviate.connect.operations import unexpected_status
 from weaviate.connect.retry import TRANSIENT_STATUSES, RetryPolicy, will_pass
 from weaviate.connect.transport import Timeouts
-from weaviate.data.comparison import is_same_object
-from weaviate.data.objects import get_object, object_exists
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
@@ -32,7 +30,6 @@ from weaviate.exceptions import (
     WeaviateTimeoutError,
     item_error,
 )
-from weaviate.types import is_list
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -42,17 +39,13 @@ if TYPE_CHECKING:
     from weaviate.batch.settings import BatchSettings
     from weaviate.batch.sizing import Sizer
     from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow, Steps
+    from weaviate.connect.flow import Steps
     from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
     Answer: TypeAlias = tuple[Item, JsonObject, str | None]
-    Source: TypeAlias = tuple[str, str, str | None]
     SendError: TypeAlias = WeaviateConnectionError | UnexpectedStatusCodeException | ResponseCannotBeDecodedException
-
-LOOKUPS_AT_ONCE = 4
-"""The number of objects that are looked up at the same time after an unclear outcome."""
 
 NO_RETRIES = RetryPolicy(None)
 
@@ -83,6 +76,7 @@ class Chunk:
     timeouts: int = 0
     connection_errors: int = 0
     rejections: int = 0
+    saw_restart: bool = False
     failed_message: Outcome | None = None
 
     @property
@@ -109,6 +103,7 @@ class Delivery:
     """Delivers items that were taken from the queue: afterwards each is stored, failed, or back in the queue.
 
     Items without a result at the time `until` return to the queue. `keep_results` is needed for `Result.by_item`.
+    Without `restarts`, a server that is down gets only the usual retries.
     """
 
     def __init__(
@@ -121,6 +116,7 @@ class Delivery:
         *,
         until: float | None = None,
         keep_results: bool = False,
+        restarts: RestartWatch | None = None,
     ) -> None:
         self._connection = connection
         self._queue = queue
@@ -128,6 +124,7 @@ class Delivery:
         self._settings = settings
         self._retries = retries
         self._until = until
+        self._restarts = restarts
         self._read_all = keep_results or settings.has_own_callback
         self._result = Result()
         self._items: list[Item] = []
@@ -192,6 +189,8 @@ class Delivery:
         """Act on the status of a response that took so many seconds."""
         status = response.status_code
         if 200 <= status < 300:
+            if self._restarts:
+                self._restarts.saw_response()
             if chunk.failed_message is not None:
                 self._connection.apis.saw_fallback_work(chunk.failed_message)
             following = yield from self._read(chunk, response)
@@ -332,9 +331,26 @@ class Delivery:
             return []
         if not (yield from self._pause(wait)):
             return []
-        if was_slow and chunk.items[0].kind == "object":
+        yield from self._outlast_restart(chunk, error)
+        if was_slow and chunk.items and chunk.items[0].kind == "object":
             yield from self._look_up(_still_sent(chunk.items))
         return [chunk]
+
+    def _outlast_restart(self, chunk: Chunk, error: SendError) -> Steps[None]:
+        """Hold back the last of the default retries while the server is down."""
+        if isinstance(error, WeaviateTimeoutError):
+            used, allowed = chunk.timeouts, self._settings.timeout_retries
+        else:
+            used, allowed = chunk.connection_errors, self._settings.connection_error_retries
+        if not (self._restarts and used == allowed and isinstance(allowed, DefaultRetries) and may_be_restart(error)):
+            return
+        while _still_sent(chunk.items):
+            if not (yield from self._limited_connection(self._until).steps(self._restarts.should_wait())):
+                return
+            if not chunk.saw_restart:  # only once, because the chunk itself may crash the server
+                chunk.timeouts, chunk.connection_errors, chunk.saw_restart = 0, 0, True
+            if not (yield from self._pause(PROBE_SECONDS)):
+                chunk.items = []  # they are back in the queue
 
     def _next_wait(self, chunk: Chunk, error: SendError) -> float | None:
         """Count an error. Returns the seconds until the next retry, or None after the last one."""
@@ -382,32 +398,17 @@ class Delivery:
         self._queue.mark_stored([item for item in objects if item.key not in missing])
 
     def _is_stored(self, item: Item, until: float) -> Steps[bool]:
-        """Return True if the server has an object as it was sent, and False if it does not or if the look-up fails."""
         if self._connection.clock() >= until:
             return False
-        sent = item.json
-        include = "vector" if "vector" in sent or "vectors" in sent else None
-        place = {"consistency_level": self._settings.consistency_level, "tenant": item.tenant}
-        connection = self._limited_connection(until)
-        try:
-            if not (yield from connection.steps(object_exists(item.uuid, item.class_name, **place))):
-                return False
-            stored = yield from connection.steps(get_object(item.uuid, item.class_name, include=include, **place))
-            return stored is not None and is_same_object(sent, stored)
-        except (WeaviateBaseError, AttributeError, TypeError):  # no response, or one that is not an object
-            return False
+        return (yield from has_object(self._limited_connection(until), item, self._settings.consistency_level))
 
     def _drop_references(self, chunk: Chunk) -> Steps[None]:
         """Remove references that the server has already, and those from or to an object that was not stored."""
         doubtful = [item for item in chunk.items if item.doubtful]
         if doubtful:
             connection = self._limited_connection(self._until)
-            sources = {_source(item): item for item in doubtful}
-            look_ups = [
-                connection.steps(_properties(item, self._settings.consistency_level)) for item in sources.values()
-            ]
-            found = yield Together(look_ups, LOOKUPS_AT_ONCE)
-            self._queue.mark_stored(_stored_references(doubtful, dict(zip(sources, found, strict=True))))
+            stored = yield from find_references(connection, doubtful, self._settings.consistency_level)
+            self._queue.mark_stored(stored)
             for item in doubtful:
                 item.doubtful = False
         for item in _still_sent(chunk.items):
@@ -423,46 +424,6 @@ class Delivery:
             total = left if timeouts.total is None else min(left, timeouts.total)
             timeouts = Timeouts(min(timeouts.connect, left), min(timeouts.read, left), total)
         return self._connection.with_options(timeouts=timeouts, retry=NO_RETRIES)
-
-
-def _stored_references(references: Sequence[Item], sources: Mapping[Source, JsonObject]) -> list[Item]:
-    """Return the references that are in the properties of their source objects.
-
-    References are a list, not a set: if an object has a reference once, only one of several equal ones is stored.
-    """
-    found: list[Item] = []
-    used: Counter[tuple[Any, ...]] = Counter()
-    for item in references:
-        source = _source(item)
-        name = cast("str", item.json["from"]).rpartition("/")[2]
-        reference = (*source, name, item.target)
-        if used[reference] < _count(sources[source].get(name[0].lower() + name[1:]), item.target or (None, "")):
-            used[reference] += 1
-            found.append(item)
-    return found
-
-
-def _source(reference: Item) -> Source:
-    """Return the object that a reference starts from."""
-    return reference.class_name, reference.uuid, reference.tenant
-
-
-def _properties(item: Item, consistency_level: str | None) -> Flow[JsonObject]:
-    stored = yield from get_object(item.uuid, item.class_name, consistency_level=consistency_level, tenant=item.tenant)
-    return (stored or {}).get("properties") or {}
-
-
-def _count(references: Any, target: tuple[str | None, str]) -> int:
-    """Return how many references of a property point to the target."""
-    return sum(_points_to(str(item.get("beacon")), *target) for item in references) if is_list(references) else 0
-
-
-def _points_to(beacon: str, class_name: str | None, uuid: str) -> bool:
-    try:
-        found_class, found = target_of(beacon)
-    except ValueError:
-        return False
-    return found == uuid and (class_name is None or found_class in {None, class_name})
 
 
 def _still_sent(items: Sequence[Item]) -> list[Item]:

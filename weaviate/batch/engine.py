@@ -18,7 +18,10 @@ from typing import TYPE_CHECKING, Any, Self
 
 from weaviate.batch.delivery import NO_RETRIES, Delivery, Result, extend_message
 from weaviate.batch.queue import Item, ItemQueue, State
+from weaviate.batch.restarts import RestartWatch
+from weaviate.batch.settings import DefaultRetries
 from weaviate.batch.sizing import POLL_SECONDS, Pacer, Sizer, queue_seconds
+from weaviate.config import Retry
 from weaviate.connect.transport import Timeouts
 from weaviate.exceptions import WeaviateBaseError, item_error
 from weaviate.util import check_batch_result
@@ -48,6 +51,7 @@ MAX_PRINTED = 10
 calling_back: ContextVar[Engine | None] = ContextVar("weaviate_batch_callback", default=None)
 """The engine whose callback is running. What the callback does with the batch belongs to the same block."""
 
+_DEFAULT_RETRY = Retry()
 _LOG = logging.getLogger("weaviate")
 _engines: weakref.WeakSet[Engine] = weakref.WeakSet()
 
@@ -67,6 +71,7 @@ class Engine:
         self.errors: list[Exception] = []
         self.last_reported = 0
         self._pacer = Pacer()
+        self._restarts = RestartWatch(self.connection.clock)
         self._flushing = 0
         self._printed = 0
         self._stopped = False
@@ -77,7 +82,14 @@ class Engine:
         """Return another engine of the same batch, with an empty queue."""
         other = type(self)(self.connection, settings)
         other._pacer = other.sizer.pacer = self._pacer
+        other._restarts = self._restarts
         return other
+
+    @property
+    def restarts(self) -> RestartWatch | None:
+        """The wait for a server that restarts, or None if the program has chosen its retries."""
+        is_default = isinstance(self.settings.connection_error_retries, DefaultRetries)
+        return self._restarts if is_default and self.connection.retry_policy.settings == _DEFAULT_RETRY else None
 
     def send_in_background(self) -> None:
         """Let the caller encode the next request while the server stores the last. Tasks always do."""
@@ -95,6 +107,12 @@ class Engine:
             each = settings.timeout_retries + settings.connection_error_retries
             budget = max(retry.budget, settings.num_workers * each)
             self.retries = self.retries.with_settings(replace(retry, base=4 * retry.base, budget=budget))
+
+    def switch_to(self, settings: BatchSettings) -> None:
+        """Change all settings, but keep the sizes and the retry budget if the values are equal."""
+        if settings != self.settings:
+            self.use(settings)
+        self.settings = settings  # `DefaultRetries(3)` equals 3
 
     @property
     def as_message(self) -> bool:
@@ -208,6 +226,7 @@ class Engine:
             self.retries,
             until=until,
             keep_results=keep_results,
+            restarts=self.restarts,
         )
         result = yield from delivery.run(items)
         self._add_errors(result.errors)

@@ -14,8 +14,13 @@ if TYPE_CHECKING:
 
     Callback: TypeAlias = Callable[[list[Any]], object]
 
+
+class DefaultRetries(int):
+    """A number of retries that the program did not choose. Only then does a batch also wait for a restart."""
+
+
 DEFAULT_BATCH_SIZE = 50
-DEFAULT_RETRIES = 3
+DEFAULT_RETRIES: int = DefaultRetries(3)
 MAX_BYTES = 10 * 2**20
 """The maximum size of a request in bytes. A single larger item is sent alone."""
 

@@ -133,7 +133,7 @@ class BatchState(Generic[EngineT]):
     @property
     def timeout_retries(self) -> int:
         """The number of retries after a timeout."""
-        return self.settings.timeout_retries
+        return int(self.settings.timeout_retries)
 
     @timeout_retries.setter
     def timeout_retries(self, value: int) -> None:
@@ -142,7 +142,7 @@ class BatchState(Generic[EngineT]):
     @property
     def connection_error_retries(self) -> int:
         """The number of retries after a connection error or a transient status."""
-        return self.settings.connection_error_retries
+        return int(self.settings.connection_error_retries)
 
     @connection_error_retries.setter
     def connection_error_retries(self, value: int) -> None:
