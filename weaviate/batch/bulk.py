@@ -7,12 +7,14 @@ import logging
 import time
 import warnings
 from contextlib import suppress
+from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from weaviate.arguments import count_text
 from weaviate.batch.delivery import extend_message
 from weaviate.batch.results import ImportResult
 from weaviate.batch.row_queue import LINKED_ROWS, RowQueue
+from weaviate.connect.flow import finish_in_thread
 from weaviate.exceptions import BatchError, WeaviateBaseError
 from weaviate.files.notes import Note
 from weaviate.files.object_source import ObjectSource
@@ -115,9 +117,9 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
         if _is_of_the_source(error):
             with suppress(Exception):
                 await ask(rows.settle(is_last=True))
-        run.queue_rest(error)
+        await _with_linked_rows(run, partial(run.queue_rest, error))
         await engine.flush_after(error)
-        run.explain(error)
+        await _with_linked_rows(run, partial(run.explain, error))
         raise
     finally:
         await engine.stop(engine.connection.clock())
@@ -125,13 +127,19 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
 
 
 async def _end_round_async(engine: TaskEngine, run: BulkImport) -> None:
-    for linked in run.queue.linked_rows():
+    remaining = run.queue.linked_rows()
+    while linked := await _with_linked_rows(run, lambda: next(remaining, None)):
         await engine.wait_for_room()
         run.queue.add_references(linked)
         run.send_ready()
     await engine.flush()
     run.raise_errors()
-    run.queue.end_round()
+    await _with_linked_rows(run, run.queue.end_round)
+
+
+async def _with_linked_rows(run: BulkImport, function: Callable[[], T]) -> T:
+    """Call a function that reads the rows with references, in a thread if they are in a file."""
+    return await finish_in_thread(function) if run.queue.uses_file else function()
 
 
 def _outlasting(engine: Engine, flow: Flow[None]) -> Flow[None]:

@@ -58,7 +58,7 @@ class RowQueue:
         self._start_round()
 
     def _start_round(self) -> None:
-        self._size = self.linked = self._references = 0
+        self._size = self.linked = self._references = self._spooled_bytes = 0
         self._linked_until = -1
         self._has_tenants = False
         self._lines = array("I")
@@ -70,6 +70,11 @@ class RowQueue:
         """True if the round should end."""
         has_failures = self._on_failure is not None and self._engine.queue.number_failed() >= _MOST_FAILURES
         return (self.linked >= LINKED_ROWS or has_failures) and not self._has_tenants
+
+    @property
+    def uses_file(self) -> bool:
+        """True if the rows with references have moved from memory to a temporary file."""
+        return self._spooled_bytes > _SPOOLED_BYTES
 
     def add(self, read: ReadPart) -> None:
         """Queue the objects of a part. Those that can't be sent count as failed."""
@@ -126,7 +131,7 @@ class RowQueue:
             self._latest[row.key] = row.position
         if row.links:
             self._spool = self._spool or SpooledTemporaryFile(_SPOOLED_BYTES)  # noqa: SIM115 - `end_round` closes it
-            self._spool.write(pickle.dumps(row))
+            self._spooled_bytes += self._spool.write(pickle.dumps(row))
             self._has_tenants |= row.key[1] is not None
             self.linked += 1
 

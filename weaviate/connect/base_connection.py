@@ -13,7 +13,7 @@ from urllib.parse import urljoin, urlsplit
 
 from weaviate.arguments import release_numbers
 from weaviate.connect.encoding import ServerUrl, check_headers, encode_json, encode_query, render_path
-from weaviate.connect.flow import Concurrent, Pause, Send, Together
+from weaviate.connect.flow import Blocking, Concurrent, Pause, Send, Together
 from weaviate.connect.grpc_web import framed, unframed
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_HEADERS, is_from_message_api, with_rest_status
 from weaviate.connect.protobuf import encode
@@ -171,8 +171,8 @@ class BaseConnection:
                     if isinstance(step, Concurrent):
                         response = yield Together([self.steps(each) for each in step.flows], step.limit)
                     else:
-                        response = yield from self.request(step)
-                except WeaviateBaseError as error:
+                        response = (yield step) if isinstance(step, Blocking) else (yield from self.request(step))
+                except (WeaviateBaseError, OSError) as error:
                     step = flow.throw(error)
                 else:
                     step = flow.send(response)

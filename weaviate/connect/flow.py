@@ -36,6 +36,13 @@ class Pause:
 
 
 @dataclass(frozen=True, slots=True)
+class Blocking:
+    """Call a function that reads or writes files, and continue with its result. With asyncio, a thread calls it."""
+
+    function: Callable[[], object]
+
+
+@dataclass(frozen=True, slots=True)
 class Send:
     """Send a request, and continue with its response."""
 
@@ -68,8 +75,8 @@ class Concurrent:
     limit: int
 
 
-Flow: TypeAlias = "Generator[Operation[Any] | Request | Pause | Concurrent, Response, T]"
-Steps: TypeAlias = "Generator[Send | Pause | Together, Any, T]"
+Flow: TypeAlias = "Generator[Operation[Any] | Request | Pause | Blocking | Concurrent, Response, T]"
+Steps: TypeAlias = "Generator[Send | Pause | Blocking | Together, Any, T]"
 
 
 def respond(request: Operation[Any] | Request) -> Flow[Response]:
@@ -84,6 +91,11 @@ def concurrently(flows: Sequence[Flow[T]], limit: int) -> Flow[list[T]]:
     return cast("list[T]", (yield Concurrent(flows, limit)))
 
 
+def blocking(function: Callable[..., T], *arguments: object) -> Flow[T]:
+    """Call a function outside of the event loop, and return its result."""
+    return cast("T", (yield Blocking(partial(function, *arguments))))
+
+
 def drive(steps: Steps[T], sleep: Callable[[float], object] = time.sleep) -> T:
     """Run steps in this thread, and return their result."""
     try:
@@ -94,6 +106,8 @@ def drive(steps: Steps[T], sleep: Callable[[float], object] = time.sleep) -> T:
                     result: object = step.transport.send(step.request, step.deadline)
                 elif isinstance(step, Pause):
                     result = sleep(step.seconds)
+                elif isinstance(step, Blocking):
+                    result = step.function()
                 else:
                     result = _drive_together(step, sleep)
             except BaseException as error:  # noqa: BLE001 - raised again, unless the steps handle it
@@ -121,6 +135,8 @@ async def drive_async(steps: Steps[T], sleep: Callable[[float], Awaitable[object
                     result: object = await transport.send(step.request, step.deadline)
                 elif isinstance(step, Pause):
                     result = await sleep(step.seconds)
+                elif isinstance(step, Blocking):
+                    result = await finish_in_thread(step.function)
                 else:
                     result = await _drive_together_async(step, sleep)
             except BaseException as error:  # noqa: BLE001 - raised again, unless the steps handle it
@@ -132,6 +148,18 @@ async def drive_async(steps: Steps[T], sleep: Callable[[float], Awaitable[object
     except StopIteration as stop:
         value: T = stop.value
         return value
+
+
+async def finish_in_thread(function: Callable[[], T]) -> T:
+    """Call a function in a thread. A canceled task waits for it, so that it cleans up no file that is in use."""
+    import asyncio
+
+    call = asyncio.get_running_loop().run_in_executor(None, function)
+    try:
+        return await asyncio.shield(call)
+    except asyncio.CancelledError:
+        await asyncio.wait([call])
+        raise
 
 
 def _drive_together(together: Together, sleep: Callable[[float], object]) -> list[Any]:

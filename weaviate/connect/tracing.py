@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 from opentelemetry import trace
 
 from weaviate.connect.encoding import encode_json
-from weaviate.connect.flow import Concurrent, Pause
+from weaviate.connect.flow import Blocking, Concurrent, Pause
 from weaviate.connect.transport import Request
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.types import is_object
@@ -31,7 +31,7 @@ def traced(flow: Flow[T], url: str, batch_size: int | None = None, *, with_queri
     span: trace.Span = trace.INVALID_SPAN
     try:
         step = next(flow)
-        if not isinstance(step, (Pause, Concurrent)):
+        if not isinstance(step, (Pause, Blocking, Concurrent)):
             span = _start(step, url, batch_size)
         return (yield from _continue(flow, step, span, with_queries=with_queries))
     except StopIteration as stop:  # it sends nothing
@@ -49,7 +49,11 @@ def traced(flow: Flow[T], url: str, batch_size: int | None = None, *, with_queri
 
 
 def _continue(
-    flow: Flow[T], step: Operation[Any] | Request | Pause | Concurrent, span: trace.Span, *, with_queries: bool
+    flow: Flow[T],
+    step: Operation[Any] | Request | Pause | Blocking | Concurrent,
+    span: trace.Span,
+    *,
+    with_queries: bool,
 ) -> Flow[T]:
     status, queries = 0, list[str]()
     try:
@@ -62,7 +66,7 @@ def _continue(
             except Exception as error:  # noqa: BLE001 - raised again, unless the flow handles it
                 step = flow.throw(error)
             else:
-                if not isinstance(step, (Pause, Concurrent)):
+                if not isinstance(step, (Pause, Blocking, Concurrent)):
                     status = response.status_code
                     span.set_attribute("db.response.status_code", str(status))
                 step = flow.send(response)
@@ -99,9 +103,9 @@ def _collection(operation: Operation[Any]) -> str | None:
     return next((str(name) for name in (*places, body.get("collection")) if name), None)
 
 
-def _query_text(step: Operation[Any] | Request | Pause | Concurrent) -> str | None:
+def _query_text(step: Operation[Any] | Request | Pause | Blocking | Concurrent) -> str | None:
     """Return a query as it is sent: GraphQL, or a search message as JSON."""
-    if isinstance(step, (Request, Pause, Concurrent)):
+    if isinstance(step, (Request, Pause, Blocking, Concurrent)):
         return None
     if step.path == "/graphql":
         return str(cast("dict[str, Any]", step.body)["query"])

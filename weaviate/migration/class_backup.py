@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
+import os
 from itertools import count
 from pathlib import Path
-from typing import IO, TYPE_CHECKING
+from typing import TYPE_CHECKING
 
 import orjson
 
 from weaviate.alias_mark import under_alias
 from weaviate.class_parts import ABOUT, NAMED_VECTOR, section
+from weaviate.connect.flow import blocking
 from weaviate.exceptions import MigrationError
 from weaviate.migration import schema_calls
 from weaviate.migration.migration_plan import LOG
@@ -25,32 +27,44 @@ if TYPE_CHECKING:
 
 def write_backup(path: Path, orders: Sequence[CopyOrder]) -> Flow[None]:
     """Write the objects of the sources, whose tenants must be active. An existing backup is never replaced."""
-    numbered = (path.with_suffix(f".{number}.jsonl") for number in count(2))
-    target = path
-    while target.exists() or target.with_suffix(".schema.json").exists():
-        target = next(numbered)
+    target = yield from blocking(_unused_path, path)
     part, schema = Path(f"{target}.part"), target.with_suffix(".schema.json")
     definitions: list[JsonObject] = []
     try:
-        with part.open("wb") as file:
-            for order in orders:
-                source = yield from schema_calls.read_class(order.source)
-                definitions.append(under_alias(source) | {"class": order.name})
-                for tenant in (yield from schema_calls.active_tenants(source)):
-                    yield from _write_objects(ObjectAccess(source, tenant), order.name, file)
-        schema.write_bytes(orjson.dumps({"classes": definitions}) + b"\n")
-        part.replace(target)
-    finally:
+        yield from blocking(part.write_bytes, b"")
+        for order in orders:
+            source = yield from schema_calls.read_class(order.source)
+            definitions.append(under_alias(source) | {"class": order.name})
+            for tenant in (yield from schema_calls.active_tenants(source)):
+                yield from _write_objects(ObjectAccess(source, tenant), order.name, part)
+        yield from blocking(schema.write_bytes, orjson.dumps({"classes": definitions}) + b"\n")
+        yield from blocking(part.replace, target)
+    except BaseException:
         part.unlink(missing_ok=True)
+        raise
     LOG.info("Saved %s in %s and %s.", ", ".join(order.name for order in orders), target, schema)
     LOG.info("To restore: weaviate schema apply %s --url URL, then weaviate import %s --url URL", schema, target)
 
 
-def _write_objects(access: ObjectAccess, name: str, file: IO[bytes]) -> Flow[None]:
+def _unused_path(path: Path) -> Path:
+    numbered = (path.with_suffix(f".{number}.jsonl") for number in count(2))
+    target = path
+    while target.exists() or target.with_suffix(".schema.json").exists():
+        target = next(numbered)
+    return target
+
+
+def _write_objects(access: ObjectAccess, name: str, part: Path) -> Flow[None]:
     after = ""
     while page := (yield from access.page(after, vectors=True)):
-        file.writelines(orjson.dumps(_row(item, name, access.tenant)) + b"\n" for item in page.values())
+        yield from blocking(_append, part, [_row(item, name, access.tenant) for item in page.values()])
         after = max(page)
+
+
+def _append(part: Path, rows: list[JsonObject]) -> None:
+    with part.open("r+b") as file:  # "ab" would go on in a new file if this one was deleted
+        file.seek(0, os.SEEK_END)
+        file.writelines(orjson.dumps(row) + b"\n" for row in rows)
 
 
 def _row(item: JsonObject, name: str, tenant: str | None) -> JsonObject:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from graphql import GraphQLError
 
-from weaviate.connect.flow import Concurrent, Pause
+from weaviate.connect.flow import Blocking, Concurrent, Pause
 from weaviate.connect.message_api import (
     FIRST_WITH_MESSAGES,
     MESSAGE_PATH,
@@ -70,7 +70,9 @@ class _Spending:
             while True:
                 # Only generations run concurrently.
                 before = self.has_paid or isinstance(step, Concurrent)
-                self.has_paid = before or (not isinstance(step, (Concurrent, Pause, Request)) and is_paid(step))
+                self.has_paid = before or (
+                    not isinstance(step, (Blocking, Concurrent, Pause, Request)) and is_paid(step)
+                )
                 try:
                     response = yield step
                 except WeaviateBaseError as error:
