@@ -73,6 +73,20 @@ def test_each_match_is_updated_once_beyond_the_maximum_of_results(url_with, chan
         }
 
 
+@pytest.mark.not_for(*local_mode.IN_PROCESS, reason="it needs a setting of the server")
+def test_objects_that_match_through_a_changed_object_are_all_updated(url_with):
+    uuids = sorted(map(generate_uuid5, range(80)))
+    row = {"status": "live", "parent": [{"beacon": f"weaviate://localhost/Chained/{uuids[0]}"}]}
+    with weaviate.Client(url_with({"QUERY_MAXIMUM_RESULTS": "50"})) as client:
+        client.schema.delete_class("Chained")
+        client.schema.create_class({"class": "Chained", "properties": [STATUS]})
+        client.schema.property.create("Chained", {"name": "parent", "dataType": ["Chained"]})
+        client.batch.import_objects([{"id": uuid, **row} for uuid in uuids], "Chained")
+        where = LIVE | {"path": ["parent", "Chained", "status"]}
+
+        assert client.batch.update_objects("Chained", {"status": "archived"}, where=where).updated == 80
+
+
 def test_each_row_that_fails_is_named(client, name):
     rows = [{"id": A, "number": "many"}, {"id": B, "number": None}, {"id": C, "number": 3}, {"number": 4}]
 

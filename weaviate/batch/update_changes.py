@@ -1,4 +1,4 @@
-"""What `batch.update_objects` changes in each object: read from rows, typed objects, or one dict for all matches."""
+"""The changes of `batch.update_objects` for each object: from rows, typed objects, or one dict for all matches."""
 
 from __future__ import annotations
 
@@ -227,7 +227,7 @@ class Matches:
             properties=[],
             vectors=False,
             tenant=change.body.get("tenant"),
-            batch_size=2000,
+            batch_size=10_000,  # uuids are small, and after an import each range costs the server much time
         )
         self.reader.read_only_uuids()
         # Through a reference, the change of one object can decide whether another one matches.

@@ -14,7 +14,7 @@ from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall
 from weaviate.connect.operations import decode_object
 from weaviate.data.arrow_columns import ArrowColumns
 from weaviate.data.objects import next_objects, reading_context
-from weaviate.data.uuid_ranges import END, boundary, prefixes, rounded, uuid_number, uuid_text
+from weaviate.data.uuid_ranges import END, boundary, prefixes, uuid_number, uuid_text
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, WeaviateGraphQLError
 from weaviate.search.filters import filter_message, uuid_filter
 from weaviate.search.replies import packed_vector, search
@@ -175,17 +175,16 @@ class ObjectReader:
     def _read_matches(self, part: UuidRange, where: JsonObject, columns: ArrowColumns) -> Flow[Page]:
         limit, start, end = self._batch_size, part.start, part.end
         if part.step < end - start:
-            end = rounded(start + part.step, part.step)
+            end = min(end, boundary(start + part.step * 2 // 3, start + part.step * 5 // 4))
         attempt = 0
         while len(found := (yield from self._find(_within(where, start, end), columns, limit + 1))) > limit:
             # The server chose which ones to return. They show where objects are, but the first ones may be missing.
             attempt += 1
             if attempt % 2:
-                before, after = sorted(map(uuid_number, found))[limit // 16 :][:2]
-                end = boundary(before, after)
+                numbers = sorted(map(uuid_number, found))
+                end = boundary(numbers[limit // 24], numbers[limit // 12 + 1])
             else:
-                half = (end - start) // 2
-                end = rounded(start + half, half)
+                end = boundary(start + (end - start) // 4, start + (end - start) // 2)
         objects = [item for _, item in sorted(found.items()) if item is not None]
         if self._only_uuids:
             objects = [{"id": uuid} for uuid in sorted(found)]
@@ -344,7 +343,9 @@ def _checked(where: Any) -> JsonObject:
 def _within(where: JsonObject, start: int, end: int) -> JsonObject:
     """Return a filter for the matches in a range of uuids.
 
-    Servers find prefixes fast. For `GreaterThan`, they read all uuids that are greater.
+    Servers find prefixes fast. For `GreaterThan`, they read all uuids that are greater. Ranges should have round ends,
+    because for each prefix, servers copy all uuids that were written in the last minute:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/cursor_memtable_collection.go#L25
     """
     if (start, end) == (0, END):
         return where

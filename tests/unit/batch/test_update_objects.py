@@ -142,15 +142,6 @@ def test_rows_for_one_object_apply_in_their_order_also_if_a_generator_reuses_the
     assert values(client, "tags") == [["n117"], ["n118"], ["n119"]]
 
 
-def test_objects_that_match_through_a_changed_object_are_all_updated(client):
-    client.schema.property.create("Article", {"name": "parent", "dataType": ["Article"]})
-    row = {"title": "old", "parent": [{"beacon": f"weaviate://localhost/Article/{A}"}]}
-    client.batch.import_objects([{"id": UUID(int=1 + (number << 116)), **row} for number in range(2100)], "Article")
-    where = {"path": ["parent", "Article", "title"], "operator": "Equal", "valueText": "old"}
-
-    assert client.batch.update_objects("Article", {"title": "new"}, where=where).updated == 2100
-
-
 @pytest.mark.parametrize(
     ("changes", "options", "message"),
     [

@@ -3,6 +3,7 @@
 import asyncio
 import os
 import random
+import re
 import signal
 import sys
 import threading
@@ -17,6 +18,7 @@ from hypothesis import strategies as st
 import weaviate
 from tests.unit.support import forks
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateQueryError
+from weaviate.local import LocalTransport
 
 NESTED = [
     {"name": "size", "dataType": ["int"]},
@@ -144,6 +146,22 @@ def test_every_object_is_in_one_batch(client, uuids, where):
     assert sorted(sum(batches, [])) == (sorted(map(str, uuids)) if where is None else third)
     assert max(map(len, batches)) <= 20
     assert export.position is None
+
+
+def test_the_ranges_of_a_filter_take_few_prefixes(client, monkeypatch):
+    """After an import, each prefix makes the server copy all new uuids."""
+    third = fill(client, RANDOM)
+    send, prefixes = LocalTransport.send, []
+
+    def count_and_send(self, request, deadline):
+        prefixes.append(len(re.findall(rb"[0-9a-f]\*", request.content or b"")))
+        return send(self, request, deadline)
+
+    monkeypatch.setattr(LocalTransport, "send", count_and_send)
+    objects = client.data_object.export("Number", where=THIRD, batch_size=len(third) // 2, parallel=1).to_dicts()
+
+    assert len(objects) == len(third)
+    assert 16 <= sum(prefixes) <= 32
 
 
 @settings(max_examples=25, deadline=None)
