@@ -175,7 +175,7 @@ class ChangeReader:
         for key, value in given.items():
             name = property_name_of(check_type(key, str, "the name of a property"))
             if self._is_reference(name, value):
-                references[name] = [{"beacon": item["beacon"] if is_mapping(item) else item} for item in value]
+                references[name] = [_reference(name, item) for item in value]
             elif isinstance(value, float) and value.is_integer() and self._data_type(name) == "int":
                 properties[name] = int(value)  # pandas makes floats of a column with gaps
             else:
@@ -199,6 +199,17 @@ class ChangeReader:
                 f"{class_name_of(self.class_name)} has no property {name!r}, it has {', '.join(self.known)}"
             )
         return is_list_or_tuple(value) and any(is_mapping(item) and "beacon" in item for item in value)
+
+
+def _reference(name: str, item: Any) -> JsonObject:
+    """Check a reference before the patch is sent, so that a wrong one leaves the whole object as it is."""
+    beacon = item.get("beacon") if is_mapping(item) else item
+    if not isinstance(beacon, str) or "://" not in beacon:
+        raise ValueError(
+            f'the reference {item!r:.80} in {name} is not a beacon: give "weaviate://localhost/CLASS/UUID", '
+            "or leave the property out to keep its references"
+        )
+    return {"beacon": beacon}
 
 
 def rows_of(rows: Any) -> Iterator[Any]:

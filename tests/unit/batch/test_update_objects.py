@@ -98,6 +98,16 @@ def test_results_of_a_query_and_the_set_fields_of_models_are_rows(client):
     assert (values(client), values(client, "wordCount")) == (["A", "B"], [5, 2])
 
 
+@pytest.mark.parametrize("reference", [B, {"title": "b"}], ids=["uuid", "result of a query"])
+def test_a_reference_that_is_no_beacon_is_explained_and_its_row_changes_nothing(client, reference):
+    client.schema.property.create("Article", {"name": "parent", "dataType": ["Article"]})
+
+    with pytest.warns(UserWarning, match="in parent is not a beacon"):
+        result = client.batch.update_objects("Article", [{"id": A, "title": "new", "parent": [reference]}])
+
+    assert (result.failed[0].stored, values(client)) == (False, ["a", "b"])
+
+
 def test_typed_objects_send_only_their_changes(client, server):
     articles = list(client.data_object.iterate(Article))
     client.data_object.update({"wordCount": 10}, "Article", A)
