@@ -87,7 +87,7 @@ def unpacked_wheel(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Pat
     return folder
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")  # other files must not depend on whether a cluster runs in their process
 def ray_logs(request: pytest.FixtureRequest) -> Iterator[Path]:
     """Start a Ray cluster, and return the folder with its logs."""
     if request.config.option.quick:

@@ -19,6 +19,7 @@ SETTINGS = {
     "RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER": "0",  # listen on 127.0.0.1 only
     "RAY_AUTH_TOKEN": uuid4().hex,  # otherwise Ray writes one to the home folder
     "RAY_USAGE_STATS_ENABLED": "0",
+    "RAY_worker_niceness": "0",  # with the default of 15, workers get no turn beside other tests
     "RAY_enable_export_api_write": "1",  # the logs get what dashboards show
 }
 

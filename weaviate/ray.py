@@ -5,6 +5,7 @@ from __future__ import annotations
 import os
 import warnings
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import fields, replace
 from functools import cached_property
 from importlib import import_module
@@ -144,7 +145,10 @@ class WeaviateDatasink(Datasink[ImportResult]):
 
     def _counter(self, task: int) -> UuidCounter:
         ray = import_module("ray")
-        return _TaskCounter(ray.get_actor(self._counts_name), task) if ray.is_initialized() else CompactCounter()
+        if ray.is_initialized():
+            with suppress(ValueError):  # no actor without `on_write_start`, which a subclass may replace
+                return _TaskCounter(ray.get_actor(self._counts_name), task)
+        return CompactCounter()
 
     def _end_counts(self) -> None:
         if self._counts is not None:
@@ -201,6 +205,8 @@ class WeaviateDatasink(Datasink[ImportResult]):
 
     def on_write_complete(self, write_result: WriteResult[ImportResult]) -> None:
         """Report the rows that were not stored."""
+        if self._counts is not None:  # raises if the actor has died: later tasks then missed ids of the others
+            import_module("ray").get(self._counts.add.remote(-1, 0, [], 0))
         self._end_counts()
         self.result = result = _combined(write_result.write_returns)
         if not result.failed:

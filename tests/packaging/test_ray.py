@@ -255,3 +255,25 @@ def test_an_id_that_repeats_in_several_tasks(ray_logs, client, uuid, stored):
 
     assert (sink.result.stored, sink.result.replaced) == (stored, 40 - stored)
     assert len(set(titles(client))) == len(titles(client)) == stored
+
+
+def test_a_subclass_can_replace_on_write_start(ray_logs, client):
+    class OwnStart(WeaviateDatasink):
+        def on_write_start(self, schema=None):
+            pass
+
+    assert run(OwnStart(client, "Article"), [pa.table({"title": ["Tides"]})]).stored == 1
+
+
+def test_an_import_that_lost_its_count_of_ids_is_no_success(ray_logs, client):
+    sink = WeaviateDatasink(client, "Article")
+    before = set(ray.util.list_named_actors())
+    sink.on_write_start()
+    while not (started := set(ray.util.list_named_actors()) - before):
+        time.sleep(0.01)
+    ray.kill(ray.get_actor(*started))
+    while started & set(ray.util.list_named_actors()):
+        time.sleep(0.01)
+
+    with pytest.raises(ray.exceptions.RayActorError):
+        sink.on_write_complete(WriteResult(0, 0, []))
