@@ -10,6 +10,7 @@ from weaviate.connect.base_connection import BaseConnection, encode_body
 from weaviate.connect.encoding import ServerUrl, check_call_path, encode_query
 from weaviate.connect.flow import drive, drive_async, respond
 from weaviate.connect.operations import decode_object
+from weaviate.connect.repeatable import is_repeatable
 from weaviate.connect.startup import META, wait_until_ready
 from weaviate.connect.transport import Request, Timeouts
 from weaviate.exceptions import (
@@ -26,7 +27,7 @@ if TYPE_CHECKING:
     from weaviate.embedded import EmbeddedDB
     from weaviate.types import JsonObject
 
-__all__ = ["AsyncConnection", "BaseConnection", "Connection", "check_startup_period"]
+__all__ = ["AsyncConnection", "BaseConnection", "Connection", "check_startup_period", "is_repeatable"]
 
 T = TypeVar("T")
 

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.message_api import is_from_message_api
 from weaviate.connect.operations import unexpected_status
+from weaviate.connect.transport import QUERY_PATHS
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
 from weaviate.types import is_object
 
@@ -21,10 +22,8 @@ _REPEATABLE_WRITES = frozenset(
     {
         ("PUT", "/objects/{className}/{id}"),
         ("DELETE", "/objects/{className}/{id}"),
-        ("POST", "/graphql"),
-        ("POST", "/grpc-web/weaviate.v1.Weaviate/Aggregate"),
-        ("POST", "/grpc-web/weaviate.v1.Weaviate/Search"),
         ("POST", "/objects/validate"),
+        *(("POST", path) for path in QUERY_PATHS),
     }
 )
 
@@ -36,8 +35,10 @@ _TIMEOUT_ADVICE = (
     "the client, --write-timeout and MODULES_CLIENT_TIMEOUT of the server, and the read timeout of any proxy."
 )
 
+# A string without its end matches too. Otherwise each quote in it would start another search to the end of the text.
+STRING_OR_COMMENT = r'(?s:"""(?:[^"\\]+|\\.|"(?!""))*+(?:""")?|"(?:[^"\\\n]+|\\.)*+"?|#[^\r\n]*)'
+
 _WORDS = ("ask", "generate", "rerank", "summary", "tokens")
-_STRING_OR_COMMENT = r'(?s)"""(?:[^"\\]|\\.|"(?!""))*"""|"(?:[^"\\]|\\.)*"|#[^\n]*'
 _CLAUSE = r"\b(?:(?:generate|rerank|summary|tokens)[\s,]*\(|ask[\s,]*:)"
 
 
@@ -66,7 +67,7 @@ def is_paid(operation: Operation[Any]) -> bool:
     if operation.path != "/graphql":
         return False
     text = str(body.get("query") if is_object(body) else getattr(body, "query", ""))
-    return any(word in text for word in _WORDS) and bool(re.search(_CLAUSE, re.sub(_STRING_OR_COMMENT, "", text)))
+    return any(word in text for word in _WORDS) and bool(re.search(_CLAUSE, re.sub(STRING_OR_COMMENT, " ", text)))
 
 
 def may_have_run(outcome: Outcome) -> bool:

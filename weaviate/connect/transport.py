@@ -23,8 +23,8 @@ if TYPE_CHECKING:
 LARGE_BODY = 2**17
 """Bytes. glibc maps larger blocks separately, until `keep_freed_memory` is called."""
 
-_QUERIES = ("/graphql", "Weaviate/Search", "Weaviate/Aggregate")
-"""The ends of the paths that take a query by POST."""
+QUERY_PATHS = ("/graphql", "/grpc-web/weaviate.v1.Weaviate/Search", "/grpc-web/weaviate.v1.Weaviate/Aggregate")
+"""The paths that take a query by POST."""
 
 _MAX_TIMEOUT = 10**9
 """Seconds. Operating systems refuse to wait much longer."""
@@ -49,7 +49,7 @@ class Request:
     @property
     def is_free_read(self) -> bool:
         """True for a repeatable read. It can be sent again without counting as a retry."""
-        return self.repeatable and (self.method in {"GET", "HEAD"} or self.template.endswith(_QUERIES))
+        return self.repeatable and (self.method in {"GET", "HEAD"} or self.template in QUERY_PATHS)
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,18 +9,14 @@ import orjson
 from graphql import parse
 from graphql.language import FloatValueNode, ListValueNode, Visitor, visit
 
+from weaviate.connect.repeatable import STRING_OR_COMMENT
 from weaviate.gql.document import VectorValueNode
 
 if TYPE_CHECKING:
     from graphql.language import DocumentNode
 
 _NUMBER = r"-?(?:0|[1-9]\d{0,30})(?:\.\d+)?(?:[eE][+-]?0?\d\d?)?"
-# A string without its end matches too. Otherwise each quote in it would start another search to the end of the text.
-STRING_COMMENT_OR_VECTOR = re.compile(
-    r'"""(?:[^"\\]+|\\.|"(?!""))*+(?:""")?|"(?:[^"\\\n]+|\\.)*+"?|#[^\r\n]*'
-    rf"|(?P<vector>\[ *(?:{_NUMBER} *, *){{16,}}{_NUMBER} *\])",
-    re.DOTALL,
-)
+STRING_COMMENT_OR_VECTOR = re.compile(rf"{STRING_OR_COMMENT}|(?P<vector>\[ *(?:{_NUMBER} *, *){{16,}}{_NUMBER} *\])")
 _EXPONENT = "E+0300"
 
 

@@ -150,6 +150,15 @@ def test_a_paid_query_that_may_have_run_is_not_sent_again(proxy, choice, module,
     assert [request.repeatable for request in proxy.requests if is_paid(request)] == [False]
 
 
+@pytest.mark.parametrize("line_end", ["\n", "\r"])
+def test_a_comment_does_not_hide_that_a_query_is_paid(proxy, line_end):
+    proxy.after = lambda request: "502" if is_paid(request) else None
+    client = proxy.client(choice="graphql")
+
+    with pytest.raises(WeaviateBaseError, match="not sent again"):
+        client.query.raw(f"# books{line_end}{PAID['grouped'](near(client)).build()}")
+
+
 @pytest.mark.parametrize("choice", ["graphql", "search"])
 @pytest.mark.parametrize("module", PAID)
 def test_a_paid_query_that_did_not_run_is_sent_again(proxy, choice, module):
