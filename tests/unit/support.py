@@ -3,8 +3,11 @@
 from __future__ import annotations
 
 import json
+import signal
 import sys
+import time
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import httpx
@@ -155,3 +158,11 @@ def client_by(handle: Callable[[httpx.Request], httpx.Response], **arguments: An
         **{"additional_config": weaviate.Config(retry=None)} | arguments,
     )
     return client, server
+
+
+def press_ctrl_c(process) -> None:
+    """Interrupt a program once it waits. Python does not wake up for a signal that arrives just before a wait."""
+    status = Path(f"/proc/{process.pid}/status")
+    while status.exists() and "(running)" in status.read_text():
+        time.sleep(0.01)
+    process.send_signal(signal.SIGINT)

@@ -7,9 +7,11 @@ installed, direct connections are those of `speedups.py`.
 
 from __future__ import annotations
 
+import math
 import os
 import ssl
 import threading
+import time
 import zlib
 from contextlib import closing, suppress
 from dataclasses import replace
@@ -41,6 +43,9 @@ _SLICE = 1024 * 1024
 
 _LARGE_READ = 256 * 1024
 """Bytes. A large body is read in pieces of this size, because httpcore2 takes time for each piece."""
+
+_WAKE_SECONDS = 0.5
+"""Python sees Ctrl-C only after a wait if the signal arrived just before it, and on Windows in any case."""
 
 _OLDEST_HTTPTOOLS = (0, 6, 3)
 
@@ -150,10 +155,16 @@ class HttpTranslation:
 
     def _error(self, request: Request, deadline: Deadline, error: Exception) -> WeaviateConnectionError:
         sent, timeout = not isinstance(error, _NOT_SENT), isinstance(error, _TIMEOUTS)
-        # With the coarse clock of Windows, `ssl` can report the end of a timeout by these errors.
-        timeout = timeout or isinstance(error.__cause__, (ssl.SSLWantReadError, ssl.SSLWantWriteError))
+        timeout = timeout or _is_end_of_wait(error.__cause__)
         proxy = str(self._proxy) if self._proxy is not None and self._proxy.scheme == "https" else None
         return request_error(request, str(self._url), deadline, error, timeout=timeout, sent=sent, secure_proxy=proxy)
+
+
+def _is_end_of_wait(error: BaseException | None) -> bool:
+    """Return True if a socket's own timeout has passed. A timeout of the system has a number, and ends the socket."""
+    # With the coarse clock of Windows, `ssl` can report the end of a timeout by these errors.
+    is_of_tls = isinstance(error, (ssl.SSLWantReadError, ssl.SSLWantWriteError))
+    return is_of_tls or (isinstance(error, TimeoutError) and error.errno is None)
 
 
 def _joined(pairs: list[tuple[bytes, bytes]]) -> dict[str, str]:
@@ -331,9 +342,21 @@ class _Stream(httpcore2.NetworkStream):
                     for start in range(0, len(buffer), _SLICE):
                         part = cast("bytes", memoryview(buffer)[start : start + _SLICE])
                         self._stream.write(part, exchange.read_timeout())
-        data = self._stream.read(_LARGE_READ if exchange.received > LARGE_BODY else max_bytes, exchange.read_timeout())
+        data = self._receive(_LARGE_READ if exchange.received > LARGE_BODY else max_bytes)
         exchange.is_answered |= bool(data)
         return data
+
+    def _receive(self, max_bytes: int) -> bytes:
+        left = self._exchange.read_timeout()
+        end = math.inf if left is None else time.monotonic() + left
+        while left is None or left > 2 * _WAKE_SECONDS:
+            try:
+                return self._stream.read(max_bytes, _WAKE_SECONDS)
+            except (httpcore2.ReadTimeout, httpcore2.ReadError) as error:
+                if not _is_end_of_wait(error.__cause__):
+                    raise
+            left = max(end - time.monotonic(), 0.001)  # 0 would make the socket non-blocking
+        return self._stream.read(max_bytes, left)
 
     def close(self) -> None:
         self._stream.close()

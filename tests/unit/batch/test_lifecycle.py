@@ -12,7 +12,7 @@ import pytest
 
 from tests.unit.batch.fault_server import FaultServer, batch_on
 from tests.unit.connect.loopback import Loopback, respond, silence
-from tests.unit.support import forks, sends_signals
+from tests.unit.support import forks, press_ctrl_c, sends_signals
 
 ROOT = Path(__file__).parents[3]
 START = """
@@ -114,7 +114,7 @@ def test_ctrl_c_ends_an_asyncio_batch_with_an_account():
         process = python(ASYNCIO.replace("BLOCK", program), server)
         while not batches(server):
             assert process.poll() is None
-        process.send_signal(signal.SIGINT)
+        press_ctrl_c(process)
         output, errors = process.communicate(timeout=20)  # the client's own timeout is 60 s
 
     assert (output, errors) == ("5 5 10\ninterrupted\n", "")

@@ -22,7 +22,7 @@ from hypothesis import strategies as st
 import weaviate
 from tests import copied_library, local_mode
 from tests.copied_library import UUIDS
-from tests.unit.support import sends_signals
+from tests.unit.support import press_ctrl_c, sends_signals
 from weaviate.connect.transport import Request, Response
 from weaviate.local.server import Server
 
@@ -200,7 +200,7 @@ def test_ctrl_c_ends_an_import_with_the_summary(library: Path) -> None:
         process.stdin.write('{"title": "Tides"}\n' * 150 + "{\n")
         process.stdin.flush()
         broken = process.stderr.readline()
-        process.send_signal(signal.SIGINT)
+        press_ctrl_c(process)
         summary = process.stderr.read()
 
     assert (process.returncode, broken.partition(": not JSON")[0]) == (130, "not stored: line 151")

@@ -1,5 +1,6 @@
 """The HTTP transports over real sockets on 127.0.0.1: deadlines, limits, broken answers, threads, forks and copies."""
 
+import _thread
 import asyncio
 import gc
 import gzip
@@ -521,6 +522,22 @@ def test_an_interrupted_exchange_leaves_the_pool_clean(serve):
     finally:
         signal.signal(signal.SIGINT, before)
     assert transport.send(GET, SOON).json() == [1]
+
+
+@blocking
+def test_ctrl_c_is_seen_although_it_does_not_end_the_wait_of_the_system(serve):
+    def interrupt(exchange):
+        _thread.interrupt_main()
+        exchange.socket.settimeout(30)
+        silence(exchange)
+        hung_up.set()
+
+    hung_up = threading.Event()
+    transport, _ = serve(interrupt)
+
+    with pytest.raises(KeyboardInterrupt):
+        transport.send(GET, Deadline())
+    assert hung_up.wait(30)
 
 
 @pytest.mark.skipif(not Path("/proc/self/fd").exists(), reason="open files can't be counted here")

@@ -466,3 +466,13 @@ def test_a_proxy_whose_address_can_t_be_used_is_refused_without_its_password(pro
         through(proxy, "http://weaviate.test")
 
     assert "s3cret" not in str(caught.value)
+
+
+@pytest.mark.slow
+def test_a_response_that_takes_a_while_arrives_over_tls(get):
+    def late(exchange):
+        exchange.stopped.wait(0.7)
+        return respond(b"[1]")(exchange)
+
+    with Loopback(late, tls=server_context()) as server:
+        assert get(server, verify=AUTHORITY) == [1]
