@@ -1,10 +1,10 @@
-"""Change one property of 50,000 objects on a real server, next to a loop of `update` of weaviate-client 4.
+"""Change one property of 100,000 objects on a real server, next to a loop of `update` of weaviate-client 4.
 
 Needs the binary of a server of 1.39, as the tests do. Each run is a process of its own. Version 4 is given the uuids;
 `update_objects` has to find them by a filter, which its change makes them leave.
 
 To save time, the loop changes a tenth as many objects, in the same class. The ratio compares the time for one object.
-It grows with the number of objects: `python -m benchmarks.bench_update 100000` takes twice as many.
+For another number of objects, run `python -m benchmarks.bench_update 20000`.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from tests import servers
 from weaviate.embedded import EmbeddedDB
 from weaviate.embedded.database import free_ports
 
-OBJECTS = int(sys.argv[1]) if len(sys.argv) > 1 else 50_000
+OBJECTS = int(sys.argv[1]) if len(sys.argv) > 1 else 100_000
 
 BY_FILTER = """
 import time, weaviate
