@@ -19,8 +19,9 @@ TYPED, RAG = (code for _, code in blocks(README, ("py",)))
 def library(tmp_path, monkeypatch):
     """Run the README's command for types in a folder like a clone."""
     shutil.copytree(ROOT / "examples", tmp_path / "examples")
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.syspath_prepend(tmp_path)
+    (tmp_path / "demo").mkdir()
+    monkeypatch.chdir(tmp_path / "demo")
+    monkeypatch.syspath_prepend(tmp_path / "demo")
     monkeypatch.delitem(sys.modules, "library", raising=False)
     assert codegen(re.search(r"^weaviate-codegen (classes .*)", README.read_text("utf-8"), re.M)[1].split()) == 0
 
