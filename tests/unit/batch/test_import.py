@@ -198,6 +198,12 @@ def test_progress_is_shown_on_terminals(monkeypatch, batch, stream, progress, sh
     assert ("Importing Book" in sys.stderr.getvalue()) is shown
 
 
+def test_progress_counts_the_rows(batch, capsys):
+    batch.import_objects([{"n": 1}] * 7, "Book", progress=True)
+
+    assert "7/7" in capsys.readouterr().err
+
+
 def test_progress_needs_rich(monkeypatch, batch):
     monkeypatch.setitem(sys.modules, "rich.console", None)
     monkeypatch.setattr(sys, "stderr", Terminal())

@@ -68,6 +68,7 @@ def test_an_import_outlasts_what_passes(reason, seconds, use_messages):
     [
         f"{PROVIDER}401 error: invalid api token",
         f"{PROVIDER}400 error: the text is too long",
+        f"{PROVIDER}413 error: the text is too long",
         f"{PROVIDER}429 error: You exceeded your current quota",
         f"{PROVIDER}429 error: this key is limited to 1000 calls / month",
         f"{PROVIDER}429 error: Quota exceeded, limit: 0. Please retry in 26s.",

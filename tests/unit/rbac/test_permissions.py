@@ -60,7 +60,9 @@ def test_a_user_of_an_identity_provider_is_named_as_such():
     assert server.bodies == [{"roles": ["reader"], "userType": "oidc"}]
 
 
-@pytest.mark.parametrize("body", ["<html>Not Found</html>", '{"message":"path /v1/users/db/anna was not found"}'])
+@pytest.mark.parametrize(
+    "body", ["<html>Not Found</html>", '{"message":"no route"}', '{"message":"path /v1/users/db/anna was not found"}']
+)
 def test_a_missing_endpoint_does_not_pass_for_a_deleted_user(body):
     client, _ = client_of(httpx.Response(404, text=body))
 

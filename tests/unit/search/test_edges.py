@@ -32,3 +32,25 @@ def test_the_offset_of_a_sorted_search_within_a_distance_is_the_same_with_autocu
 
     assert query.copy().with_autocut(9).do() == query.do()
     assert len(query.do()["data"]["Get"]["Article"]) == 3
+
+
+def test_a_misspelled_class_is_found_among_many(client):
+    for name in ("Wave", "Wind", "Yacht", "Zone"):
+        client.data_object.create({"n": 1}, name)
+
+    assert "Article" in client.query.get("Artcle", ["n"]).do()["errors"][0]["message"]
+
+
+@pytest.mark.parametrize(("count", "embeddings"), [(1199, 1), (1201, 2)])
+def test_a_text_is_embedded_again_only_beyond_what_graphql_returned(count, embeddings):
+    texts = []
+
+    def embed(given):
+        texts.extend(given)
+        return [[1, 0]] * len(given)
+
+    with weaviate.Client(":memory:", vectorizer=embed, additional_config=weaviate.Config(query_api="search")) as client:
+        client.batch.import_objects([{"title": "Tides"}] * count, "Article")
+        response = client.query.get("Article", ["title"]).with_near_text("sea", distance=0.5).do()
+
+    assert (len(response["data"]["Get"]["Article"]), texts.count("sea")) == (count, embeddings)
