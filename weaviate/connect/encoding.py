@@ -66,9 +66,10 @@ class ServerUrl:
 
     @classmethod
     def parse(cls, url: str, name: str = "the server") -> ServerUrl:
-        """Parse an http or https URL. Errors don't contain the password."""
+        """Parse an http or https URL. Errors contain neither the password nor the query, which may have a key."""
         head, slashes, rest = url.partition("://")
         shown = f"{head}{slashes}{rest.rpartition('@')[2]}" if slashes else url.rpartition("@")[2]
+        shown = re.sub(r"(?s)([?#]).+", r"\1...", shown)
         invalid = ValueError(f"the URL of {name} must look like http://host:port, {shown!r} was given")
         try:
             parts = urlsplit(url.strip().strip("/"))

@@ -582,6 +582,14 @@ def test_refused_addresses(url):
         ServerUrl.parse(url)
 
 
+@pytest.mark.parametrize("url", ["http://localhost?key=s3cr3t", "localhost/?key=s3cr3t", "http://localhost#s3cr3t"])
+def test_a_key_in_the_query_is_not_shown(url):
+    with pytest.raises(ValueError, match="localhost") as caught:
+        ServerUrl.parse(url)
+
+    assert "s3cr3t" not in str(caught.value)
+
+
 @pytest.mark.parametrize("url", ["http://jane:12345/s3cr3t@localhost", "http://jane:1/s3cr3t@localhost/x"])
 def test_a_password_that_looks_like_a_port_and_a_path_is_refused(url):
     with pytest.raises(
