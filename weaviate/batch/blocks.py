@@ -31,7 +31,8 @@ class Block:
     """An outermost `with` block of a thread or task. Contexts keep it after its end, so it holds no engine or client.
 
     `levels` has the frame of each open `with` statement, and the number of the last failure before it. `report` has
-    the unread failures of earlier blocks, and after the end also the block's own.
+    the unread failures of earlier blocks, and after the end also the block's own. Only while a worker thread has
+    such failures, `frame` is kept to recognize the next block of the same function call.
     """
 
     blocks: weakref.ref[Any]
@@ -39,6 +40,7 @@ class Block:
     report: Report
     levels: list[tuple[object, int]] = field(default_factory=list[tuple[object, int]])
     is_outdated: bool = False
+    frame: object = None
 
 
 @dataclass(slots=True, eq=False)
@@ -247,14 +249,14 @@ class Blocks(Generic[EngineT]):
     def enter(self, frame: object, bound: Block | None) -> Block:
         """Begin a block for the `with` statement in a frame, or another level of the caller's block."""
         with self._lock:
-            block = self._own() or self._begin(bound)
+            block = self._own() or self._begin(frame, bound)
             block.levels.append((frame, self._open[block].queue.last_failure))
             return block
 
-    def _begin(self, bound: Block | None) -> Block:
+    def _begin(self, frame: object, bound: Block | None) -> Block:
         self.have_overlapped = self.have_overlapped or bool(self._open)
         caller, settings = _caller(), self._take_settings(bound)
-        block = Block(self._self, weakref.ref(caller), self._earlier(caller).unread())
+        block = Block(self._self, weakref.ref(caller), self._earlier(caller, frame).unread())
         if self._open:
             engine = self._shared.with_settings(settings)
         else:
@@ -268,13 +270,13 @@ class Blocks(Generic[EngineT]):
         self._remember(block)
         return block
 
-    def _earlier(self, caller: object) -> Report:
+    def _earlier(self, caller: object, frame: object) -> Report:
         """Return the failures from before a block that are the caller's."""
         last, is_main = next(iter(self._in_context()), None), caller is threading.main_thread()
         if not self._open and (is_main or (last and last.is_outdated and not self.have_overlapped)):
             return Report(self._everything().failures())
         if self.have_overlapped:
-            is_same = last and last.owner() is caller and (is_main or not isinstance(caller, threading.Thread))
+            is_same = last and last.owner() is caller and (last.frame is frame or not _is_worker_thread(caller))
             return last.report if last and is_same else Report()
         outside = Report(self._shared.queue.failures(after=self._shared.last_reported))
         return outside if last is None else last.report + outside
@@ -312,11 +314,14 @@ class Blocks(Generic[EngineT]):
         """End a level of a block. Return its failures, and those of items that belong to no block."""
         with self._lock:
             engine = self._open[block]
-            failures = engine.queue.failures(after=block.levels.pop()[1])
+            frame, last_failure = block.levels.pop()
+            failures = engine.queue.failures(after=last_failure)
             if block.levels:
                 return failures, ()
             del self._open[block]
             block.report += engine.queue.report()
+            if block.report.unread().failures and not engine.settings.raise_on_error and _is_worker_thread(_caller()):
+                block.frame = frame
             is_alone = block is self._last_of_main or not engine.queue.is_empty
             block.is_outdated = is_alone and not self.have_overlapped
             engine.last_reported = engine.queue.last_failure
@@ -378,6 +383,10 @@ def _caller() -> object:
         with suppress(RuntimeError):
             return current_task() or threading.current_thread()
     return threading.current_thread()
+
+
+def _is_worker_thread(caller: object) -> bool:
+    return isinstance(caller, threading.Thread) and caller is not threading.main_thread()
 
 
 def _is_running_task(caller: Any) -> bool:

@@ -286,6 +286,20 @@ def test_the_main_program_sees_the_failures_of_its_threads(batch, anna, ben):
     assert names(batch.failed_objects) == ["main", "anna", "ben"]
 
 
+@quiet
+def test_a_function_in_a_worker_thread_sees_the_failures_of_all_its_blocks_and_none_of_its_last_call(batch, anna, ben):
+    def store(*authors):
+        for author in authors:
+            with batch:
+                batch.add_data_object({"by": author}, "Nowhere" if author else "Article")
+
+    anna.begin(batch)
+    ben(store, "an earlier request")
+    ben(store, "first", None, "third")
+
+    assert names(ben(lambda: batch.failed_objects)) == ["first", "third"]
+
+
 @pytest.mark.parametrize("settings", [{"raise_on_error": True, "callback": None}, {"callback": lambda _: None}])
 def test_handled_failures_do_not_pile_up_while_a_block_is_open(batch, anna, settings):
     def serve(count):
