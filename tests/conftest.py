@@ -120,6 +120,13 @@ def pytest_configure(config: pytest.Config) -> None:
     config.addinivalue_line("markers", 'only(*versions): run on these server versions, as in only("1.24", "1.39")')
 
 
+@pytest.hookimpl(wrapper=True, optionalhook=True)
+def pytest_xdist_auto_num_workers(config: pytest.Config) -> Iterator[None]:
+    """Start one process more than there are cores, because tests wait for servers and other programs."""
+    cores = yield
+    return cores if config.option.quick else cores + 1
+
+
 def pytest_sessionstart() -> None:
     """Compile our packages once. With PYTHONDONTWRITEBYTECODE, every program that a test starts would do it again."""
     if sys.dont_write_bytecode:
