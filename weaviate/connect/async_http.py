@@ -6,6 +6,7 @@ import asyncio
 import select
 import sys
 from contextlib import aclosing, asynccontextmanager, suppress
+from math import inf
 from typing import TYPE_CHECKING, Any, TypeAlias, cast
 from weakref import WeakKeyDictionary
 
@@ -183,11 +184,14 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
 
     _transport: asyncio.Transport
     _waiter: asyncio.Future[None] | None = None
+    _timer: asyncio.TimerHandle | None = None
+    _waits_until = _timer_at = inf
     _error: Exception | None = None
     _is_lost = False
 
     def __init__(self, exchange: Exchange) -> None:
         self._exchange = exchange
+        self._loop = asyncio.get_running_loop()
         self._buffer = memoryview(bytearray(_READ_SIZE))
         self._received: list[bytes] = []
 
@@ -218,16 +222,25 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
         """True if `read` does not have to wait."""
         return bool(self._received) or self._is_lost
 
-    async def _wait(self, seconds: float | None) -> None:
-        """Wait for news. An `asyncio.Event` and `asyncio.timeout` would take twice the time of the event loop."""
-        loop = asyncio.get_running_loop()
-        self._waiter = loop.create_future()
-        timer = None if seconds is None else loop.call_later(seconds, self._wake)
-        try:
-            await self._waiter
-        finally:
-            if timer is not None:
-                timer.cancel()
+    def _wait(self, seconds: float | None) -> asyncio.Future[None]:
+        """Wait for news. Waits share one timer, because setting and canceling one takes as long as parsing a head."""
+        self._waiter = self._loop.create_future()
+        self._waits_until = inf if seconds is None else self._loop.time() + seconds
+        if self._waits_until < self._timer_at:
+            self._set_timer(self._waits_until)
+        return self._waiter
+
+    def _set_timer(self, at: float) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
+        self._timer_at, self._timer = at, None if at == inf else self._loop.call_at(at, self._on_timer)
+
+    def _on_timer(self) -> None:
+        if self._waits_until > self._timer_at:  # it was set for an earlier wait
+            self._set_timer(self._waits_until)
+        else:
+            self._set_timer(inf)
+            self._wake()
 
     def _wake(self) -> None:
         if self._waiter is not None and not self._waiter.done():
@@ -270,6 +283,7 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
     def connection_lost(self, exc: Exception | None) -> None:
         self._error, self._is_lost = exc, True
         self._exchange.socket = None
+        self._set_timer(inf)
         self._wake()
 
 

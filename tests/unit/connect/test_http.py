@@ -336,15 +336,20 @@ def test_a_host_that_does_not_resolve(monkeypatch, kind, host):
     assert not caught.value.sent
 
 
+def answer_only_posts(exchange):
+    """A busy server may see a request that timed out only after the next one."""
+    return respond(b"[1]")(exchange) if exchange.line.startswith("POST") else silence(exchange)
+
+
 def test_a_silent_server_is_left_after_the_read_timeout(serve):
-    transport, _ = serve(silence, respond(b"[1]"))
+    transport, _ = serve(answer_only_posts)
 
     with pytest.raises(WeaviateTimeoutError, match="^GET /schema of .* timed out: no response within 0.03 s") as caught:
         transport.send(GET, Deadline(5, 0.03))
 
     assert isinstance(caught.value, TimeoutError)
     assert caught.value.sent
-    assert transport.send(GET, Deadline()).json() == [1]
+    assert transport.send(POST, Deadline()).json() == [1]
 
 
 DRIPPED = b"HTTP/1.1 200 X\r\ncontent-length: 1000\r\n\r\n" + b"x" * 1000
