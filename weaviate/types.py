@@ -54,7 +54,7 @@ def is_list(value: object) -> TypeGuard[list[Any]]:
 
 def is_mapping(value: object) -> TypeGuard[Mapping[Any, Any]]:
     """Return True for a dict or another mapping, which arguments may be."""
-    return isinstance(value, Mapping)
+    return isinstance(value, (dict, Mapping))  # the first test is faster
 
 
 def is_list_or_tuple(value: object) -> TypeGuard[Sequence[Any]]:

@@ -267,9 +267,11 @@ class BaseConnection:
 
     def _attempt(self, request: Request, deadline: Deadline, attempt: int) -> Steps[Outcome]:
         """Send a request with the current authorization. After status 401, refresh the token and send it again."""
-        login = self.login
-        if login is None:
-            return (yield from self._follow_redirects(request, deadline, attempt))
+        if self.login is None:
+            return self._follow_redirects(request, deadline, attempt)
+        return self._attempt_with_token(self.login, request, deadline, attempt)
+
+    def _attempt_with_token(self, login: Login, request: Request, deadline: Deadline, attempt: int) -> Steps[Outcome]:
         try:
             token = yield from login.header(deadline)
         except WeaviateConnectionError as error:

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from numpy.typing import NDArray
 
 __all__ = [
+    "PackedVector",
     "is_finite",
     "json_number",
     "pack_floats",
@@ -53,6 +54,12 @@ def pack_floats(numbers: Sequence[Any]) -> bytes | None:
     return None if has_0_or_1 and _has_bools(numbers) else packed
 
 
+class PackedVector(list[Any]):
+    """A copy of a vector, with the result of `pack_floats` for it. Never change one."""
+
+    packed: bytes
+
+
 def is_finite(packed: bytes) -> bool:
     """Return True if no 32-bit float is infinite, NaN or beyond 1.7e38."""
     highest = packed[3::4]  # the sign, and all but the last bit of the exponent
@@ -84,8 +91,8 @@ def shortest_float(value: float) -> float:
     if abs(value) < 2**24 and value.is_integer():
         return int(value)
     exact = _FLOAT.pack(value)
-    for digits in (6, 7, 8):
-        candidate = float(f"{value:.{digits}g}")
+    for digits in ("%.6g", "%.7g", "%.8g"):
+        candidate = float(digits % value)
         if _FLOAT.pack(candidate) == exact:
             return json_number(candidate)
     return json_number(float(f"{value:.9g}"))

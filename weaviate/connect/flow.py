@@ -42,7 +42,7 @@ class Blocking:
     function: Callable[[], object]
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)  # a frozen one takes three times as long to create
 class Send:
     """Send a request, and continue with its response."""
 

@@ -15,7 +15,7 @@ import time
 import zlib
 from contextlib import closing, suppress
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeAlias, cast
+from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeAlias
 
 import httpcore2
 
@@ -318,6 +318,13 @@ class Backend(httpcore2.SyncBackend):
             self.stream.close()
 
 
+def _pieces(buffers: list[bytes]) -> list[Any]:
+    """Return a small request in one piece, and a large one in slices."""
+    if sum(map(len, buffers)) <= _SMALL_REQUEST:
+        return [b"".join(buffers)]
+    return [memoryview(buffer)[start : start + _SLICE] for buffer in buffers for start in range(0, len(buffer), _SLICE)]
+
+
 class _Stream(httpcore2.NetworkStream):
     """A stream that stops every wait at the deadline.
 
@@ -335,13 +342,9 @@ class _Stream(httpcore2.NetworkStream):
         exchange = self._exchange
         if unsent := exchange.unsent:
             exchange.unsent = []
-            if sum(map(len, unsent)) <= _SMALL_REQUEST:
-                unsent = [b"".join(unsent)]
             with suppress(httpcore2.WriteError):  # the server may have answered before it closed the connection
-                for buffer in unsent:
-                    for start in range(0, len(buffer), _SLICE):
-                        part = cast("bytes", memoryview(buffer)[start : start + _SLICE])
-                        self._stream.write(part, exchange.read_timeout())
+                for part in _pieces(unsent):
+                    self._stream.write(part, exchange.read_timeout())
         data = self._receive(_LARGE_READ if exchange.received > LARGE_BODY else max_bytes)
         exchange.is_answered |= bool(data)
         return data

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 from datetime import datetime
+from functools import cache
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -118,9 +119,7 @@ def message_call(method: str, message: Mapping[str, Any] | bytes) -> Operation[A
 
     Messages and replies are binary. `message` may be encoded already.
     """
-    from weaviate_rest.operation import Operation
-
-    return Operation(
+    return _operation_class()(
         operation_id=method,
         method="POST",
         path=f"/grpc-web/weaviate.v1.Weaviate/{method}",
@@ -131,6 +130,14 @@ def message_call(method: str, message: Mapping[str, Any] | bytes) -> Operation[A
         success=(200,),
         parse=lambda _, value: value,
     )
+
+
+@cache
+def _operation_class() -> type[Operation[Any]]:
+    """Import the class at its first use, and only then: an import statement takes as long as creating an operation."""
+    from weaviate_rest.operation import Operation
+
+    return Operation
 
 
 def amended(

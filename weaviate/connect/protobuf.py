@@ -47,8 +47,11 @@ if TYPE_CHECKING:
     Add: TypeAlias = Callable[[Any, Any], None] | None
     ReadField: TypeAlias = Callable[..., Any]
     """A `ReadMessage` for fields that begin with their size, else a `Read`."""
-    Shortcuts: TypeAlias = tuple[tuple[str, ReadMessage], ...]
-    """Types of messages, each with a function that reads one between two positions in place of the general way."""
+    Shortcuts: TypeAlias = tuple[tuple[str, ReadMessage | None], ...]
+    """Types of messages, each with a function that reads one between two positions in place of the general way.
+
+    A field with None, as in `("SearchReply.took", None)`, is not read.
+    """
 
 __all__ = [
     "Constant",
@@ -232,7 +235,7 @@ def _wire_type(kind: str, tables: MessageTables) -> int:
 
 # Decoding
 
-_REPEATED = {("MetadataResult", "vector")}
+_REPEATED = {"MetadataResult.vector"}
 """Fields that servers send beside a shorter form of the same, here `vectorBytes`. They are not read."""
 
 
@@ -245,7 +248,8 @@ def message_reader(
     `sparse` leaves out fields that were not sent, except lists and dicts.
     """
     groups = tables.groups.get(name, {})
-    kinds = {field: kind for field, kind in tables.fields[name].items() if (name, field) not in _REPEATED}
+    unread = _REPEATED | {place for place, reader in shortcuts if reader is None}
+    kinds = {field: kind for field, kind in tables.fields[name].items() if f"{name}.{field}" not in unread}
     empty = [field for field, kind in kinds.items() if kind[0] in "[{"]
     shown = empty if sparse else kinds.keys() - groups.keys()
     defaults = {field: _default(kind, tables) for field, kind in kinds.items() if field in shown}
@@ -335,7 +339,7 @@ def _value_reader(kind: str, shortcuts: Shortcuts, tables: MessageTables) -> Rea
     def read(data: bytes, start: int, end: int) -> JsonObject:
         return message_reader(kind, shortcuts, tables)(data, start, end)  # looked up late: a message may contain itself
 
-    return dict(shortcuts).get(kind, read)
+    return dict(shortcuts).get(kind) or read
 
 
 def _read_signed(data: bytes, position: int) -> tuple[int, int]:

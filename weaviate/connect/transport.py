@@ -94,10 +94,12 @@ class Deadline:
 
     def within(self, seconds: float | None) -> float | None:
         """Return the timeout for one wait of at most `seconds`. Raises `TimeoutError` after the end."""
-        left = self.remaining()
-        if left == 0:
+        if self.at is None:
+            return seconds
+        left = self.at - self.clock()
+        if left <= 0:
             raise TimeoutError("the total timeout of the call is over")
-        return shortest(seconds, left)
+        return left if seconds is None or left < seconds else seconds
 
 
 def shortest(first: float | None, second: float | None) -> float | None:

@@ -27,6 +27,7 @@ import weaviate_graphql.tables
 
 from weaviate.advice import with_regeneration
 from weaviate.arguments import get_vector, is_single_row, rfc3339, type_name
+from weaviate.connect.floats import PackedVector, pack_floats
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError, WeaviateQueryError
 from weaviate.gql.document import (
     VectorValueNode,
@@ -39,7 +40,7 @@ from weaviate.gql.document import (
     object_node,
     string_node,
 )
-from weaviate.types import is_list_or_tuple, is_mapping
+from weaviate.types import is_list, is_list_or_tuple, is_mapping
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -195,6 +196,11 @@ def boolean_value(value: Any, path: str) -> ValueNode:
 
 def vector_value(value: Any, path: str) -> ValueNode:
     """Check a vector or multi-vector: a list, or an array of numpy, torch and similar libraries."""
+    numbers = value.tolist() if value.__class__.__module__ == "numpy" and getattr(value, "ndim", 0) == 1 else value
+    if is_list(numbers) and numbers and type(numbers[0]) is float and (packed := pack_floats(numbers)):
+        checked = PackedVector(numbers)  # packing has checked the numbers, and a message needs it anyway
+        checked.packed = packed
+        return VectorValueNode(vector=checked)
     try:
         vector = get_vector(value)
     except ValueError as error:

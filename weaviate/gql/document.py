@@ -311,7 +311,7 @@ def _print_list(node: ListValueNode) -> str:
 
 
 def _print_vector(node: VectorValueNode) -> str:
-    return _print_list(node) if node.vector is None else orjson.dumps(node.vector).decode()
+    return _print_list(node) if node.vector is None else orjson.dumps(node.vector, default=float).decode()
 
 
 def _print_literal(node: Any) -> str:

@@ -6,7 +6,7 @@ Messages would cut a number to size, or take one type for another. Unknown keys 
 from __future__ import annotations
 
 from functools import cache
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.exceptions import QueryTypeError
 from weaviate.gql.argument_checker import default_checker
@@ -16,6 +16,8 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from weaviate.search.fields import Field
+
+_Check: TypeAlias = "Callable[[Any, str], None]"
 
 _LARGEST_FLOAT = 1.7976931348623157e308
 _SCALARS: dict[str, tuple[str, Callable[[Any], bool]]] = {
@@ -62,40 +64,58 @@ def _check_fields(parent: Field) -> None:
 def _check_keys(given: Mapping[str, Any], types: Mapping[str, str], prefix: str) -> None:
     for key, value in given.items():
         if value is not None and key in types:
-            check_value(value, types[key].removesuffix("!"), prefix + key)
+            _check_for(types[key])(value, prefix + key)
 
 
 def check_value(value: Any, type_: str, path: str) -> None:
     """Raise `QueryTypeError` for a value that does not have this type of the tables."""
-    tables = default_checker().tables
-    if type_ in _SCALARS:
-        expected, fits = _SCALARS[type_]
-        if not fits(value):
-            raise _wrong(path, expected, value)
-    elif type_ in tables.INPUTS or type_[0] == "{":
-        _check_object(value, type_, path)
-    elif type_ in tables.SCALARS and type_ not in _CHECKED_BY_FILTERS:
-        check_value(value, tables.SCALARS[type_], path)
-    elif type_.startswith("[Float]|"):
-        check_value(value, "[Float]", path)
-    elif "[" in type_:  # "[String]" or "Float|[Float]": GraphQL takes one value for a list
-        for item in value if is_list(value) else [value]:
-            check_value(item, type_.partition("|")[0].strip("[!]"), path)
-
-
-def _check_object(value: Any, type_: str, path: str) -> None:
-    if not is_object(value):
-        raise _wrong(path, "an object", value)
-    types = dict.fromkeys(value, type_[1:-1]) if type_[0] == "{" else default_checker().tables.INPUTS[type_]
-    _check_keys(value, types, f"{path}.")
-    for key in _required_keys(type_):
-        if value.get(key) is None:
-            raise QueryTypeError(f"{path} needs the key {key!r}")
+    _check_for(type_)(value, path)
 
 
 @cache
-def _required_keys(type_: str) -> tuple[str, ...]:
-    return tuple(key for key, inner in default_checker().tables.INPUTS.get(type_, {}).items() if inner[-1] == "!")
+def _check_for(type_: str) -> _Check:
+    tables, type_ = default_checker().tables, type_.removesuffix("!")
+    if type_ in _SCALARS:
+        return _scalar_check(*_SCALARS[type_])
+    if type_ in tables.INPUTS or type_[0] == "{":
+        return _object_check(type_, tables.INPUTS.get(type_, {}))
+    if type_ in tables.SCALARS and type_ not in _CHECKED_BY_FILTERS:
+        return _check_for(tables.SCALARS[type_])
+    if type_.startswith("[Float]|"):
+        return _check_for("[Float]")
+    if "[" in type_:  # "[String]" or "Float|[Float]"
+        return _list_check(_check_for(type_.partition("|")[0].strip("[!]")))
+    return lambda _value, _path: None
+
+
+def _scalar_check(expected: str, fits: Callable[[Any], bool]) -> _Check:
+    def check(value: Any, path: str) -> None:
+        if not fits(value):
+            raise _wrong(path, expected, value)
+
+    return check
+
+
+def _list_check(check_item: _Check) -> _Check:
+    def check(value: Any, path: str) -> None:
+        for item in value if is_list(value) else [value]:  # GraphQL takes one value for a list
+            check_item(item, path)
+
+    return check
+
+
+def _object_check(type_: str, types: Mapping[str, str]) -> _Check:
+    required = [key for key, inner in types.items() if inner[-1] == "!"]
+
+    def check(value: Any, path: str) -> None:
+        if not is_object(value):
+            raise _wrong(path, "an object", value)
+        _check_keys(value, dict.fromkeys(value, type_[1:-1]) if type_[0] == "{" else types, f"{path}.")
+        for key in required:
+            if value.get(key) is None:
+                raise QueryTypeError(f"{path} needs the key {key!r}")
+
+    return check
 
 
 def _wrong(path: str, expected: str, value: Any) -> QueryTypeError:

@@ -276,25 +276,20 @@ def entries(nodes: Sequence[ArgumentNode | ObjectFieldNode], variables: Mapping[
 
 def _literal(node: ValueNode, variables: Mapping[str, Any]) -> Any:
     """Return the value of a node in plain Python."""
-    match node:
-        case StringValueNode() | BooleanValueNode():
-            return node.value
-        case EnumValueNode():
-            return EnumName(node.value)
-        case IntValueNode() if len(node.value) < 400:  # longer ones are infinite, and `int` may refuse them
-            return int(node.value)
-        case FloatValueNode() | IntValueNode():
-            return float(node.value)
-        case VectorValueNode() if node.vector is not None:
-            return node.vector
-        case ListValueNode():
-            return [_literal(item, variables) for item in node.values]
-        case ObjectValueNode():
-            return entries(node.fields, variables)
-        case VariableNode():
-            return _variable(node.name.value, variables)
-        case _:
-            return None
+    if isinstance(node, IntValueNode) and len(node.value) < 400:  # longer ones are infinite, and `int` may refuse them
+        return int(node.value)
+    if isinstance(node, ObjectValueNode):
+        return entries(node.fields, variables)
+    if isinstance(node, ListValueNode):
+        vector = node.vector if isinstance(node, VectorValueNode) else None
+        return [_literal(item, variables) for item in node.values] if vector is None else vector
+    if isinstance(node, (StringValueNode, BooleanValueNode)):
+        return node.value
+    if isinstance(node, EnumValueNode):
+        return EnumName(node.value)
+    if isinstance(node, (FloatValueNode, IntValueNode)):
+        return float(node.value)
+    return _variable(node.name.value, variables) if isinstance(node, VariableNode) else None
 
 
 def _variable(name: str, variables: Mapping[str, Any]) -> Any:

@@ -63,9 +63,8 @@ def filter_message(where: Content) -> messages.Filters:
     if len(keys := where.among(_VALUE_KEYS)) > 1:
         raise QueryValueError(f"{where.name} has {' and '.join(keys)}: give one value")
     message: messages.Filters = {"operator": operator, "target": _target(path)}
-    for key, field in _VALUES.items():
-        if key in where:
-            message.update(_value(field, where.take(key), is_time=path[-1] in _TIMES))
+    if keys and keys[0] in _VALUES:
+        message.update(_value(_VALUES[keys[0]], where.take(keys[0]), is_time=path[-1] in _TIMES))
     message["valueGeo"] = where.translate("valueGeoRange", geo_range_message)
     return message
 

@@ -175,6 +175,7 @@ def _list(content: JsonObject) -> Any:
 
 
 _SHORTCUTS: Shortcuts = (
+    ("SearchReply.took", None),  # its shortest decimal takes as long as three results
     ("SearchResult", _read_result),
     ("PropertiesResult", lambda data, start, end: _read_properties(data, start, end, FoundObject(), -1)),
     ("Properties", lambda data, start, end: _read_values(data, start, end, FoundObject())),

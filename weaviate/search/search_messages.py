@@ -5,7 +5,7 @@ from __future__ import annotations
 import struct
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.connect.floats import pack_floats
+from weaviate.connect.floats import PackedVector, pack_floats
 from weaviate.exceptions import GraphQLRequiredError, QueryValueError
 from weaviate.search.argument_types import check_value
 from weaviate.search.fields import Content, Untranslated, translated
@@ -34,6 +34,8 @@ _WORD_OPERATORS = {"And": "OPERATOR_AND", "AndCross": "OPERATOR_AND_CROSS", "Or"
 
 def vector_message(vector: list[Any]) -> messages.Vectors:
     """Return the message for a vector or a multi-vector."""
+    if isinstance(vector, PackedVector):
+        return {"vectorBytes": vector.packed, "type": "VECTOR_TYPE_SINGLE_FP32"}
     rows: list[list[float]] = vector if vector and isinstance(vector[0], list) else [vector]
     try:
         numbers = b"".join(pack_floats(row) or struct.pack(f"<{len(row)}f", *row) for row in rows)
