@@ -26,11 +26,11 @@ KEY = {"authorization": "Bearer key"}
 
 
 class Echo(BaseHTTPRequestHandler):
-    """Responds with the request. A request for /v1/slow waits for the test."""
+    """Responds with the request. A request for /v1/slow, or with the header x-slow, waits for the test."""
 
     def do_GET(self):
         size = len(self.rfile.read(int(self.headers.get("content-length", 0))))
-        if self.path == "/v1/slow":
+        if self.path == "/v1/slow" or (self.command == "POST" and self.headers["x-slow"]):
             self.server.waiting.put((self.connection, release := threading.Event()))
             release.wait(60)
         body = json.dumps({"target": self.path, "headers": dict(self.headers), "size": size}).encode()
@@ -228,3 +228,21 @@ def test_a_grpc_call_without_a_key_is_refused_before_its_message(upstream, metho
         unsent.put(None)
 
     assert code is grpc.StatusCode.UNAUTHENTICATED
+
+
+def test_a_grpc_call_whose_caller_has_left_is_canceled(upstream):
+    grpc = pytest.importorskip("grpc")
+
+    with (
+        gateway_process(upstream.url, "--grpc-port=0") as (_, port),
+        grpc.insecure_channel(f"127.0.0.1:{port}", [("grpc.enable_http_proxy", 0)]) as channel,
+    ):
+        call = channel.unary_unary("/weaviate.v1.Weaviate/Search").future(
+            b"a", metadata=[*KEY.items(), ("x-slow", "1")]
+        )
+        to_the_server, release = upstream.waiting.get(timeout=60)
+        call.cancel()
+
+        to_the_server.settimeout(50)
+        assert to_the_server.recv(1) == b""
+        release.set()

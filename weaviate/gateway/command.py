@@ -13,9 +13,9 @@ from weaviate.connect.flow import drive
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.network import Network
 from weaviate.console import CommandParser, escape_unknown_characters
+from weaviate.gateway.grpc_port import serving_grpc
 from weaviate.gateway.limits import Limits
 from weaviate.gateway.proxy import Gateway, upstream_url
-from weaviate.local.grpc_server import GrpcServer
 from weaviate.local.http_server import HttpServer, wait_for_signal
 from weaviate.version import install_command
 
@@ -72,9 +72,8 @@ def serve(
     with closing(transport), ExitStack() as running:
         grpc = ""
         if grpc_port is not None:
-            calls = GrpcServer(host, grpc_port, gateway.respond, limits.max_body_bytes, shutdown_timeout)
-            calls.admit = lambda head: drive(gateway.admit(head))
-            grpc = f" and at gRPC port {running.enter_context(calls).port}"
+            calls = serving_grpc(host, grpc_port, url, limits, shutdown_timeout)
+            grpc = f" and at gRPC port {running.enter_context(calls)}"
         wait_for_signal(f"The GraphQL gateway for {url} is ready at {running.enter_context(http)}{grpc}")
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, Self
+from typing import TYPE_CHECKING, Any, Self, TypeAlias
 
 from weaviate.connect.message_api import MESSAGE_HEADERS, RefusedCall
 from weaviate.connect.operations import object_or_none
@@ -18,6 +18,8 @@ from weaviate.version import install_command
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
+
+AtEnd: TypeAlias = "Callable[[Callable[[], object]], bool]"
 
 MAX_CALLS = 256
 """Each open stream takes a thread. Further calls are refused, because they might wait forever."""
@@ -48,6 +50,8 @@ class GrpcServer:
 
     Raises `ValueError` if it can't listen, and `ImportError` without grpcio.
     `admit` gets each call before its messages are read, and refuses it by returning a response.
+    `respond_or_cancel` answers the calls that are no streams. Its second argument registers a callback for the end of
+    the call, and returns False if that is past. Streams have acknowledged their objects, so they are not canceled.
     """
 
     def __init__(
@@ -65,6 +69,7 @@ class GrpcServer:
         if not 0 <= port <= 65535:
             raise ValueError(f"the gRPC port must be from 0 to 65535, {port} was given")
         self.admit: Callable[[Request], object] = lambda _head: None
+        self.respond_or_cancel: Callable[[Request, AtEnd], Response] = lambda request, _at_end: respond(request)
         self._respond = respond
         self._shutdown_timeout = shutdown_timeout
         options = (
@@ -104,7 +109,7 @@ class GrpcServer:
             self._check(path, context)
             if (content := next(requests, None)) is None:
                 return context.abort(self._grpc.StatusCode.INVALID_ARGUMENT, "the call has no message")
-            return self._call(path, content, context)
+            return _reply(self.respond_or_cancel(_request(path, content, context), context.add_callback))
         except FailedGrpcCall as error:
             return self._abort(error, context)
 
@@ -130,10 +135,17 @@ class GrpcServer:
             raise FailedGrpcCall(refusal)
 
     def _call(self, path: str, content: bytes, context: Any) -> bytes:
-        response = self._respond(Request("POST", MESSAGE_PATH + path, _headers(context), content))
-        if response.status_code != 200 or not response.headers.get("content-type", "").startswith("application/proto"):
-            raise FailedGrpcCall(response)
-        return response.content
+        return _reply(self._respond(_request(path, content, context)))
+
+
+def _request(path: str, content: bytes, context: Any) -> Request:
+    return Request("POST", MESSAGE_PATH + path, _headers(context), content)
+
+
+def _reply(response: Response) -> bytes:
+    if response.status_code != 200 or not response.headers.get("content-type", "").startswith("application/proto"):
+        raise FailedGrpcCall(response)
+    return response.content
 
 
 def _headers(context: Any) -> tuple[tuple[str, str], ...]:
