@@ -215,7 +215,8 @@ def _append_reference(store: Store, body: Body, shown: Body) -> None:
         raise Refusal(f"{collection.name}/{id} does not exist")
     if stored.properties.get(name) == []:
         store.faults.append(server_faults.EMPTY_REFERENCES.format(name))
-    store.set_properties(collection, tenant, stored, {name: [*stored.properties.get(name, []), target.stored]})
+    references = [*stored.properties.get(name, []), target.stored]
+    store.set_properties(collection, tenant, stored, {name: references}, reindex=False)
 
 
 def _check_ends(store: Store, source: Collection, id: str, target: BeaconTarget, tenant: str) -> None:

@@ -28,6 +28,11 @@ ONLY = ""
 """The tenant name under which a class without multi-tenancy keeps its partition."""
 SHARD_LETTERS = string.ascii_letters + string.digits
 
+FEW_WORDS = 3
+"""A server finds an unchanged text equal only if two Go maps list its words in the same order. With more different
+words than these, that is unlikely: https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/analyzer.go#L187
+"""
+
 
 class NoPartition(Refusal):
     """The tenant of a request is missing, unknown or inactive, or the class has no multi-tenancy."""
@@ -213,19 +218,21 @@ class Collection:
         """Count the texts that are lost when an object is replaced or deleted. Returns False if there are none.
 
         On the server, lost texts still count in the average lengths that BM25 uses, until it compacts its files. A text
-        that takes the place of another counts with the length of that one, except in the first document:
+        that takes the place of another counts with the length of that one. Only in the first document both count, also
+        if the text is unchanged:
         https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/memtable.go#L599-L608
         """
         successor = new.properties if new is not None and new.document == old.document else dict[str, Any]()
         lost = False
         for name, definition in self.searchable.items():
             text = old.properties.get(name)
-            if not text or successor.get(name) == text:
+            if not text or (old.document and successor.get(name) == text):
                 continue
             analyzer = Analyzer.of(definition)
-            if tokens := len(tokens_of(text, analyzer)):
-                uncounted = len(tokens_of(successor.get(name), analyzer)) if old.document else 0
+            before, after = tokens_of(text, analyzer), tokens_of(successor.get(name), analyzer)
+            if before and (before != after or len(set(before)) > FEW_WORDS):
+                uncounted = len(after) if old.document else 0
                 texts, total = partition.left.get(name, (0, 0))
-                partition.left[name] = texts + (not uncounted), total + tokens - uncounted
+                partition.left[name] = texts + (not uncounted), total + len(before) - uncounted
                 lost = True
         return lost

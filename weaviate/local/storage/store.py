@@ -199,10 +199,12 @@ class Store:
         vectors: Mapping[str, array[float]],
         *,
         new_creation_time: bool = False,
+        reindex: bool = True,
     ) -> StoredObject:
         """Add an object, or replace the one with the same id.
 
         A new object is last in the order of insertion, and so is one whose vectors or coordinates have changed.
+        `reindex` is False for a batch of references, the only write for which a server does not index the texts again.
         """
         partition = collection.partition(tenant)
         partition.check_writable(id)
@@ -219,15 +221,18 @@ class Store:
                 previous.properties.get(name) == properties.get(name) for name in collection.geo_properties
             ):
                 stored.document = previous.document
-            self._replace(collection, tenant, partition, previous, stored)
+            if reindex or stored.document != previous.document:
+                self._replace(collection, tenant, partition, previous, stored)
         self.journal.save_object(collection.name, tenant, stored, vectors)
         partition.put(stored, vectors, collection.unindexed_vectors)
         return stored
 
-    def set_properties(self, collection: Collection, tenant: str, stored: StoredObject, new: Mapping[str, Any]) -> None:
+    def set_properties(
+        self, collection: Collection, tenant: str, stored: StoredObject, new: Mapping[str, Any], *, reindex: bool = True
+    ) -> None:
         """Change some properties of an object. Its other ones and its vectors stay."""
         vectors = collection.partition(tenant).vectors(stored.document)
-        self.put(collection, tenant, stored.id, {**stored.properties, **new}, vectors)
+        self.put(collection, tenant, stored.id, {**stored.properties, **new}, vectors, reindex=reindex)
 
     def remove(self, collection: Collection, tenant: str, id: str) -> None:
         """Delete an object, if it exists."""
