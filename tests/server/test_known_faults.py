@@ -84,3 +84,37 @@ def test_an_aggregate_grouped_by_a_reference(client, name, check):
     query = client.query.aggregate(name).with_where(ALL).with_group_by_filter(["cites"]).with_meta_count()
 
     check(lambda: "errors" in query.do(), right=False, on_server=True)
+
+
+def test_a_filtered_sort_with_a_far_date(client, name, check, numbers):
+    with warnings.catch_warnings(action="ignore"):
+        client.data_object.update({"at": "9999-12-31T00:00:00Z"}, name, uid(3))
+
+    check(lambda: numbers(ALL, 4, ["at"]).index(3), right=3, on_server=0)
+
+
+def test_a_boost_with_a_distance(client, make_class, check):
+    name = make_class(prop("n", "int"))
+    for n, vector in enumerate([[1, 0], [1, 0.1], [0, 1]]):
+        client.data_object.create({"n": n}, name, vector=vector)
+
+    def boosted(limit):
+        query = client.query.get(name, ["n"]).with_near_vector({"vector": [1, 0], "distance": 0.5}).with_limit(limit)
+        result = query.with_boost({"conditions": [{"propertyValue": {"property": "n"}}], "weight": 1}).do()
+        return [row["n"] for row in result["data"]["Get"][name]]
+
+    check(lambda: boosted(2), right=[1, 0], on_server=[1])
+    check(lambda: boosted(3), right=[1, 0], on_server=[1, 0])
+
+
+def test_a_batch_that_adds_to_an_empty_list_of_references(client, name, check, numbers):
+    client.schema.property.create(name, prop("cites", name))
+    client.data_object.reference.update(uid(1), "cites", [], name, name)
+
+    def add_and_find():
+        client.batch.configure(batch_size=None, dynamic=False, callback=None)
+        client.batch.add_reference(uid(1), name, "cites", uid(2), name)
+        client.batch.create_references()
+        return numbers({"path": ["cites"], "operator": "Equal", "valueInt": 1})
+
+    check(add_and_find, right=[1], on_server=[])

@@ -19,10 +19,15 @@ FAR_DATE = (
     "finds other objects: dates before 1678 or after 2261 overflow in filters and sorts on '{}'. Use dates in between."
 )
 BOOST_PROPERTY = "ignores a boost by '{}', because the query does not return that property. Return it too."
+BOOST_THRESHOLD = (
+    "returns other objects: it applies the distance or certainty only after the boost has chosen the page, so far"
+    " objects take the places of near ones. Leave the threshold out, and filter the results by their distance."
+)
 EXPIRED_OBJECTS = "can return expired objects, because the query does not return their date '{}'. Return it too."
 GROUP_BY_REFERENCE = "fails to group a filtered or searched aggregate by the reference '{}'. Group by a plain property."
 EMPTY_REFERENCES = (
-    "fails to add references in a batch while '{}' is an empty list. Add the first one with a single request."
+    "fails to add references in a batch while '{}' is an empty list, and then filters miss them."
+    " Add the first one with a single request."
 )
 
 DELETE_FROM_EMPTY = "fails to delete a reference while '{}' is an empty list. Delete only references that exist."

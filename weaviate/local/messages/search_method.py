@@ -58,6 +58,7 @@ class SearchCall:
         self.metadata: JsonObject = dict(request["metadata"] or {})
         if not has_certainty(self.collection, self.near):
             self.metadata["certainty"] = False
+        self.too_far: list[Row] = []
 
     def reply(self) -> JsonObject:
         """Run the search, and return the `SearchReply`."""
@@ -88,7 +89,9 @@ class SearchCall:
         selected = {"id" if name == "uuid" else name for name, wanted in self.metadata.items() if wanted}
         arguments = {**self.arguments, **page, "sort": sort, "groupBy": group_by}
         search = ObjectSearch(self.server, self.collection, arguments, selected)
-        return search.results(lambda name: name in self.returned_fields({}).values)
+        results = search.results(lambda name: name in self.returned_fields({}).values)
+        self.too_far = search.too_far
+        return results
 
     def rows(self) -> list[Row]:
         """Return the page of the request. A boost decides what is on it, MMR chooses among that."""
@@ -102,7 +105,8 @@ class SearchCall:
             by_distance = False
             is_moved = [each.stored for each in rows] != [each.stored for each in candidates[self.offset : end]]
             if is_moved or (len(candidates) > 1 and self.metadata.get("score")):
-                self.note_hidden_properties(boosting)
+                self.server.store.faults += map(server_faults.BOOST_PROPERTY.format, self.hidden_properties(boosting))
+            self.note_late_threshold(boosting, candidates, rows)
         else:
             rows = [each for each in self.search(self.offset, self.limit) if isinstance(each, Row)]
         if self.mmr is None:
@@ -113,11 +117,19 @@ class SearchCall:
         target = (self.near.targets or self.collection.searched_vectors)[0]
         return diversify(rows, target, limit, self.mmr["balance"] or 0.0, by_distance=by_distance)
 
-    def note_hidden_properties(self, boosting: Boosting) -> None:
-        """Note the fault that a boost sees only the returned properties, unless keywords alone find the objects."""
-        if self.kind != "bm25" and self.near.argument.get("alpha") != 0:
-            hidden = (boosting.read & self.collection.properties.keys()) - self.returned_fields({}).values.keys()
-            self.server.store.faults += map(server_faults.BOOST_PROPERTY.format, sorted(hidden))
+    def hidden_properties(self, boosting: Boosting) -> list[str]:
+        """Return the properties that a server's boost misses: those not returned, unless keywords alone search."""
+        if self.kind == "bm25" or self.near.argument.get("alpha") == 0:
+            return []
+        return sorted((boosting.read & self.collection.properties.keys()) - self.returned_fields({}).values.keys())
+
+    def note_late_threshold(self, boosting: Boosting, candidates: list[Row], page: list[Row]) -> None:
+        """Note the fault that objects beyond the threshold of a vector search take part in its boost."""
+        if self.too_far and not self.hidden_properties(boosting):
+            boosted = boosting.rescore([*candidates, *self.too_far], by_distance=True)[self.offset :][: self.limit]
+            near = {each.stored.id for each in candidates}
+            if [each.stored for each in boosted if each.stored.id in near] != [each.stored for each in page]:
+                self.server.store.faults.append(server_faults.BOOST_THRESHOLD)
 
     def groups(self, group_by: JsonObject) -> list[RowGroup]:
         """Group the results."""

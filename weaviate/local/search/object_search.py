@@ -10,6 +10,7 @@ from weaviate.local import server_faults
 from weaviate.local.errors import Refusal
 from weaviate.local.expiry import has_expired
 from weaviate.local.jsonvalues import objects, sequence
+from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.search import bm25, fusion, grouping
 from weaviate.local.search.filter_evaluation import Evaluation, overflowed
 from weaviate.local.search.filtering import parse_filter
@@ -75,6 +76,8 @@ class ObjectSearch:
         self.clause = None if where is None else parse_filter(where, collection, server.store)
         self.evaluation = Evaluation(collection, self.tenant, server.store)
         self.allowed = None if self.clause is None else self.evaluation.found(self.clause)
+        self.too_far: list[Row] = []
+        """The results of a vector search that its threshold has removed from the page."""
 
     def results(self, is_returned: Callable[[str], bool]) -> Sequence[Row | grouping.RowGroup]:
         """Run the query. Expired objects are taken from the finished page, as on the server.
@@ -149,9 +152,8 @@ class ObjectSearch:
         if any(key.name not in each.properties for each in first):
             self.server.store.faults.append(server_faults.SORT_WITHOUT_VALUE.format(key.name))
         if definition["dataType"] == ["date"]:
-            index = self.evaluation.value_index(definition)
-            extremes = (*index.terms.values[:1], *index.terms.values[-1:])
-            if index.having_any(each for each in extremes if each != overflowed(each)) & self.allowed:
+            index = self.partition.index(f"far {key.name}", partial(_far_dates, key.name))
+            if not index.having_any(index.postings).isdisjoint(self.allowed):
                 self.server.store.faults.append(server_faults.FAR_DATE.format(key.name))
 
     def near_results(self, near: Near) -> Sequence[Row | grouping.RowGroup]:
@@ -172,11 +174,9 @@ class ObjectSearch:
             return near_groups[self.offset : self.offset + limit]
         page = found if self.sort_keys else found[self.offset :]
         self.check_references([self.document_row(document) for document, _ in page])
-        rows = [
-            self.document_row(document, distance=distance)
-            for document, distance in self.cut(page)
-            if search.reaches(distance)
-        ]
+        rows = []
+        for document, distance in self.cut(page):
+            (rows if search.reaches(distance) else self.too_far).append(self.document_row(document, distance=distance))
         if self.sort_keys:
             by_document = {row.stored.document: row for row in rows}
             rows = [by_document[each.document] for each in sort((row.stored for row in rows), self.sort_keys)]
@@ -308,3 +308,12 @@ class ObjectSearch:
         """Apply `group`."""
         group: Mapping[str, Any] | None = self.arguments.get("group")
         return rows if group is None else grouping.merge_similar(rows, group)
+
+
+def _far_dates(name: str, stored: StoredObject) -> tuple[int, ...]:
+    """Return the date of a property if it overflows on a server. Parsing all dates would slow down a first sort."""
+    text: str | None = stored.properties.get(name)
+    if text is None or "1678" <= text < "2262":
+        return ()
+    instant = nanoseconds(text)
+    return () if instant == overflowed(instant) else (instant,)
