@@ -3,8 +3,8 @@
     python -m benchmarks.bench_local_search [OBJECTS [DATABASE...]]
 
 LanceDB and qdrant-client are measured if they are installed. LanceDB gets a text index, and none has a vector index.
-The data are in a file: 384 floats, 50 words of 50,000 with a Zipf distribution, and a number. Queries have six such
-words and return ten objects.
+The data are in a file: 384 floats, 50 words of 50,000 with a Zipf distribution, a number, a date, and one of five
+categories. Queries have six such words and return ten objects. qdrant-client can't sort by strings.
 """
 
 from __future__ import annotations
@@ -15,6 +15,8 @@ import sys
 import tempfile
 import time
 import warnings
+from datetime import UTC, datetime
+from functools import partial
 from importlib import import_module
 from importlib.util import find_spec
 from statistics import median
@@ -30,6 +32,13 @@ if TYPE_CHECKING:
 Row: TypeAlias = dict[str, Any]
 Searches: TypeAlias = "dict[str, Callable[[Row], list[Any]]]"
 DIMENSIONS, WORDS, BLOCK, QUERIES = 384, 50_000, 1000, 11
+CATEGORIES = ("Books", "Films", "Games", "Music", "Tools")
+SORTS = {
+    "sort by a number": "price",
+    "sort by a date": "at",
+    "sort by a long string": "body",
+    "sort by a category": "kind",
+}
 
 
 def blocks(count: int, words: int) -> Iterator[list[Row]]:
@@ -42,7 +51,25 @@ def blocks(count: int, words: int) -> Iterator[list[Row]]:
         texts = draw.choice(vocabulary, (BLOCK, words), p=weights / weights.sum())
         vectors = draw.standard_normal((BLOCK, DIMENSIONS), np.float32)
         pairs = zip(texts, vectors, strict=True)
-        yield [{"body": " ".join(text), "price": draw.random(), "vector": vector} for text, vector in pairs]
+        yield [
+            {
+                "body": " ".join(text),
+                "price": draw.random(),
+                "at": datetime.fromtimestamp(int(draw.integers(2**31)), UTC).isoformat(),
+                "kind": CATEGORIES[draw.integers(len(CATEGORIES))],
+                "vector": vector,
+            }
+            for text, vector in pairs
+        ]
+
+
+def sorts(first_ten: Callable[[str], list[Any]], *names: str) -> Searches:
+    """Return the sorts by some properties, or by all."""
+
+    def search(name: str, _query: Row) -> list[Any]:
+        return first_ten(name)
+
+    return {title: partial(search, name) for title, name in SORTS.items() if not names or name in names}
 
 
 def local_mode(folder: str, data: Iterable[list[Row]]) -> Callable[[], Searches]:
@@ -50,7 +77,7 @@ def local_mode(folder: str, data: Iterable[list[Row]]) -> Callable[[], Searches]
     with weaviate.Client(path=f"{folder}/library.db") as client, client.batch as batch:
         for block in data:
             for row in block:
-                batch.add_data_object({"body": row["body"], "price": row["price"]}, "Doc", vector=row["vector"])
+                batch.add_data_object({name: row[name] for name in SORTS.values()}, "Doc", vector=row["vector"])
 
     def reopen() -> Searches:
         query = weaviate.Client(path=f"{folder}/library.db").query
@@ -61,7 +88,7 @@ def local_mode(folder: str, data: Iterable[list[Row]]) -> Callable[[], Searches]
         return {
             "vector search": lambda row: find("with_near_vector", {"vector": row["vector"]}),
             "BM25": lambda row: find("with_bm25", row["body"]),
-            "sort": lambda _: find("with_sort", {"path": ["price"], "order": "desc"}),
+            **sorts(lambda name: find("with_sort", {"path": [name], "order": "desc"})),
         }
 
     return reopen
@@ -77,6 +104,15 @@ def lancedb(folder: str, data: Iterable[list[Row]]) -> Callable[[], Searches]:
         return {
             "vector search": lambda row: table.search(row["vector"]).distance_type("cosine").limit(10).to_list(),
             "BM25": lambda row: table.search(row["body"], query_type="fts").limit(10).to_list(),
+            **sorts(
+                lambda name: (
+                    table.search()
+                    .select(["body"])
+                    .order_by([{"column_name": name, "ascending": False}])
+                    .limit(10)
+                    .to_list()
+                )
+            ),
         }
 
     return reopen
@@ -96,7 +132,11 @@ def qdrant_client(folder: str, data: Iterable[list[Row]]) -> Callable[[], Search
         client = package.QdrantClient(path=folder)
         return {
             "vector search": lambda row: client.query_points("doc", row["vector"], limit=10).points,
-            "sort": lambda _: client.scroll("doc", limit=10, order_by=models.OrderBy(key="price", direction="desc"))[0],
+            **sorts(
+                lambda name: client.scroll("doc", limit=10, order_by=models.OrderBy(key=name, direction="desc"))[0],
+                "price",
+                "at",
+            ),
         }
 
     return reopen
@@ -132,7 +172,8 @@ def main(count: str = "100000", *names: str) -> None:
     print(f"{count} objects in a file, CPU ms")
     rows = [[name, *(f"{1000 * each[name]:.1f}" if name in each else "" for each in results.values())] for name in ours]
     print_table(["", *results], rows)
-    for name, unit in (("BM25", "vector search"), ("sort", "vector search"), ("first BM25", "open")):
+    units = dict.fromkeys(["BM25", *(f"first {title}" for title in SORTS)], "vector search") | {"first BM25": "open"}
+    for name, unit in units.items():
         print(f"local mode, {name} / {unit}: {ours[name] / ours[unit]:.2f}")
 
 

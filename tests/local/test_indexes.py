@@ -51,7 +51,7 @@ DATES = [
 ]
 
 
-@pytest.mark.filterwarnings("ignore:.*has a date before")
+@pytest.mark.filterwarnings("ignore:.*has a date (before|after)")
 @pytest.mark.parametrize("order", ["asc", "desc"])
 @pytest.mark.parametrize(
     ("data_type", "ascending"),
@@ -59,13 +59,23 @@ DATES = [
         ("int", range(-30, 30)),
         ("boolean", [False, True]),
         ("text", "aBcDeF"),
+        (
+            "text",
+            ["", "a", *(f"Same İ start {n:02}" if n % 2 else f"same i START {n:02}" for n in range(30)), "ΟΣ", "οσα"],
+        ),
+        ("int[]", [[1], [1, 2], [2]]),
         ("date", DATES),
+        (
+            "date",
+            ["0000-01-01T00:00:00+09:00", "0000-01-01T00:00:00Z", "9999-12-31T23:59:59Z", "9999-12-31T23:00:00-09:00"],
+        ),
         ("date", ["0000-01-01T00:00:00Z", *DATES]),
     ],
 )
-def test_short_and_long_pages_are_sorted_between_writes(data_type, ascending, order, monkeypatch):
+@pytest.mark.parametrize("missing", [[], [None]], ids=["all", "some"])
+def test_short_and_long_pages_are_sorted_between_writes(data_type, ascending, missing, order, monkeypatch):
     monkeypatch.setattr("weaviate.local.storage.sort_order.SAMPLE_STEP", 3)
-    draw, client, values, ranks = random.Random(1), weaviate.Client(":memory:"), [None, *ascending], {}
+    draw, client, values, ranks = random.Random(1), weaviate.Client(":memory:"), [*missing, *ascending], {}
     client.schema.create_class({"class": "A", "properties": [prop("v", data_type)]})
 
     for writes, limit in [(100, 3), *[(8, 3)] * 6, (8, 70), (8, 200)]:

@@ -2,11 +2,7 @@
 
 from __future__ import annotations
 
-from contextlib import suppress
-from datetime import datetime
-from functools import partial
 from itertools import islice
-from math import inf
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
@@ -14,6 +10,7 @@ from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, parse_uuid
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import nanoseconds
+from weaviate.local.search.sort_scans import scan_for
 from weaviate.local.storage.sort_order import SortKey, sort
 from weaviate.local.tokenization import lower_case
 from weaviate.types import is_list
@@ -28,8 +25,8 @@ if TYPE_CHECKING:
 BY_ID = SortKey("_id", attrgetter("id"))
 BY_INSERTION = SortKey("", attrgetter("document"))
 METADATA: Mapping[str, Callable[[StoredObject], Any]] = {
-    "id": lambda stored: stored.id,
-    "_id": lambda stored: stored.id,
+    "id": BY_ID.value,
+    "_id": BY_ID.value,
     "_creationTimeUnix": lambda stored: stored.created,
     "_lastUpdateTimeUnix": lambda stored: stored.updated,
 }
@@ -50,22 +47,10 @@ def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]
     # An unknown order is no error on the server:
     # "listing" in tests/local/recordings/objects.json
     return [
-        SortKey(path[0], value, order == "desc", partial(_rough_values, collection, path[0]))
+        SortKey(path[0], value, order == "desc", scan_for(collection.properties.get(path[0])))
         for path, order in wanted
         if (value := _key_of(collection, path))
     ]
-
-
-def _rough_values(collection: Collection, name: str, objects: Iterable[StoredObject]) -> list[float] | None:
-    """Return numbers in the order of a property, or None if there is no fast way to get them."""
-    data_type, missing = collection.properties.get(name, {}).get("dataType"), -inf
-    if data_type in (["int"], ["number"], ["boolean"]):
-        return [missing if (value := each.properties.get(name)) is None else value for each in objects]
-    if data_type == ["date"]:
-        parse = datetime.fromisoformat
-        with suppress(ValueError):  # Python has no year 0
-            return [parse(text).timestamp() if (text := each.properties.get(name)) else missing for each in objects]
-    return None
 
 
 def _key_of(collection: Collection, path: Sequence[str]) -> Callable[[StoredObject], Any] | None:

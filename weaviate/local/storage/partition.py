@@ -158,7 +158,7 @@ class Partition:
 
     def ordered(self, keys: tuple[SortKey, ...]) -> Iterable[StoredObject]:
         """Return all objects sorted by keys, of which the last is unique."""
-        order = self._orders.pop(keys) if keys in self._orders else SortOrder(self.documents.values(), keys)
+        order = self._orders.pop(keys) if keys in self._orders else SortOrder(self, keys)
         self._orders[keys] = order
         if len(self._orders) > MAX_ORDERS:
             del self._orders[next(iter(self._orders))]

@@ -5,30 +5,44 @@ from __future__ import annotations
 from bisect import bisect_left, insort
 from dataclasses import dataclass, field
 from functools import cmp_to_key
-from itertools import compress, repeat
-from operator import ge, le
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+    from collections.abc import Callable, Iterable, Iterator, Sequence
 
-    from weaviate.local.storage.partition import StoredObject
+    from weaviate.local.storage.partition import Partition, StoredObject
 
-SAMPLE_STEP, SAMPLE_RANK = 100, 5
-"""An order begins with about 500 objects: those up to the fifth value in a sample of every 100th."""
+SAMPLE_STEP, SAMPLE_RANK = 251, 2
+"""An order begins with about 500 objects: those up to the second in a sample of every 251st."""
+
+
+class Split:
+    """The objects that a key puts before `pivot`, and those that are equal to it. `typical` is in the middle."""
+
+    def __init__(self, key: SortKey, pivot: StoredObject, typical: StoredObject) -> None:
+        self.key, self.pivot, self.typical = key, pivot, typical
+        self.before: list[StoredObject] = []
+        self.equal: list[StoredObject] = []
+
+    def scan(self, objects: Iterable[StoredObject]) -> None:
+        """Compare objects with the pivot."""
+        value_of, descending, bound = self.key.value, self.key.descending, self.key.value(self.pivot)
+        for each in objects:
+            value = value_of(each)
+            if value == bound:
+                self.equal.append(each)
+            elif (value > bound) is descending:
+                self.before.append(each)
 
 
 @dataclass(frozen=True, slots=True)
 class SortKey:
-    """A property or metadata to sort by. `value` returns what is compared.
-
-    `rough_values` is a faster way for many objects. Its values have the same order, but more of them can be equal.
-    """
+    """A property or metadata to sort by. `value` returns what is compared. `scan` can be a faster `Split.scan`."""
 
     name: str
     value: Callable[[StoredObject], Any] = field(compare=False)
     descending: bool = False
-    rough_values: Callable[[Collection[StoredObject]], list[Any] | None] = field(default=lambda _: None, compare=False)
+    scan: Callable[[Split, Iterable[StoredObject]], None] = field(default=Split.scan, compare=False)
 
 
 def sort(objects: Iterable[StoredObject], keys: Sequence[SortKey]) -> list[StoredObject]:
@@ -39,22 +53,28 @@ def sort(objects: Iterable[StoredObject], keys: Sequence[SortKey]) -> list[Store
     return result
 
 
-def _beginning(objects: Collection[StoredObject], key: SortKey) -> Iterable[StoredObject]:
+def _beginning(partition: Partition, keys: Sequence[SortKey]) -> Iterable[StoredObject]:
     """Return some objects that come before all others, unsorted."""
-    if len(objects) < SAMPLE_STEP * SAMPLE_RANK:
-        return objects
-    values = key.rough_values(objects) or list(map(key.value, objects))
-    last = sorted(values[::SAMPLE_STEP], reverse=key.descending)[SAMPLE_RANK - 1]
-    return compress(objects, map(ge if key.descending else le, values, repeat(last)))
+    undecided: Iterable[StoredObject] = partition.documents.values()
+    sample = sort(filter(None, map(partition.documents.get, range(0, partition.next_document, SAMPLE_STEP))), keys)
+    if len(sample) <= SAMPLE_RANK:
+        return undecided
+    found: list[StoredObject] = []
+    for key in keys:
+        split = Split(key, sample[SAMPLE_RANK - 1], sample[len(sample) // 2])
+        key.scan(split, undecided)
+        found += split.before
+        undecided = split.equal
+    return [*found, *undecided]
 
 
 class SortOrder:
-    """The order of a live view of objects. No two of them are equal in the last key.
+    """The order of the objects of a partition. No two of them are equal in the last key.
 
     Only its beginning is sorted, until a query reads beyond that.
     """
 
-    def __init__(self, objects: Collection[StoredObject], keys: Sequence[SortKey]) -> None:
+    def __init__(self, partition: Partition, keys: Sequence[SortKey]) -> None:
         def compare(one: StoredObject, other: StoredObject) -> int:
             for key in keys:
                 mine, others = key.value(one), key.value(other)
@@ -62,9 +82,9 @@ class SortOrder:
                     return -1 if (mine < others) != key.descending else 1
             return 0
 
-        self._objects, self._keys = objects, keys
-        self._sorted = sort(_beginning(objects, keys[0]), keys)
-        self._is_complete = len(self._sorted) == len(objects)
+        self._objects, self._keys = partition.documents.values(), keys
+        self._sorted = sort(_beginning(partition, keys), keys)
+        self._is_complete = len(self._sorted) == len(self._objects)
         self.unread_writes = 0
         self._key = cmp_to_key(compare)
 
