@@ -55,7 +55,7 @@ def blocks(count: int, words: int) -> Iterator[list[Row]]:
             {
                 "body": " ".join(text),
                 "price": draw.random(),
-                "at": datetime.fromtimestamp(int(draw.integers(2**31)), UTC).isoformat(),
+                "at": datetime.fromtimestamp(int(draw.random() * 2**31), UTC).isoformat(),
                 "kind": CATEGORIES[draw.integers(len(CATEGORIES))],
                 "vector": vector,
             }

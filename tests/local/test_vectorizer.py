@@ -396,3 +396,15 @@ def test_hashing_takes_any_text(text: str) -> None:
 def test_hashing_needs_a_dimension() -> None:
     with pytest.raises(ValueError, match="dimensions must be at least 1, 0 was given"):
         HashingVectorizer(0)
+
+
+def test_a_copy_with_vectors_from_before_dimensions_had_an_effect_is_searched():
+    client = weaviate.Client(":memory:", vectorizer=HashingVectorizer(8))
+    settings = {"vectorizer": "text2vec-openai", "moduleConfig": {"text2vec-openai": {"dimensions": 512}}}
+    client.schema.create_class({"class": "A", **settings})
+    client.data_object.create({"t": "sea"}, "A", vector=HashingVectorizer(8)(["sea"])[0])
+
+    client.data_object.create({"t": "bread"}, "A")
+    result = client.query.get("A", ["t"]).with_near_text({"concepts": ["sea"]}).do()
+
+    assert result["data"]["Get"]["A"] == [{"t": "sea"}, {"t": "bread"}]

@@ -80,9 +80,11 @@ class VectorForm:
 
     @classmethod
     def of(cls, collection: Collection, name: str) -> VectorForm:
-        """Return the form of a vector. Classes from versions up to 0.3 have vectors that ignore `dimensions`."""
+        """Return the form of a vector. Classes from versions up to 0.3 ignore `dimensions`, and so do their copies."""
         given = vectorizer_settings(collection, name).get("dimensions") if collection.history.text_rule > 1 else 0
-        return cls(collection.is_multi_vector(name), max(int(given), 0) if isinstance(given, int | float) else 0)
+        wanted = max(int(given), 0) if isinstance(given, int | float) else 0
+        stored = (each.columns[name].dimensions for each in collection.partitions.values() if name in each.columns)
+        return cls(collection.is_multi_vector(name), wanted if wanted and next(stored, 0) in (0, wanted) else 0)
 
 
 class Vectorizer(ModuleFunction):

@@ -174,7 +174,7 @@ class ObjectSearch:
             return near_groups[self.offset : self.offset + limit]
         page = found if self.sort_keys else found[self.offset :]
         self.check_references([self.document_row(document) for document, _ in page])
-        rows = []
+        rows = list[Row]()
         for document, distance in self.cut(page):
             (rows if search.reaches(distance) else self.too_far).append(self.document_row(document, distance=distance))
         if self.sort_keys:
