@@ -147,7 +147,7 @@ class ServerCopy:
     def copy_objects(self, classes: Mapping[str, JsonObject], *, delete: bool, overwrite: bool) -> CopyCheck:
         """Copy the tenants and objects of classes that both servers have, and then check them all."""
         for definition in classes.values() if delete else ():
-            _check_no_foreign_alias(definition["class"], self._target.schema.get(definition["class"]))
+            _check_no_foreign_alias(self._target, definition["class"])
         parts = [part for name, definition in classes.items() for part in self._parts(name, definition)]
         for part in parts:
             with self._opened(part) as objects:
@@ -221,7 +221,8 @@ def _check_references(definition: JsonObject, names: Collection[str]) -> None:
                 raise UsageError(f"{name}.{reference['name']} refers to {target}: add --class {target}")
 
 
-def _check_no_foreign_alias(name: str, stored: JsonObject) -> None:
+def _check_no_foreign_alias(target: Client, name: str) -> None:
+    stored: JsonObject = target.schema.get(name)
     if name not in {stored["class"], marked_alias(stored)}:
         raise UsageError(
             f"--delete: {name} is an alias of {stored['class']} at the target, without the mark of schema apply. "

@@ -105,7 +105,7 @@ class Checkpoint:
     has_deletes: bool = False
     """True if another program was seen to delete objects."""
     doubt: str = ""
-    """What other programs did while the class was missing or incomplete."""
+    """A description of the writes of other programs while the class was missing or incomplete."""
     keeps_source: bool = False
     format: int = FORMAT
 

@@ -28,7 +28,7 @@ _REFUSALS = (400, 403, 404, 405, 422, 501)
 _POLL_SECONDS = 0.25
 
 _IDLE_POLLS = 240
-"""How often to ask for a change that the server has accepted, while it shows no work on it."""
+"""The number of polls for a change that the server has accepted, while it shows no work on it."""
 
 
 def can_change_in_place(definition: JsonObject, version: tuple[int, ...]) -> Flow[bool]:

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 Cost: TypeAlias = Literal["nothing", "call", "copy"]
 
 HARMS = ("replicas", "ttl", "writers")
-"""What stops a run unless the user accepts it."""
+"""The harms that stop a run unless the user accepts them."""
 
 LOG = logging.getLogger("weaviate.migration")
 PLAN_LOG = LOG.getChild("plan")

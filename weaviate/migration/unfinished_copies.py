@@ -30,7 +30,7 @@ def class_to_ask(uuid: str) -> Flow[str | None]:
     if response.status_code == 429 or response.status_code >= 500:
         raise unexpected_status(response, f"Find the class of object {uuid}")
     definitions: list[JsonObject] = (object_or_none(response) or {}).get("classes") or []
-    classes = {item["class"]: item for item in definitions if not has_tenants(item)}
+    classes: dict[str, JsonObject] = {item["class"]: item for item in definitions if not has_tenants(item)}
     originals = yield from _originals(Catalog((), classes, {}))
     if not originals:
         return None
