@@ -38,6 +38,7 @@ CAUSES = {
     "other programs write to": "writers, before the switch",
     "may be lost: repeat them": "writers, during the switch",
     "--accept replicas": "replicas",
+    "The old class": "old class kept",
 }
 
 
@@ -151,6 +152,8 @@ class Run:
 
     def follow(self, error):
         """Do what an error says, and return the error of the next run."""
+        for kept in re.findall(r"The old class (\w+) is kept", error):
+            self.call("DELETE", f"/schema/{kept}").raise_for_status()
         may_be_lost = "may be lost: repeat them" in error
         for uuid in self.wrong() if may_be_lost else re.findall(r"^([\da-f-]{36}):", error, re.MULTILINE):
             assert self.put(uuid, next(iter(self.states[uuid])), "ALL")

@@ -15,6 +15,7 @@ from weaviate.connect.operations import decode_object, expect
 from weaviate.data.comparison import is_same_object
 from weaviate.data.multi_vectors import fit_vectors
 from weaviate.data.object_origin import mark_stored
+from weaviate.data.unfinished_copies import class_to_ask
 from weaviate.exceptions import ObjectAlreadyExistsException, ResponseCannotBeDecodedException, WeaviateBaseError
 from weaviate.types import TypedClass, is_list_or_tuple
 from weaviate.warnings import Warnings
@@ -330,7 +331,7 @@ def get_object(
     )
     found = _found((yield _scoped(operation, class_name)), "Get object")
     may_be_copy = class_name is None and found and split_version(found.get("class", ""))[1] > 1
-    if may_be_copy and (name := (yield from _class_to_ask(uuid, tenant))):
+    if may_be_copy and (name := (yield from class_to_ask(uuid, tenant))):
         return (
             yield from get_object(uuid, name, include=include, node_name=node_name, consistency_level=consistency_level)
         )
@@ -411,7 +412,7 @@ def object_exists(
     )
     response = yield _scoped(operation, class_name)
     exists = expect(response, "Check if object exists", 204, 404).status_code == 204
-    if exists and class_name is None and (name := (yield from _class_to_ask(uuid, tenant))):
+    if exists and class_name is None and (name := (yield from class_to_ask(uuid, tenant))):
         return (yield from object_exists(uuid, name, consistency_level=consistency_level, tenant=tenant))
     return exists
 
@@ -451,17 +452,10 @@ def change_references(
 ) -> Flow[None]:
     """Add, delete or replace references of a property. `build` creates the operation."""
     class_name, uuid, name, level, tenant = source
-    class_name = class_name or (yield from _class_to_ask(uuid, tenant))
+    class_name = class_name or (yield from class_to_ask(uuid, tenant))
     operation = build(class_name or "", uuid, name, body=body, consistency_level=level, tenant=tenant)
     response = yield _scoped(operation, class_name)
     _expect_object(response, f"{action} of property {name}", class_name, uuid, tenant, status)
-
-
-def _class_to_ask(uuid: str, tenant: str | None) -> Flow[str | None]:
-    """Avoid the copy of a migration. With a tenant, servers refuse calls without a class until it has ended."""
-    from weaviate.migration.unfinished_copies import class_to_ask
-
-    return (yield from class_to_ask(uuid)) if tenant is None else None
 
 
 def _scoped(operation: Operation[T], class_name: str | None) -> Operation[T]:

@@ -8,7 +8,15 @@ from uuid import uuid4
 
 import orjson
 
-from weaviate.alias_mark import alias_mark, copy_mark, marked_alias, marks_of, with_marks
+from weaviate.alias_mark import (
+    CHECKPOINT_MARK,
+    CHECKPOINT_UUID,
+    alias_mark,
+    copy_mark,
+    marked_alias,
+    marks_of,
+    with_marks,
+)
 from weaviate.class_parts import has_tenants
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect_success
@@ -23,14 +31,11 @@ if TYPE_CHECKING:
     from weaviate.migration.schema_calls import Catalog
     from weaviate.types import JsonObject
 
-# Later versions recognize interrupted runs by these texts, and by the fields of the classes below.
-CHECKPOINT_MARK = "The state of an unfinished `weaviate schema apply`. Run it again to finish."
+# Later versions recognize interrupted runs by the marks, and by the fields of the classes below.
 REFILL_MARK = "Incomplete: `weaviate schema apply` is filling this class from its copy."
 
 FORMAT = 2
 """Format 1, of version 0.3.0, has no number. Its copy has no mark, and its order lacks the source's definition."""
-
-_UUID = "00000000-0000-4000-8000-000000000001"
 
 
 class TakenOverError(MigrationError):
@@ -174,7 +179,11 @@ class CheckpointKeeper:
         name = self._class_name
         text = {"dataType": ["text"], "indexFilterable": False, "indexSearchable": False}
         properties = [{"name": "owner", **text}, {"name": "state", **text}]
-        body = {"class": name, "id": _UUID, "properties": {"owner": self._owner, "state": _encoded(self.state)}}
+        body = {
+            "class": name,
+            "id": CHECKPOINT_UUID,
+            "properties": {"owner": self._owner, "state": _encoded(self.state)},
+        }
         try:
             if not has_class:
                 yield from schema_calls.create_class(
@@ -210,7 +219,7 @@ class CheckpointKeeper:
     def _write(self, properties: JsonObject) -> Flow[None]:
         name = self._class_name
         response = yield operations.objects_class_patch.build(
-            name, _UUID, body={"class": name, "properties": properties}
+            name, CHECKPOINT_UUID, body={"class": name, "properties": properties}
         )
         if response.status_code == 404:
             raise TakenOverError(f"another run has finished the migration of {self.name}: apply the schema again")
@@ -229,5 +238,5 @@ def _decoded(text: str) -> Checkpoint:
 
 
 def _read(class_name: str) -> Flow[JsonObject | None]:
-    response = yield operations.objects_class_get.build(class_name, _UUID)
+    response = yield operations.objects_class_get.build(class_name, CHECKPOINT_UUID)
     return None if response.status_code == 404 else decode_object(response, f"Read {class_name}")["properties"]

@@ -13,7 +13,7 @@ from weaviate.class_parts import has_tenants
 from weaviate.connect.flow import Pause
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import schema_calls, shard_states
-from weaviate.migration.checkpoints import FORMAT, REFILL_MARK, TakenOverError, is_source_in_use
+from weaviate.migration.checkpoints import FORMAT, REFILL_MARK, TakenOverError, has_shards, is_source_in_use
 from weaviate.migration.class_mirror import ClassMirror, activate_tenants
 from weaviate.migration.class_refill import ClassRefill
 from weaviate.migration.class_settings import change_by_calls, check_settings, without_default_compression
@@ -188,7 +188,7 @@ class ClassReplacement:
         for name in (order.source, order.successor) if has_old else ():  # for the gate to compare them
             yield from activate_tenants(catalog.classes[name], self._keeper)
         is_kept = has_old and (is_wanted or not (yield from self._gate.delete_old_class()))
-        if is_kept:
+        if is_kept and (yield from has_shards(catalog.classes[order.source], self._keeper.state.shards)):
             yield from self._keep_old_class(catalog.classes[order.source])
         yield from self._restore_statuses(catalog.classes[order.successor])
         if order.refills:
@@ -198,8 +198,8 @@ class ClassReplacement:
         yield from self._gate.delete_checkpoint()
         if is_kept and not is_wanted:
             raise MigrationError(
-                f"{order.name} has the new schema. The old class {order.source} is kept, because it took writes again "
-                "and differs from the new one: delete it if you need none of its objects"
+                f"{order.name} has the new schema. The old class {order.source} is kept, because it may have been used "
+                "since the switch: delete it if you need none of its objects"
             )
         if is_kept:
             LOG.info("%s is kept. To go back, move the alias %s to it.", order.source, order.name)

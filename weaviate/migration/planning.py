@@ -7,14 +7,13 @@ from difflib import get_close_matches
 from itertools import count
 from typing import TYPE_CHECKING
 
-from weaviate.alias_mark import is_later_version, marked_alias, split_version, under_alias
+from weaviate.alias_mark import CHECKPOINT_MARK, is_later_version, marked_alias, split_version, under_alias
 from weaviate.class_parts import properties_by_name, reference_targets, section, vectors_by_name, without_properties
 from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, resolve_all
 from weaviate.data.object_reader import ObjectReader
 from weaviate.exceptions import MigrationError
 from weaviate.migration import schema_calls
 from weaviate.migration.checkpoints import (
-    CHECKPOINT_MARK,
     FORMAT,
     CopyOrder,
     checkpoint_class,

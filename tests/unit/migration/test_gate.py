@@ -239,6 +239,42 @@ def test_an_old_class_that_was_written_after_the_switch_is_kept():
     assert classes(scene) == ["Article_v2", "Article_v3"]
 
 
+def test_a_read_only_class_of_the_user_with_the_name_of_the_old_one_is_kept():
+    scene = Scene("moved alias")
+    crash_at(scene, "DELETE /v1/schema/Article_v2")
+    scene.client.schema.delete_class("Article_v2")
+    scene.client.data_object.create({}, "Article_v2", THREE)
+    scene.client.schema.update_class_shard("Article_v2", "READONLY")
+
+    with pytest.raises(MigrationError, match="Article_v2 is kept"):
+        scene.apply()
+
+    assert classes(scene) == ["Article_v2", "Article_v3"]
+    assert scene.client.schema.get_class_shards("Article_v2")[0]["status"] == "READONLY"
+
+
+def test_the_old_class_is_kept_if_the_alias_was_moved_back():
+    scene = Scene("moved alias")
+
+    with pytest.raises(MigrationError, match="Article_v2 is kept"):
+        scene.apply(
+            after=once("clean up", lambda: scene.client.rest.aliases.update("Article", body={"class": "Article_v2"}))
+        )
+
+    assert scene.objects() == UNCHANGED
+    assert scene.put(THREE, 3)
+
+
+def test_a_new_reference_to_the_class_stops_the_switch_to_an_alias():
+    scene = Scene("new alias")
+    book = {"class": "Book", "properties": [{"name": "cites", "dataType": ["Article"]}]}
+
+    with pytest.raises(MigrationError, match="Book refers to Article now"):
+        scene.apply(after=once(BEFORE_SWITCH, lambda: scene.client.schema.create_class(book)))
+
+    assert scene.objects() == UNCHANGED
+
+
 @pytest.mark.parametrize("refused", ['{"objects":[{"class":"Book_v2"', "PUT /v1/schema/Book/shards", "PUT /v1/aliases"])
 def test_no_class_is_switched_until_all_have_passed(refused):
     scene = Scene("new alias")

@@ -305,3 +305,69 @@ def test_a_run_finishes_on_a_node_that_learns_of_the_alias_late():
     scene.apply()
 
     assert (classes(scene), scene.objects()) == (["Article_v2"], CONVERTED)
+
+
+class WritableReplica(Remote):
+    """Another node reports a shard as ready, and takes a write when the comparison has passed its uuid."""
+
+    catches_up, is_writable = False, True
+
+    def respond(self, line, body, send):
+        response = send()
+        if line.startswith("GET /v1/nodes/") and self.is_writable:
+            return replace(response, content=response.content.replace(b"READONLY", b"READY"))
+        is_frozen = any(each.startswith("PUT /v1/schema/Article/shards") for each in self.lines)
+        if self.catches_up and self.is_writable and is_frozen and f"after={TWO}" in line:
+            self.is_writable = False
+            write_despite_read_only(self, ONE)
+        return response
+
+
+def write_despite_read_only(scene, uuid):
+    scene.client.schema.update_class_shard("Article", "READY")
+    assert scene.put(uuid, 7)
+    scene.client.schema.update_class_shard("Article", "READONLY")
+
+
+def test_a_replica_that_stays_writable_stops_the_switch():
+    scene = WritableReplica()
+
+    with pytest.raises(MigrationError, match="does not stay read-only"):
+        scene.apply()
+
+    assert scene.objects() == UNCHANGED
+
+
+def test_a_comparison_counts_only_if_all_replicas_were_read_only_from_its_start():
+    scene = WritableReplica()
+    scene.catches_up = True
+
+    scene.apply()
+
+    assert scene.objects()[ONE] == ({"note": "new"}, [7.0])
+
+
+class LateWrite(Remote):
+    """A class that auto-schema created gets a write after its objects were saved in the copy."""
+
+    is_due = False
+
+    def respond(self, line, body, send):
+        if (
+            line.startswith("POST /v1/batch")
+            and THREE.encode() in body
+            and not self.client.data_object.exists(THREE, "Article_v2")
+        ):
+            self.is_due = True
+        elif self.is_due and line == "GET /v1/schema":
+            self.is_due = False
+            write_despite_read_only(self, FAR)
+        return send()
+
+
+def test_a_late_write_to_a_class_that_took_the_name_is_kept():
+    scene = LateWrite()
+
+    scene.apply(after=once("DELETE /v1/schema/Article ", lambda: scene.put(THREE, 3)))
+
+    assert scene.objects().keys() == {ONE, TWO, THREE, FAR}

@@ -9,29 +9,32 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+import orjson
+
+from weaviate.alias_mark import CHECKPOINT_MARK, CHECKPOINT_UUID, copy_mark, marks_of
 from weaviate.class_parts import has_tenants
 from weaviate.connect import operations
 from weaviate.connect.alias_resolution import resolve
-from weaviate.connect.operations import expect, object_or_none, unexpected_status
-from weaviate.migration.checkpoints import CHECKPOINT_MARK, FORMAT, checkpoint_class, read_checkpoint
-from weaviate.migration.schema_calls import Catalog
+from weaviate.connect.operations import decode_object, expect, object_or_none, unexpected_status
 
 if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
 
-def class_to_ask(uuid: str) -> Flow[str | None]:
-    """Return the class for a call that names no class and no tenant, or None if the server can choose.
+def class_to_ask(uuid: str, tenant: str | None) -> Flow[str | None]:
+    """Return the class for a call that names none, or None if the server can choose.
 
     If only a copy has the object, the result is a class that lacks it.
     """
+    if tenant is not None:  # servers refuse such a call while any class has no tenants, like that of the checkpoint
+        return None
     response = yield operations.schema_dump.build()
     if response.status_code == 429 or response.status_code >= 500:
         raise unexpected_status(response, f"Find the class of object {uuid}")
     definitions: list[JsonObject] = (object_or_none(response) or {}).get("classes") or []
     classes: dict[str, JsonObject] = {item["class"]: item for item in definitions if not has_tenants(item)}
-    originals = yield from _originals(Catalog((), classes, {}))
+    originals = yield from _originals(classes)
     if not originals:
         return None
     names = list(dict.fromkeys([*originals.values(), *(name for name in classes if name not in originals)]))
@@ -42,16 +45,19 @@ def class_to_ask(uuid: str) -> Flow[str | None]:
     return names[0]
 
 
-def _originals(catalog: Catalog) -> Flow[dict[str, str]]:
+def _originals(classes: dict[str, JsonObject]) -> Flow[dict[str, str]]:
     """Return the class in use for each copy that is not."""
     originals: dict[str, str] = {}
-    for name, definition in catalog.classes.items():
+    for name, definition in classes.items():
         if definition.get("description") != CHECKPOINT_MARK:
             continue
-        state = yield from read_checkpoint(name.removesuffix(checkpoint_class("")), catalog)
-        if state is None or (copy := catalog.classes.get(state.order.copy)) is None:
+        response = yield operations.objects_class_get.build(name, CHECKPOINT_UUID)
+        if response.status_code == 404:
             continue
-        in_use = yield from resolve(state.order.name)
-        if in_use != state.order.copy and (state.order.is_copy(copy) or state.format < FORMAT):
-            originals[state.order.copy] = in_use
+        state = orjson.loads(decode_object(response, f"Read {name}")["properties"]["state"])
+        order, is_unmarked = state["order"], "format" not in state  # by version 0.3.0
+        copy, in_use = order["copy"], (yield from resolve(order["name"]))
+        is_copy = copy in classes and (is_unmarked or copy_mark(order["request"], copy) in marks_of(classes[copy]))
+        if is_copy and copy != in_use:
+            originals[copy] = in_use
     return originals
