@@ -238,10 +238,10 @@ def test_a_cancelled_request_leaves_the_client_usable():
     async def main(url):
         async with weaviate.AsyncClient(url, weaviate.AuthApiKey("key"), startup_period=None) as client:
             with pytest.raises(TimeoutError):
-                await asyncio.wait_for(client.get_meta(), 0.05)
+                await asyncio.wait_for(client.schema.get(), 0.05)
             return await client.get_meta()
 
-    with Loopback(answer, silence, answer) as server:
+    with Loopback(lambda exchange: (silence if "/schema" in exchange.line else answer)(exchange)) as server:
         assert asyncio.run(main(server.url)) == {"version": "1.39.0"}
 
 
