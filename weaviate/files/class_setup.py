@@ -30,6 +30,7 @@ if TYPE_CHECKING:
     from weaviate.files.import_plan import ImportPlan
     from weaviate.types import JsonObject
 
+_MISSING = ("no such prop", "not found in schema")
 _NOT_ALLOWED = frozenset({403, 404, 405})
 
 
@@ -49,6 +50,11 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
     class_name, vectors = plan.request.class_name, _vector_settings(plan)
     if not (needed or (plan.definition is None and (vectors or plan.classes))):
         return
+    is_requested = plan.detects or (plan.classes and plan.definition is None)
+    if not is_requested and (yield from _lacks_auto_schema(class_name, plan.request.tenant)):
+        plan.refused_index |= needed.keys() & set(plan.source.index)
+        plan.decide()
+        return
     try:
         if plan.definition is None:
             inferred: JsonObject = {"class": class_name, "properties": _unique(list(definitions.values())), **vectors}
@@ -58,7 +64,7 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
             yield from _create_classes(classes, plan.request.tenant, say)
         yield from _add_properties(class_name, _unique(list(needed.values())))
     except UnexpectedStatusCodeException as error:
-        is_optional = error.status_code == 422 and not (plan.detects or (plan.classes and plan.definition is None))
+        is_optional = error.status_code == 422 and not is_requested
         if error.status_code not in _NOT_ALLOWED and not is_optional:
             raise
         if plan.definition is not None:
@@ -66,6 +72,18 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
         say(Note(f"the server chooses the data types of new properties from their first values, because: {error}"))
     plan.use_class((yield from find_class(class_name))[0])
     plan.decide()
+
+
+def _lacks_auto_schema(class_name: str, tenant: str | None) -> Flow[bool]:
+    """Return True if auto-schema is off. Then its owner wants no class or property that comes from data.
+
+    No endpoint tells the setting. A list of two types is never stored: auto-schema refuses it before it creates
+    anything, and without auto-schema the class or the property is missing. A batch says that in both cases.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L82-L117
+    """
+    item: JsonObject = {"class": class_name, "properties": {"autoSchemaCheck": [True, ""]}}
+    response = yield operations.objects_create.build(body=item | {"tenant": tenant} if tenant else item)
+    return response.status_code == 422 and any(text in response.text for text in _MISSING)
 
 
 def _unique(properties: Sequence[JsonObject]) -> list[JsonObject]:

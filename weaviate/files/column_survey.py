@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import re
+from contextlib import suppress
+from copy import copy
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from weaviate.files.column_names import is_pandas_index
-from weaviate.files.dates import needs_order, read_date
+from weaviate.files.dates import is_instant, needs_order, read_date
 from weaviate.files.identity import is_uuid
 from weaviate.files.notes import FileError, Note
 from weaviate.files.numbers import LARGEST_INT, decimal_mark, is_number, read_float
@@ -49,11 +51,13 @@ class ColumnSurvey:
         self.cells: CellSurvey | None = None
         self.test: Callable[[Any], bool] | None = None
         """A test for each value. It is removed when one fails it."""
+        self.is_fixed = False
+        """True if rows may have been sent with its data type."""
 
     @property
     def is_open(self) -> bool:
         """Return True if more values can tell more."""
-        return self.first is None or self.values is not None
+        return not self.is_fixed and (self.first is None or self.values is not None)
 
     @property
     def is_decided(self) -> bool:
@@ -171,6 +175,17 @@ class CellSurvey:
             return "number" if self._has_fraction[mark] else "int"
         return next(iter(self._tests), "text")
 
+    def fits(self, data_type: str, decimal: str, cell: str) -> bool:
+        """Return True if a later cell would not have ruled out the type that was detected."""
+        text = cell.strip()
+        if not text or text.lower() in NULLS:
+            return True
+        if data_type not in _NUMBER_TYPES:
+            return self._tests.get(data_type, is_instant)(text)
+        if _WHOLE.fullmatch(text):
+            return True
+        return not self._is_key and is_number(text, decimal) and (data_type == "number" or decimal not in text)
+
     def note_on_thousands(self, decimal: str) -> Note | None:
         """Return how 1.200 is read, if it is more than a thousand only because of the notation of the file."""
         if not self.is_number or self.marks.keys() != {"?"} or decimal in self.marks["?"][1]:
@@ -257,6 +272,18 @@ def decimal_marks(columns: Sequence[CellSurvey], decimal: str | None, separator:
                     "," if has_commas else ".",
                 )
     return {name: mark or "." for name, mark in marks.items()}
+
+
+def unclear_marks(column: CellSurvey, columns: Sequence[CellSurvey], separator: str) -> set[str]:
+    """Return the marks with which a later cell such as 1.200 can't be read in a column that has shown none."""
+    unclear = {".", ","}
+    for mark in ".,":
+        later = copy(column)
+        later.marks = {"?": (0, f"1{mark}200")}
+        with suppress(FileError):
+            if decimal_marks([*columns, later], None, separator)[column.name] == ".":
+                unclear.remove(mark)
+    return unclear
 
 
 def _mark_of_file(column: CellSurvey, shown: Mapping[CellSurvey, str], separator: str) -> str | None:

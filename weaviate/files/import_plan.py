@@ -108,6 +108,8 @@ class ImportPlan:
         self.decimals: dict[str, str] = {}
         self.refused_index: set[str] = set()
         """Levels of an index that the class can't take."""
+        self.inferred: set[str] = set()
+        """The properties whose data types come from the rows, and not from the user."""
         self.derives_uuids = self.drops_database_null = False
         self.detects = source.is_sheet or (source.has_cells and bool(request.options.get("detect_types")))
         renamed = request.roles.renamed
@@ -190,7 +192,18 @@ class ImportPlan:
         values = self.columns[name].values
         if self.detects or self.classes or (name in self.source.index and self.definition is not None):
             return True
-        return values is not None and values.misleads
+        # Imports at the same time see different rows, and each has to learn which type the server got.
+        return values is not None and (values.misleads or self.source.share_inferred is not None)
+
+    def fix_types(self) -> None:
+        """Keep the data types of new properties, whatever later rows have."""
+        for name, target in self.new_properties().items():
+            if target.name and target.name not in self.properties:
+                self.inferred.add(target.name)
+                column = self.columns[name]
+                column.is_fixed = target.definition is not None and column.first is not None
+        if self.source.share_inferred:
+            self.inferred = self.source.share_inferred(self.inferred)
 
     def _find_targets(self, name: str) -> list[Target]:
         column, names = self.columns[name], self.names
@@ -276,7 +289,7 @@ class ImportPlan:
         """Return what the user must know before the first row is stored."""
         kept = self.property_targets()
         others = {name: target.name for name, target in kept.items() if name != self.names.uuid}
-        notes = [*self.source.notes, *renaming_notes(others)]
+        notes = [*self.source.notes, *renaming_notes(others), *self.notes_on_index()]
         if self.derives_uuids and (key := self.names.uuid) in kept:
             text = f"{key} has no uuids: they are derived from its values, which are stored as {kept[key].name}"
             if self.request.uuid:
@@ -284,9 +297,7 @@ class ImportPlan:
             else:
                 notes.append(Note(f"{text}. To make rows with the same {key} one object", "uuid", key))
         for name, column in self.columns.items():
-            if name in self.refused_index:
-                notes.append(Note(f"the index {name!r} is left out. For another property", "rename", {name: "name"}))
-            elif self._is_left_out(name) and column.first is not None:
+            if self._is_left_out(name) and column.first is not None:
                 text = f"{name} is the index of pandas, which is left out. To keep it"
                 notes.append(Note(text, "rename", {name: "name"}))
             elif column.cells and not self.request.options.get("decimal"):
@@ -294,6 +305,11 @@ class ImportPlan:
         new = self.new_properties()
         notes += filter(None, (self._note_on_new(name, target) for name, target in new.items()))
         return notes + self._notes_on_nulls(kept) + (self._notes_on_types(new) if self.source.is_file else [])
+
+    def notes_on_index(self) -> list[Note]:
+        """Return a note for each level of an index that is left out."""
+        names = sorted(self.refused_index)
+        return [Note(f"the index {it!r} is left out. For another property", "rename", {it: "name"}) for it in names]
 
     def _note_on_new(self, name: str, target: Target) -> Note | None:
         column = self.columns[name]

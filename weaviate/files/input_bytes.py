@@ -7,6 +7,7 @@ import gzip
 import io
 import os
 import re
+import stat
 import sys
 import threading
 import time
@@ -67,8 +68,28 @@ class InputFile:
         return gzip.open(self._path) if start.startswith(_GZIP) else Path(self._path).open("rb")
 
 
-class StandardInput(InputFile):
-    """Standard input. The survey sees the first 1,000 lines, or what arrives in a second.
+def open_input(path: str) -> InputFile:
+    """Return a file or standard input."""
+    if path != STANDARD_INPUT:
+        return InputFile(path)
+    return _RedirectedInput() if stat.S_ISREG(os.fstat(sys.stdin.fileno()).st_mode) else _PipedInput()
+
+
+class _RedirectedInput(InputFile):
+    """Standard input that is a file, as after `< FILE`. A script may have read its first lines already."""
+
+    def __init__(self) -> None:
+        super().__init__(STANDARD_INPUT)
+        self._offset = os.lseek(sys.stdin.fileno(), 0, os.SEEK_CUR)
+
+    def open(self) -> Bytes:
+        os.lseek(sys.stdin.fileno(), self._offset, os.SEEK_SET)
+        file = os.fdopen(sys.stdin.fileno(), "rb", closefd=False)
+        return gzip.open(file) if file.peek(2).startswith(_GZIP) else file
+
+
+class _PipedInput(InputFile):
+    """Standard input that is read once. The survey sees the first 1,000 lines, or what arrives in a second.
 
     A thread reads, because nothing else can wait for a pipe with a time limit on all systems.
     """

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import UserList, deque
 from collections.abc import Mapping, Sized
 from copy import deepcopy
 from dataclasses import asdict, fields, is_dataclass
@@ -24,15 +25,15 @@ if TYPE_CHECKING:
 
 
 class ObjectSource(Source):
-    """An iterable of objects. Only lists and tuples are read twice. `RowGroups` makes the parts of the others."""
+    """An iterable of objects. Those in memory are read twice. `RowGroups` makes the parts of the others."""
 
     had_nulls = True
 
     def __init__(self, objects: Any, class_name: ClassName, tenant: str | None) -> None:
-        self._objects = objects
+        self._objects: Any = list(objects) if _is_container(objects) else objects
         self._class_name, self._tenant = class_name, tenant
         self.count = len(objects) if isinstance(objects, Sized) else None
-        self.is_stream = not isinstance(objects, (list, tuple))
+        self.is_stream = self.is_cut = not issubclass(self._objects.__class__, (list, tuple))
 
     def first_row(self) -> JsonObject:
         row = None if self.is_stream or not self.count else self.row_of(self._objects[0])
@@ -76,6 +77,13 @@ class ObjectSource(Source):
             row = {field.name: getattr(item, field.name) for field in fields(item)}
             return row if all(map(_is_flat, row.values())) else asdict(item)
         return _from_other(item, self._class_name)
+
+
+def _is_container(objects: object) -> bool:
+    """Return True for containers beside lists that hold their items. Others may load or compute them each time."""
+    kind = type(objects)
+    is_array = kind.__name__ in {"ndarray", "Series"} and hasattr(kind, "__array__")
+    return is_array or issubclass(kind, (deque, set, frozenset, UserList, type(dict[str, Any]().values())))
 
 
 def _is_flat(value: Any) -> bool:

@@ -10,7 +10,7 @@ from weaviate.class_parts import ABOUT
 from weaviate.files.column_names import name_key
 from weaviate.files.delimited_text import delimited_rows, find_layout, settle_quoting
 from weaviate.files.exported_schema import read_classes, schema_path
-from weaviate.files.input_bytes import STANDARD_INPUT, InputFile, InputText, StandardInput
+from weaviate.files.input_bytes import STANDARD_INPUT, InputText, open_input
 from weaviate.files.json_records import check_single_object, json_records
 from weaviate.files.notes import FileError, Note, RecordError
 from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows, with_additional
@@ -111,7 +111,7 @@ class _TextFile:
     """Opens a text, first for the survey and then for its rows."""
 
     def __init__(self, path: str, encoding: str | None) -> None:
-        self.input = StandardInput() if path == STANDARD_INPUT else InputFile(path)
+        self.input = open_input(path)
         self._encoding = encoding
 
     def open(self, *, in_advance: bool) -> InputText:
@@ -310,6 +310,7 @@ def open_file(path: str, options: FileOptions, properties: Collection[str]) -> S
             source = JsonSource(path, file, options.get("rows_key"), properties)
         else:
             source = DelimitedSource(file, options, properties)
+        source.is_cut = file.input.is_cut
     if path != STANDARD_INPUT and not options.get("schema") and (beside := schema_path(path)).is_file():
         content = beside.read_bytes()
         if b'"classes"' in content[:100] or b'"dataType"' in content:  # a JSON Schema may have this name too

@@ -61,6 +61,8 @@ class Destination:
     def covers(self, part: Part) -> bool:
         """Return True if the plan has a target for each value."""
         planned = self.planned
+        if not self.knows_class and self.plan.source.is_stream and _has_strings(part):
+            return False
         if part.types and planned.issuperset(part.types):
             return True
         for row in part.rows:
@@ -73,7 +75,8 @@ class Destination:
     def follow_plan(self) -> None:
         """Read rows by the plan as it is now."""
         plan = self.plan
-        self.reader = RowReader(plan)
+        sees_class = self.knows_class and (plan.definition is not None or not self.may_have_objects)
+        self.reader = RowReader(plan, plan.inferred if sees_class else ())
         self.reader.wants_older = self.may_have_objects
         self.seen = set(plan.columns)
         self.planned = {name for name, it in plan.columns.items() if it.first is not None or plan.source.has_cells}
@@ -267,16 +270,22 @@ class RowImport:
             definition, is_visible = yield from find_class(destination.class_name)
             destination.knows_class = True
             destination.may_have_objects = definition is not None or not is_visible
-            destination.plan.use_class(definition)
+            plan = destination.plan
+            plan.use_class(definition)
+            # Only whole numbers were sent so far, for which auto-schema adds a number. Other types are the user's.
+            plan.inferred -= {name for name, item in plan.properties.items() if item["dataType"] != ["number"]}
 
     def _prepare(self, destination: Destination) -> Flow[None]:
         plan = destination.plan
         plan.decide()
+        plan.fix_types()
         if destination.class_name:
             for note in plan.notes():
                 self.say(note)
             if not self.is_dry:
                 yield from set_up(plan, self.say)
+                for note in plan.notes_on_index():
+                    self.say(note)
         destination.follow_plan()
 
     def _destination_of(self, part: Part, shard: tuple[str, str | None]) -> Destination:
@@ -352,6 +361,10 @@ class RowImport:
         if objects and not self.main.renumbers and (self.main.reader.has_uuids or self._others):
             counts = self._counter.add([self._key(*each) for each in objects if each[2]], -1)
             self.tally.replaced -= sum(count > 1 for count in counts)
+
+
+def _has_strings(part: Part) -> bool:
+    return str in {value.__class__ for row in part.rows if row.__class__ is dict for value in row.values()}
 
 
 def _is_typed(part: Part) -> bool:

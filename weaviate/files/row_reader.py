@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 from weaviate.arguments import PRIMITIVE_TYPES, PROPERTY_NAME, get_valid_uuid
 from weaviate.class_parts import ABOUT, NAMED_VECTOR
 from weaviate.files.column_names import UUID_COLUMN, is_pandas_index, property_name
+from weaviate.files.column_survey import unclear_marks
 from weaviate.files.exported_schema import retargeted
 from weaviate.files.identity import (
     CANONICAL_UUID,
@@ -23,6 +24,8 @@ from weaviate.files.identity import (
     read_uuid,
 )
 from weaviate.files.import_plan import ASSIGNED, MIXED
+from weaviate.files.inferred_types import always_fits, checked, expected_type, fit_test
+from weaviate.files.numbers import decimal_mark
 from weaviate.files.sources import ROW_ERRORS
 from weaviate.files.spreadsheet import TypedCell
 from weaviate.files.tables import ColumnVector
@@ -44,6 +47,7 @@ Entry: TypeAlias = "tuple[Any, str, Any]"
 _Steps: TypeAlias = "tuple[tuple[str, Reader | None], ...]"
 
 _LEFT_OUT: _Steps = (("", lambda _: None),)
+_CLEAR_NUMBER = "a number like those of the first rows, or the decimal mark of the file as decimal (--decimal)"
 _SHOWN_LETTERS = 100
 _NUMBER_LISTS = {"int[]": frozenset({int}), "number[]": frozenset({int, float})}
 
@@ -51,11 +55,13 @@ _NUMBER_LISTS = {"int[]": frozenset({int}), "number[]": frozenset({int, float})}
 class RowReader:
     """Reads rows by a plan that is decided.
 
+    `inferred`: the properties to whose data types nothing is converted.
     `references`: the classes that each cross-reference leads to.
     `older`: for rows of the last part, by their position, the other uuids that released versions gave them.
     """
 
-    def __init__(self, plan: ImportPlan) -> None:
+    def __init__(self, plan: ImportPlan, inferred: Collection[str] = ()) -> None:
+        self._inferred = inferred
         self._plan, request = plan, plan.request
         self._class_name, self._tenant = request.class_name, request.tenant
         self._is_file, self._has_cells = plan.source.is_file, plan.source.has_cells
@@ -188,24 +194,68 @@ class RowReader:
         return steps
 
     def _reader(self, name: str, target: Target, kind: type) -> Reader | None:
-        plan, data_type = self._plan, target.data_type
         if target.name in {UUID_COLUMN, ASSIGNED}:
             return self._key_reader(name)
+        if self._has_cells:
+            read = self._converter(name, target, kind)
+            return self._checked_cells(name, target, read) if self._plan.source.is_cut else read
+        as_text = None if str in kind.__mro__ else self._text_writer(name, target)
+        if target.name in self._inferred:
+            return self._checked_values(name, target, kind, as_text)
+        is_known = target.name in self._plan.properties or target.data_type == VECTOR
+        return as_text or (self._converter(name, target, kind) if is_known else None)
+
+    def _text_writer(self, name: str, target: Target) -> Reader | None:
+        """Return the reader for a column whose numbers and booleans are stored as text."""
+        column = self._plan.columns[name]
+        is_label = target.data_type == "text" and (column.is_key or name in self._plan.source.index)
+        is_mixed = self._is_file and column.values and column.values.needs_strings
+        if target.definition and (is_label or is_mixed or target.definition.get("description") == MIXED):
+            return partial(with_strings, target.definition)
+        return None
+
+    def _checked_values(self, name: str, target: Target, kind: type, as_text: Reader | None) -> Reader | None:
+        """Return the reader for a property whose data type was inferred."""
+        column = self._plan.columns[name]
+        keeps_digits = self._is_file or column.is_key
+        all_fit = not (self._plan.source.is_cut or column.values is None or column.values.misleads)
+        if all_fit or target.definition is None or always_fits(kind, target.data_type, keeps_digits=keeps_digits):
+            return as_text
+        check = checked(fit_test(target.definition, keeps_digits=keeps_digits), expected_type(target.data_type))
+        return (lambda value: check(as_text(value))) if as_text else check
+
+    def _checked_cells(self, name: str, target: Target, read: Reader | None) -> Reader | None:
+        """Return the reader for a column of which the survey saw only the first cells."""
+        plan, cells = self._plan, self._plan.columns[name].cells
+        if cells is None:
+            return read
+        data_type = target.data_type if target.definition else None
+        if target.name in self._inferred and data_type != "text":
+            if plan.detects and data_type:
+                read = checked(
+                    partial(cells.fits, data_type, plan.decimals.get(name, ".")), expected_type(data_type), read
+                )
+            else:
+                fits = fit_test(target.definition, keeps_digits=True)
+                read = checked(lambda cell: cell == DATABASE_NULL or fits(cell), expected_type(data_type), read)
+        if data_type in {"int", "number"} and cells.is_number and name not in plan.decimals:
+            columns = [column.cells for column in plan.columns.values() if column.cells]
+            unclear = unclear_marks(cells, columns, plan.source.separator)
+            read = checked(
+                lambda cell: unclear.isdisjoint(cell) or decimal_mark(cell) in {"", "."}, _CLEAR_NUMBER, read
+            )
+        return read
+
+    def _converter(self, name: str, target: Target, kind: type) -> Reader | None:
+        """Return the reader that converts values to the data type of their property."""
+        plan, data_type = self._plan, target.data_type
         decimal = "." if kind is TypedCell else plan.decimals.get(name) or plan.request.options.get("decimal") or "."
         order = plan.request.options.get("date_order")
         if str in kind.__mro__:
             if data_type is None or data_type in TEXT_TYPES:
                 return _without_database_null if plan.drops_database_null else None
             return cell_reader(data_type, decimal, order)
-        if target.definition is None or data_type in {None, VECTOR}:
-            return None
-        column = plan.columns[name]
-        is_label = data_type == "text" and (column.is_key or name in plan.source.index)
-        is_mixed = self._is_file and column.values and column.values.needs_strings
-        if is_label or is_mixed or target.definition.get("description") == MIXED:
-            return partial(with_strings, target.definition)
-        is_new = target.name not in plan.properties
-        if is_new or data_type is None or not _may_need_conversion(kind, data_type, is_file=self._is_file):
+        if data_type is None or data_type == VECTOR or not _may_need_conversion(kind, data_type, is_file=self._is_file):
             return None
         read = value_reader(data_type, decimal, order)
         if read and kind is list and not self._is_file and data_type in _NUMBER_LISTS:

@@ -86,6 +86,9 @@ class Source(ABC):
     is_stream = False
     """True if a survey sees nothing, because rows can be read only once."""
 
+    is_cut = False
+    """True if the types of columns come from the first rows, so later ones may not fit."""
+
     has_cells = False
     """True if all values are strings, which get their types from the columns."""
 
@@ -112,6 +115,9 @@ class Source(ABC):
 
     counter: UuidCounter | None = None
     """Counts uuids together with other imports of the same data."""
+
+    share_inferred: Callable[[set[str]], set[str]] | None = None
+    """Takes the properties whose types this import infers, and returns them with those of these other imports."""
 
     def first_row(self) -> JsonObject:
         """Return the first row, if that is possible without using it up."""

@@ -35,6 +35,7 @@ if TYPE_CHECKING:
 
 _ROWS_AT_ONCE = 1000
 _BUFFER_BYTES = 2**16
+_SIGNS_OF_TABLES = ("num_rows", "num_chunks", "to_frame", "iter_rows", "get_fragments")
 _ONLY_POLARS = re.compile("Object|Int128")
 
 
@@ -156,10 +157,11 @@ class PolarsSource(TableSource):
         return dict(next(iter(self._frame.iter_rows(named=True)), ()))
 
     def survey(self, columns: Columns) -> None:
+        is_uniform = "Object" not in str(getattr(self._frame, "dtypes", ""))
         for values, _ in self.slices(()):
             for name in self.names:
                 columns(name).add(values[name])
-            if not any(columns(name).is_open and not columns(name).is_decided for name in self.names):
+            if all(not column.is_open or (is_uniform and column.is_decided) for column in map(columns, self.names)):
                 return
 
     def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
@@ -175,7 +177,8 @@ class ArrowSource(TableSource):
     def __init__(self, table: Any) -> None:
         self._table = table
         self.had_nulls = hasattr(table.__class__, "iter_rows")
-        self._is_repeatable = any(hasattr(table.__class__, name) for name in ("num_rows", "iter_rows", "get_fragments"))
+        self._is_repeatable = any(hasattr(table.__class__, name) for name in _SIGNS_OF_TABLES)
+        self.is_cut = not self._is_repeatable
         self._rest: Iterator[Any] = (batch for batch in self._batches() if batch.num_rows)
         self._start = list(islice(self._rest, 1))
         self.names = _unique(self._start[0].schema.names) if self._start else []

@@ -82,7 +82,8 @@ class ValueType:
             elif kind:
                 self._add_scalars(kind, some)
             elif python_type.__module__ == "numpy" and hasattr(python_type, "tolist"):
-                plain = [value.tolist() for value in some[:10] if value.dtype.kind not in "mM"]
+                telling = [*some[:10], *(value for value in some[10:] if value.dtype.kind in "OU")]
+                plain = [value.tolist() for value in telling if value.dtype.kind not in "mM"]
                 self.add([value for value in plain if type(value) is not python_type], parents)
 
     def declare(self, example: Any) -> None:
@@ -167,6 +168,11 @@ class ValueType:
     def needs_strings(self) -> bool:
         """Return True if a text has to hold numbers or booleans."""
         return (self.kind == "text" and self._has_natives) or any(inner.needs_strings for inner in self._inner)
+
+    @property
+    def resembles_uuids(self) -> bool:
+        """Return True if auto-schema could take a text, such as a checksum, for a uuid or a date."""
+        return self._resembles_uuids or any(inner.resembles_uuids for inner in self._inner)
 
     @property
     def misleads(self) -> bool:
