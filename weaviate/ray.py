@@ -59,6 +59,11 @@ class _SharedCounts:
     def __init__(self) -> None:
         self._counter = CompactCounter()
         self._repeats: dict[tuple[int, int, int], dict[int, int]] = {}
+        self._inferred: set[str] = set()
+
+    def share_inferred(self, properties: set[str]) -> set[str]:
+        self._inferred |= properties
+        return set(self._inferred)
 
     def add(self, task: int, call: int, uuids: Sequence[str], step: int) -> dict[int, int]:
         key = (task, call, hash((step, *uuids)))
@@ -73,6 +78,9 @@ class _TaskCounter:
     def __init__(self, actor: Any, task: int) -> None:
         self._actor, self._task = actor, task
         self._calls = 0
+
+    def share_inferred(self, properties: set[str]) -> set[str]:
+        return set(import_module("ray").get(self._actor.share_inferred.remote(properties)))
 
     def add(self, uuids: Sequence[str], step: int = 1) -> list[int]:
         self._calls += step > 0  # failures may differ when the task is repeated
@@ -121,6 +129,7 @@ class WeaviateDatasink(Datasink[ImportResult]):
         self._failed_rows = None if failed_rows is None else _absolute(os.fspath(failed_rows))
         self._counts_name = f"weaviate-import-{random_uuid()}"
         self._counts: Any = None
+        self._own_counts = _SharedCounts()  # for tasks without the actor
 
     def __repr__(self) -> str:
         return f"{type(self).__name__}({self._client!r}, {self._class_name!r})"
@@ -181,7 +190,8 @@ class WeaviateDatasink(Datasink[ImportResult]):
         column = self._uuid or next((name for name in UUID_NAMES if name in rows.column_names), CONTENT)
         uuid = CONTENT if column == CONTENT else self._uuid
         source: Any = ArrowSource(rows)
-        source.counter = counter
+        source.counter, source.is_cut = counter, True
+        source.share_inferred = (counter if isinstance(counter, _TaskCounter) else self._own_counts).share_inferred
         if rows.num_rows and column != CONTENT and (empty := rows[column].null_count):
             raise ValueError(f"{empty} of {rows.num_rows} rows have no uuid in the column {column!r}: remove them")
         with warnings.catch_warnings():

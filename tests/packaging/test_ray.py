@@ -65,6 +65,16 @@ def titles(client, class_name="Article"):
     return sorted(item["properties"]["title"] for item in client.data_object.iterate(class_name))
 
 
+@pytest.mark.usefixtures("ray_logs")
+def test_a_later_task_converts_nothing_to_the_types_of_the_first(client):
+    first, later = pa.table({"title": [str(UUID(int=1))]}), pa.table({"title": ["ab" * 16]})
+
+    with pytest.raises(BatchError, match="expected uuid like the first rows: create the class"):
+        run(WeaviateDatasink(client, "Article"), [first], [later])
+
+    assert titles(client) == [str(UUID(int=1))]
+
+
 def test_a_cluster_imports_a_dataset(ray_logs, client):
     rows = ray.data.range(3000, override_num_blocks=4).map_batches(
         lambda batch: {"number": batch["id"], "embedding": np.stack([batch["id"], batch["id"]], axis=1) / 8}
