@@ -144,3 +144,37 @@ def test_a_multi_vector_that_the_first_objects_lack(client, make_class, command,
 
     table = client.data_object.export(name, vectors=True, batch_size=1, parallel=1).to_arrow()
     assert table["vectors.tokens"].to_pylist() == [None, [[1, 2], [3, 4]]]
+
+
+def test_texts_that_look_like_references(client, make_class, command, tmp_path):
+    name, file = make_class({"name": "links", "dataType": ["text[]"]}), tmp_path / "a.parquet"
+    client.data_object.create({"links": [f"weaviate://localhost/Book/{IDS[0]}"]}, name)
+    before = contents(client, name)
+    command("export", "--class", name, "--out", file)
+    client.schema.delete_class(name)
+
+    command("import", file, "--class", name)
+
+    assert contents(client, name) == before
+
+
+@pytest.mark.since("1.39")
+def test_a_hash_is_not_hashed_again_and_settings_for_replicas_stay(client, make_class, command, tmp_path, caplog):
+    replication = {"factor": 1, "deletionStrategy": "DeleteOnConflict"}
+    name = make_class({"name": "image", "dataType": ["blobHash"]}, replicationConfig=replication)
+    client.data_object.create({"image": "AAAA"}, name, IDS[0])
+    command("export", "--class", name, "--out", tmp_path / "a.parquet")
+    client.schema.delete_class(name)
+
+    client.batch.import_objects(tmp_path / "a.parquet", name)
+
+    assert client.data_object.get_by_id(IDS[0], class_name=name)["properties"] == {}
+    assert "hashes in image are left out" in caplog.text
+    assert client.schema.get(name)["replicationConfig"].items() >= replication.items()
+
+
+def test_the_schema_of_an_earlier_export_is_reported(make_class, command, tmp_path, capsys):
+    command("export", "--class", make_class(), "--out", tmp_path / "a.csv", "--schema")
+    command("export", "--class", make_class(), "--out", tmp_path / "a.csv")
+
+    assert capsys.readouterr().err.count("a.csv.schema.json has another definition") == 1

@@ -200,6 +200,7 @@ def _export(args: Namespace) -> int:
             run.write(args.out, for_spreadsheets=args.spreadsheet)
         if args.schema is not None:
             Path(args.schema or schema_path(args.out)).write_bytes(run.schema())
+        run.check_schema_beside(args.out)
         return report.status
 
 

@@ -20,7 +20,7 @@ from weaviate.class_parts import properties_by_name, section
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.object_rows import new_object, row_of
 from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.files.exported_schema import METADATA_KEY, encode_classes
+from weaviate.files.exported_schema import METADATA_KEY, encode_classes, schema_path
 from weaviate.files.spreadsheet import escape_cell
 from weaviate.imports import optional_package
 from weaviate.types import is_list, is_object
@@ -42,7 +42,8 @@ _LONGEST_CELL = 32767
 _MOST_ROWS = 2**20
 _SHOWN_CHANGES = 5
 _FORMULA_STARTS = ("=", "+", "-", "@", "\t", "\r")
-_PARQUET_DATE = re.compile(r"[^.]*(\.\d{1,6})?Z")
+_YEARS = ", and is read back only for the years 1 to 9999"
+_PARQUET_DATE = re.compile(r"(?!0000)[^.]*(\.\d{1,6})?Z")
 
 
 def file_format(place: str) -> str:
@@ -73,6 +74,12 @@ class FileExport:
     def schema(self) -> bytes:
         """Return the definitions of the class and of those that it refers to."""
         return encode_classes(self._definition, self._referred_class)
+
+    def check_schema_beside(self, place: str) -> None:
+        """Warn if an earlier export left another definition, which an import of the new file would use."""
+        beside = schema_path(place)
+        if file_format(place) != "parquet" and beside.is_file() and beside.read_bytes() != self.schema():
+            self._report.say(f"{beside} has another definition, which an import would use: add --schema, or delete it")
 
     def _referred_class(self, name: str) -> JsonObject | None:
         try:
@@ -179,7 +186,7 @@ class FileExport:
     def _check_dates(self, item: JsonObject, properties: Sequence[JsonObject]) -> None:
         for each in properties:
             if not _fits_parquet(each, section(item, "properties").get(each["name"])):
-                self._changed(item["id"], f"{each['name']} is written in UTC, with at most microseconds")
+                self._changed(item["id"], f"{each['name']} is written in UTC, with at most microseconds{_YEARS}")
 
 
 def _has_dates(definition: JsonObject) -> bool:

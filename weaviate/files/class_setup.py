@@ -10,6 +10,7 @@ from weaviate.class_parts import (
     has_tenants,
     properties_by_name,
     replication_factor,
+    section,
     vectorizers,
     without_named_vectors,
 )
@@ -139,6 +140,8 @@ def _for_this_server(classes: Sequence[JsonObject], say: Callable[[Note], None])
         if replication_factor(item) > nodes:
             say(Note(f"{item['class']}: the replication factor is {nodes}, because the server has no more nodes"))
         missing.append(portable(item, nodes, modules))
+        if strategy := section(item, "replicationConfig").get("deletionStrategy"):  # for replicas that are added later
+            missing[-1].setdefault("replicationConfig", {"deletionStrategy": strategy})
     return missing
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -18,6 +19,8 @@ if TYPE_CHECKING:
 
 METADATA_KEY = b"weaviate.schema"
 
+_BLOB_HASH = re.compile("[0-9a-f]{64}")
+
 
 def schema_path(path: str) -> Path:
     """Return the place of the definitions beside a file. It stays right if the file is packed with gzip."""
@@ -26,12 +29,22 @@ def schema_path(path: str) -> Path:
 
 def encode_classes(definition: JsonObject, find: Callable[[str], JsonObject | None]) -> bytes:
     """Return a class and all that it refers to, in the form that `schema.create` takes."""
+    return orjson.dumps({"classes": list(map(creatable, _with_referred(definition, find)))}, None, orjson.OPT_INDENT_2)
+
+
+def needed_classes(classes: Sequence[JsonObject], class_name: str) -> list[JsonObject]:
+    """Return the class with this name, or else the first, and all that it refers to."""
+    by_name = {item["class"]: item for item in classes}
+    return _with_referred(by_name.get(class_name, classes[0]), by_name.get)
+
+
+def _with_referred(definition: JsonObject, find: Callable[[str], JsonObject | None]) -> list[JsonObject]:
     classes, names = [definition], {definition["class"]}
     for item in classes:
         targets = {name for names in reference_targets(item).values() for name in names} - names
         names |= targets
         classes.extend(filter(None, map(find, sorted(targets))))  # they are visited too
-    return orjson.dumps({"classes": list(map(creatable, classes))}, None, orjson.OPT_INDENT_2)
+    return classes
 
 
 def read_classes(content: bytes, place: str) -> list[JsonObject]:
@@ -72,6 +85,11 @@ def adapted(
             definition["multiTenancyConfig"] = {"enabled": True}
         found.append(definition)
     return found
+
+
+def without_hash(value: str) -> str | None:
+    """Return None for the hash that an export has in place of a blob. A server would store the hash of the hash."""
+    return None if _BLOB_HASH.fullmatch(value) else value
 
 
 def retargeted(references: list[Any], exported: str, class_name: str) -> list[Any]:

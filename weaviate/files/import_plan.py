@@ -302,6 +302,8 @@ class ImportPlan:
                 notes.append(Note(text, "rename", {name: "name"}))
             elif column.cells and not self.request.options.get("decimal"):
                 notes += filter(None, [column.cells.note_on_thousands(self.decimals.get(name, "."))])
+        hashes = (name for name, target in kept.items() if target.data_type == "blobHash" and self.classes)
+        notes += (Note(f"hashes in {name} are left out, because a blobHash takes only blobs") for name in hashes)
         new = self.new_properties()
         notes += filter(None, (self._note_on_new(name, target) for name, target in new.items()))
         return notes + self._notes_on_nulls(kept) + (self._notes_on_types(new) if self.source.is_file else [])

@@ -16,7 +16,7 @@ from weaviate.class_parts import omit, properties_by_name
 from weaviate.data.objects import typed_object
 from weaviate.files.class_setup import find_class, set_up
 from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, property_name
-from weaviate.files.exported_schema import read_classes
+from weaviate.files.exported_schema import needed_classes, read_classes
 from weaviate.files.identity import CONTENT, derived_uuid
 from weaviate.files.import_plan import ImportPlan, ImportRequest
 from weaviate.files.notes import Note
@@ -173,7 +173,7 @@ class RowImport:
             self.source = open_file(os.fsdecode(self.objects), options, properties_by_name(definition or {}))
         if schema := options.get("schema"):
             classes = read_classes(Path(schema).read_bytes(), str(schema))
-            self.source.classes = sorted(classes, key=lambda item: item["class"] != self.request.class_name)
+            self.source.classes = needed_classes(classes, self.request.class_name)
         plan = ImportPlan(self.source, self.request, definition)
         self.source.survey(plan.column)
         plan.decide()

@@ -13,7 +13,7 @@ from weaviate.arguments import PRIMITIVE_TYPES, PROPERTY_NAME, get_valid_uuid
 from weaviate.class_parts import ABOUT, NAMED_VECTOR
 from weaviate.files.column_names import UUID_COLUMN, is_pandas_index, property_name
 from weaviate.files.column_survey import unclear_marks
-from weaviate.files.exported_schema import retargeted
+from weaviate.files.exported_schema import retargeted, without_hash
 from weaviate.files.identity import (
     CANONICAL_UUID,
     CONTENT,
@@ -252,9 +252,18 @@ class RowReader:
         decimal = "." if kind is TypedCell else plan.decimals.get(name) or plan.request.options.get("decimal") or "."
         order = plan.request.options.get("date_order")
         if str in kind.__mro__:
+            if data_type == "blobHash" and plan.source.classes:
+                return without_hash
             if data_type is None or data_type in TEXT_TYPES:
                 return _without_database_null if plan.drops_database_null else None
             return cell_reader(data_type, decimal, order)
+        if (
+            self._is_file
+            and plan.source.classes
+            and target.definition
+            and data_type in {"text[]", "object", "object[]"}
+        ):
+            return partial(with_strings, target.definition)  # tables take every list of beacons for references
         if data_type is None or data_type == VECTOR or not _may_need_conversion(kind, data_type, is_file=self._is_file):
             return None
         read = value_reader(data_type, decimal, order)

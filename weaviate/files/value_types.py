@@ -213,10 +213,12 @@ def _object_kind(value: Mapping[str, Any]) -> str:
 
 
 def with_strings(definition: JsonObject, value: Any) -> Any:
-    """Return a value with strings in place of the numbers and booleans for which a property has a text."""
+    """Return a value with strings in place of the numbers, booleans and beacons for which a property has a text."""
     if is_list_or_tuple(value):
         return [with_strings(definition, item) for item in value]
     if is_mapping(value):
+        if definition["dataType"] == ["text[]"] and list(value) == ["beacon"]:
+            return value["beacon"]
         nested = properties_by_name(definition)
         return {name: with_strings(nested[name], item) if name in nested else item for name, item in value.items()}
     if not definition["dataType"][0].startswith(("text", "string")):

@@ -168,3 +168,12 @@ def test_a_sheet_that_can_t_be_read(books, letter, count, message):
 
     with pytest.raises(ValueError, match=message):
         books.load(bad)
+
+
+def test_a_schema_creates_only_the_classes_that_the_import_needs(books):
+    book = '{"class": "Book", "properties": [{"name": "author", "dataType": ["Author"]}]}'
+    schema = books.file("schema.json", f'{{"classes": [{{"class": "Shop"}}, {book}, {{"class": "Author"}}]}}')
+
+    books.load([{"title": "Tides"}], schema=schema)
+
+    assert {item["class"] for item in books.client.schema.get()["classes"]} == {"Author", "Book"}
