@@ -11,6 +11,7 @@ import datetime
 import json
 import math
 import re
+import sys
 import uuid
 from dataclasses import dataclass, field
 from enum import Enum
@@ -215,7 +216,7 @@ def encode_properties(properties: Any, name: str) -> bytes:
         body = orjson.dumps(properties, _plain, _OPTIONS | orjson.OPT_STRICT_INTEGER)
     except TypeError:  # an integer of more than 53 bits, or a value that `encode_json` refuses
         body = encode_json(properties, name)
-        _warn_of_rounding(orjson.loads(body), "")
+        _warn_of_rounding(json.loads(body), "")  # orjson reads more than 64 bits as a float
     else:
         if body.find(b"null") >= 0:
             _refuse_non_finite(properties, name)
@@ -231,7 +232,12 @@ def warn_of_rounded_integers(properties: Any) -> None:
 
 def _warn_of_rounding(value: Any, place: str) -> None:
     """Warn about the first integer of each property that a 64-bit float can't hold."""
-    if type(value) is int and int(float(value)) != value and place not in _ROUNDED:
+    if (
+        type(value) is int
+        and value.bit_length() < sys.float_info.max_exp
+        and int(float(value)) != value
+        and place not in _ROUNDED
+    ):
         if len(_ROUNDED) < _WARNINGS:  # an import may have millions of such numbers
             _ROUNDED.add(place)
             Warnings.integer_rounded(place, value, json_number(float(value)))

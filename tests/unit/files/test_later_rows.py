@@ -138,3 +138,10 @@ def test_containers_are_judged_whole(books, container):
     load_one_by_one(books, container([{"code": 1}, {"code": "007"}]))
 
     assert books.column("code") == ["007", "1"]
+
+
+def test_an_integer_beyond_64_bits_is_not_rounded_in_silence(books, monkeypatch):
+    monkeypatch.setattr("weaviate.connect.encoding._ROUNDED", set())  # a process warns once for each property
+
+    with pytest.warns(UserWarning, match=f"simCard has the integer {2**70 + 1}"):
+        load_one_by_one(books, iter([{"simCard": 1}, {"simCard": 2**70 + 1}]))
