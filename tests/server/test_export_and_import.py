@@ -11,6 +11,8 @@ import weaviate
 from weaviate.class_parts import creatable
 from weaviate.cli.command_line import main
 
+pytestmark = pytest.mark.not_for("memory", "file", "reopened", reason="the command needs a URL")
+
 IDS = [str(UUID(int=number)) for number in range(1, 4)]
 TEXTS = st.text(st.characters(exclude_categories=["Cs"]), min_size=1, max_size=6) | st.sampled_from(
     ["\\N", "NULL", "1.10", "=1+1", "a\fb\r\n\ufffe", "_x000D_", " ", "0123456789abcdef" * 2]
@@ -37,8 +39,6 @@ VECTORS = st.lists(st.sampled_from([0.1, -1.0, 2.5]), min_size=2, max_size=2)
 
 @pytest.fixture
 def command(client):
-    if "127.0.0.1" not in client._connection.url and "localhost:" not in client._connection.url:
-        pytest.skip("the command needs a URL")
     return lambda *arguments: main([*map(str, arguments), "--url", client._connection.url])
 
 
