@@ -16,6 +16,7 @@ DATE_KEYS = frozenset({"valueDate", "valueString", "valueText"})
 _FAR_YEAR = r"(?:0\d|1[0-6]|2[2-9]|[3-9]\d)\d\d-\d\d-\d\dT"
 _FAR_DATE = re.compile(rf"{_FAR_YEAR}[\d:.]+(Z|[+-][\d:]+)")
 _IN_JSON = re.compile(f'"{_FAR_YEAR}'.encode())
+_HYPHEN = ord("-")
 _FIRST, _LAST = "1677-09-22", "2262-04-10"
 """The first and the last whole day that fit."""
 
@@ -35,7 +36,7 @@ def warn_of_far_dates(value: Any, place: str) -> None:
 
 def warn_of_far_properties(encoded: bytes) -> None:
     """Warn about far dates in the properties of an object. Their JSON is read only if it may have one."""
-    if _IN_JSON.search(encoded):
+    if _HYPHEN in encoded and _IN_JSON.search(encoded):  # the first test takes far less time
         warn_of_far_dates(orjson.loads(encoded), "properties")
 
 

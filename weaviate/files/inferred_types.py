@@ -84,7 +84,7 @@ def _list_test(item: JsonObject, *, keeps_digits: bool) -> Test:
     plain = {kind for kind in _JSON if always_fits(kind, item["dataType"][0], keeps_digits=keeps_digits)}
 
     def fits(value: Any) -> bool:
-        if is_list_or_tuple(value):
+        if value.__class__ is list or is_list_or_tuple(value):
             return plain.issuperset(map(type, value)) or all(map(test, value))
         if not plain and getattr(value, "ndim", 0) == 1:  # strings in an array of numpy
             return all(map(test, value))
@@ -97,7 +97,7 @@ def _object_test(definition: JsonObject, *, keeps_digits: bool) -> Test:
     tests = {name: fit_test(item, keeps_digits=keeps_digits) for name, item in properties_by_name(definition).items()}
 
     def fits(value: Any) -> bool:
-        if not is_object(value):
+        if value.__class__ is not dict and not is_object(value):
             return value.__class__ not in _JSON
         for name, field in value.items():
             if name not in tests:
