@@ -68,7 +68,12 @@ class Run:
         if stored != self.name:
             self.call("POST", "/aliases", {"alias": self.name, "class": stored}).raise_for_status()
         objects = [self.item(uuid, number, words=str(number)) for uuid, (number,) in self.states.items()]
-        assert "error" not in self.call("POST", "/batch/objects?consistency_level=ALL", {"objects": objects}).text
+        for _ in range(30):  # a node that was just restarted learns of the class late
+            text = self.call("POST", "/batch/objects?consistency_level=ALL", {"objects": objects}).text
+            if "error" not in text:
+                return
+            time.sleep(1)
+        raise AssertionError(text[:1000])
 
     def item(self, uuid, number, **more):
         return {"class": self.name, "id": uuid, "properties": {"body": f"n{number}", **more}, "vector": [number, 1]}
