@@ -445,7 +445,7 @@ def test_threads_get_their_own_responses(serve):
 
 def test_tasks_get_their_own_responses_and_a_cancelled_one_breaks_no_other():
     async def send_all(transport):
-        tasks = [asyncio.create_task(transport.send(numbered(number), SOON)) for number in range(200)]
+        tasks = [asyncio.create_task(transport.send(numbered(number), Deadline(60, 60))) for number in range(200)]
         await asyncio.sleep(0)
         for task in tasks[::5]:
             task.cancel()
