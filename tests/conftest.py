@@ -198,6 +198,6 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         if f"server {version}: no binary" in skipped:
             terminalreporter.write_line(f"server {version}: skipped, no binary in {servers.DEFAULT_BINARY_PATH}")
     reports = [*terminalreporter.getreports("passed"), *terminalreporter.getreports("failed")]
-    counts = Counter(each.back_end for each in reports if each.when == "call" and each.back_end)
+    counts = Counter(each.back_end for each in reports if each.when == "call" and getattr(each, "back_end", ""))
     for back_end, count in sorted(counts.items()):
         terminalreporter.write_line(f"{back_end}: {count} run")
