@@ -12,7 +12,7 @@ from weaviate.arguments import get_valid_uuid
 from weaviate.connect.encoding import encode_json
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Sequence
 
     from weaviate.types import JsonObject
 
@@ -21,6 +21,8 @@ _VERSION_BITS = bytes(0x40 | byte & 0x0F for byte in range(256))
 _VARIANT_BITS = bytes(0x80 | byte & 0x3F for byte in range(256))
 _DIGIT_PLACES = tuple(place for place in range(36) if place not in {8, 13, 18, 23})
 _NAMESPACE = NAMESPACE_DNS.bytes
+_AS_ZEROS = bytes.maketrans(b"123456789abcdef", b"0" * 15)
+_ZERO_UUID = b"00000000-0000-0000-0000-000000000000"
 _AT_ONCE = 256
 
 CANONICAL_UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
@@ -64,6 +66,12 @@ def content_uuid(properties: JsonObject, class_name: str, tenant: str | None) ->
         encode_json(properties, "properties")  # raises the same error with the name of the property
         raise
     return derived_uuid(content, f"{class_name}/{tenant or ''}/")
+
+
+def are_canonical(uuids: Sequence[str]) -> bool:
+    """Return True if all strings match `CANONICAL_UUID`, in far less time than matching each."""
+    shapes = " ".join(uuids).encode("ascii", "replace").translate(_AS_ZEROS)
+    return shapes == b" ".join([_ZERO_UUID] * len(uuids))
 
 
 def is_uuid(value: Any) -> bool:

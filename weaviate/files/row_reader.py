@@ -17,6 +17,7 @@ from weaviate.files.exported_schema import retargeted, without_hash
 from weaviate.files.identity import (
     CANONICAL_UUID,
     CONTENT,
+    are_canonical,
     content_uuid,
     derived_uuid,
     is_uuid,
@@ -34,7 +35,7 @@ from weaviate.files.values import DATABASE_NULL, TEXT_TYPES, VECTOR, cell_reader
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator, Mapping
+    from collections.abc import Collection, Iterator, Mapping
 
     from weaviate.files.import_plan import ImportPlan, Target
     from weaviate.files.sources import Part
@@ -118,8 +119,8 @@ class RowReader:
             kept = ((NAMED_VECTOR if name == vector else name, None),)
             if name != key and any(kind is not NoneType and self._steps.get((name, kind)) != kept for kind in kinds):
                 return None
-        uuids: Iterable[str] = [row[key] for row in rows] if key else self._random
-        if key and not (types[key] == {str} and all(map(CANONICAL_UUID.fullmatch, uuids))):
+        uuids: list[str] = [row[key] for row in rows] if key else []
+        if key and not (types[key] == {str} and are_canonical(uuids)):
             return None
         copies = list(map(dict[str, Any].copy, rows))
         for name, kinds in types.items():
@@ -127,7 +128,8 @@ class RowReader:
             for values in copies if is_moved or NoneType in kinds else ():
                 if is_moved or values[name] is None:
                     del values[name]
-        return list(zip(copies, uuids, [row[vector] for row in rows] if vector else repeat(None), strict=False))
+        vectors = [row[vector] for row in rows] if vector else repeat(None)
+        return list(zip(copies, uuids or self._random, vectors, strict=False))
 
     def _entry(self, row: JsonObject, part: Part, position: int) -> Entry:
         for argument, name in self._required:
