@@ -292,7 +292,7 @@ class BulkImport:
             error.add_note(text)
 
     def _result(self) -> ImportResult:
-        tally, seconds = self.rows.tally, time.monotonic() - self._started
+        tally, seconds = self.rows.final_tally(), time.monotonic() - self._started
         stored = self.queue.accepted - tally.replaced
         return ImportResult(
             tally.read, stored, self.queue.failed, seconds, tally.skipped, tally.replaced, tuple(tally.skipped_rows)

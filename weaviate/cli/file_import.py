@@ -67,7 +67,7 @@ class FileImport(BulkImport):
         try:
             import_objects(self._threads, self)
         finally:
-            self._report.account(self.rows.tally)
+            self._report.account(self.rows.final_tally())
 
     def check(self) -> None:
         """Print where each column goes with its data type, and the first objects. Check all others."""
@@ -85,7 +85,7 @@ class FileImport(BulkImport):
             self._report.advance("check", len(read.entries))
         self.queue.end_round()
         self.report()
-        self._report.account(self.rows.tally)
+        self._report.account(self.rows.final_tally())
 
     def _read_all(self) -> Iterator[ReadPart]:
         rows, ask = self.rows, self._threads.connection.run

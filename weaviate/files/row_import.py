@@ -27,7 +27,7 @@ from weaviate.files.row_groups import PART_ROWS, RowGroups
 from weaviate.files.row_reader import RowReader
 from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows
 from weaviate.files.table_sources import TableSource, open_table
-from weaviate.files.tally import CompactCounter, Tally
+from weaviate.files.tally import CompactCounter, ReplacedRows, Tally
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -85,7 +85,7 @@ class Destination:
 
 @dataclass(slots=True)
 class ReadPart:
-    """The rows of a part as objects. `repeats`: for each, the number of earlier rows with its uuid, if any has some."""
+    """The rows of a part as objects. `repeats`: the number of earlier rows with each uuid, where references need it."""
 
     destination: Destination
     part: Part
@@ -127,7 +127,7 @@ class RowImport:
         self._first_row: JsonObject = {}
         self._others: dict[tuple[str, str | None], Destination] = {}
         self._counter: UuidCounter = CompactCounter()
-        self._uncounted: list[str] = []
+        self._replaced = ReplacedRows(None)
         self._older = OlderUuids(connection, self.say)
         self._unplanned: deque[Part] = deque()
         self._unresolved: deque[tuple[ReadPart, dict[int, list[str]]]] = deque()
@@ -180,7 +180,7 @@ class RowImport:
         plan.check()
         may_have_objects = definition is not None or not is_visible
         self.main = Destination(plan, knows_class=self._class is not None, may_have_objects=may_have_objects)
-        self._counter = self.source.counter or self._counter
+        self._replaced = ReplacedRows(self.source.counter)
         self._looks_ahead = self.source.is_stream and not self.request.has_functions
 
     def start(self) -> Flow[None]:
@@ -321,34 +321,26 @@ class RowImport:
     def _count(self, read: ReadPart) -> None:
         """Find the rows whose uuid an earlier row has. They replace it, or get a uuid of their own."""
         destination, entries = read.destination, read.entries
-        if destination is self.main and not (destination.renumbers or destination.reader.references):
-            self._uncounted += map(_UUID_OF, entries)  # only the sum matters, and many at once take less time
-            if len(self._uncounted) >= SURVEYED_ROWS:
-                self._count_replaced()
-            self.ready.append(read)
-            return
-        self._count_replaced()
         keys = list(map(_UUID_OF, entries))
         if destination is not self.main:
-            keys = [self._key(destination.class_name, destination.tenant, uuid) for uuid in keys]
-        counts = self._counter.add(keys)
-        if any(counts):
-            counts = [count if entry[1] else 0 for count, entry in zip(counts, entries, strict=True)]
-            if destination.renumbers:
-                self.tally.renumbered += sum(map(bool, counts))
-                read.entries = [
-                    (values, derived_uuid(count + 1, f"{uuid}/") if count else uuid, vector)
-                    for count, (values, uuid, vector) in zip(counts, entries, strict=True)
-                ]
-            else:
-                self.tally.replaced += sum(map(bool, counts))
-                read.repeats = counts
+            keys = [uuid and self._key(destination.class_name, destination.tenant, uuid) for uuid in keys]
+        if not destination.renumbers:
+            self._replaced.add(keys)
+            if destination.reader.references or destination is not self.main:
+                read.repeats = self._counter.add(keys)
+        elif any(counts := (self.source.counter or self._counter).add(keys)):
+            counts = [count if key else 0 for count, key in zip(counts, keys, strict=True)]
+            self.tally.renumbered += sum(map(bool, counts))
+            read.entries = [
+                (values, derived_uuid(count + 1, f"{uuid}/") if count else uuid, vector)
+                for count, (values, uuid, vector) in zip(counts, entries, strict=True)
+            ]
         self.ready.append(read)
 
-    def _count_replaced(self) -> None:
-        if self._uncounted:
-            uuids, self._uncounted = list(filter(None, self._uncounted)), []
-            self.tally.replaced += len(uuids) - self._counter.add(uuids).count(0)
+    def final_tally(self) -> Tally:
+        """Return the counts after the last row. Only now they include the rows that were replaced."""
+        self.tally.replaced = self._replaced.total()
+        return self.tally
 
     def _key(self, class_name: str, tenant: str | None, uuid: str) -> str:
         is_main = (class_name, tenant) == (self.main.class_name, self.main.tenant)
@@ -356,11 +348,9 @@ class RowImport:
 
     def count_failures(self, objects: Sequence[tuple[str, str | None, str]]) -> None:
         """Count rows as failed, by class, tenant and uuid. Such a row replaces none, and is not replaced."""
-        self._count_replaced()
         self.tally.failed += len(objects)
         if objects and not self.main.renumbers and (self.main.reader.has_uuids or self._others):
-            counts = self._counter.add([self._key(*each) for each in objects if each[2]], -1)
-            self.tally.replaced -= sum(count > 1 for count in counts)
+            self._replaced.add([self._key(*each) for each in objects if each[2]], -1)
 
 
 def _has_strings(part: Part) -> bool:

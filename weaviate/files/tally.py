@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import sys
+from array import array
+from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from functools import cached_property
 from struct import Struct
-from typing import TYPE_CHECKING, NamedTuple, Protocol
+from typing import TYPE_CHECKING, Literal, NamedTuple, Protocol
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Iterable, Sequence
 
 LISTED_SKIPS = 1000
 """The number of skipped rows that are listed. All are counted."""
@@ -53,6 +56,38 @@ class CompactCounter:
                 counts.append(0)
                 buckets[number] = before + key + _ONCE
         return counts
+
+
+class ReplacedRows:
+    """Counts the rows that repeat a uuid. Comparing hashes at the end takes a fifth of the time of a `UuidCounter`.
+
+    `shared`: the counter of several imports, which is asked instead.
+    """
+
+    def __init__(self, shared: UuidCounter | None) -> None:
+        self._counter = shared or (CompactCounter() if sys.hash_info.width < 64 else None)
+        self._counted = 0
+        self._hashes: defaultdict[int, array[int]] = defaultdict(lambda: array("q"))
+        self._failed: defaultdict[int, array[int]] = defaultdict(lambda: array("q"))
+
+    def add(self, uuids: Iterable[str], step: Literal[1, -1] = 1) -> None:
+        """Count rows, or with -1 take back those that failed. Rows without a uuid are left out."""
+        if self._counter:
+            counts = self._counter.add(list(filter(None, uuids)), step)
+            self._counted += step * sum(max(count, count + step) > 1 for count in counts)
+            return
+        groups = self._hashes if step == 1 else self._failed
+        for number in map(hash, filter(None, uuids)):
+            groups[number & 0xFF].append(number)
+
+    def total(self) -> int:
+        """Return the number of rows that a later row has replaced."""
+        total = self._counted
+        for group, hashes in self._hashes.items():
+            if len(set(hashes)) < len(hashes):
+                stored = Counter(hashes) - Counter(self._failed[group])
+                total += stored.total() - len(stored)
+        return total
 
 
 @dataclass(slots=True)

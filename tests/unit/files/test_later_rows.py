@@ -145,3 +145,9 @@ def test_an_integer_beyond_64_bits_is_not_rounded_in_silence(books, monkeypatch)
 
     with pytest.warns(UserWarning, match=f"simCard has the integer {2**70 + 1}"):
         load_one_by_one(books, iter([{"simCard": 1}, {"simCard": 2**70 + 1}]))
+
+
+def test_a_late_key_of_a_table_in_another_spelling_is_the_same_uuid(books):
+    result = books.load(pa.table({"id": [UUID] * 250 + [UUID.upper(), "é" * 36]}))
+
+    assert (result.stored, result.replaced, len(result.failed)) == (1, 250, 1)
