@@ -224,3 +224,14 @@ def test_a_search_warns_if_a_server_needs_the_date_to_hide_expired_objects(query
     assert search("t", "until") == []
     with pytest.warns(weaviate.local.ProductionWarning, match="expired objects.*'until'"):
         assert search("t") == []
+
+
+@pytest.mark.parametrize(
+    ("given", "limit"), [({"bits": 1}, 512), ({"bits": 8}, 20), ({"bits": 1, "rescoreLimit": 7}, 7)]
+)
+def test_the_default_rescore_limit_depends_on_the_bits(given, limit):
+    client = weaviate.Client(":memory:")
+
+    client.schema.create_class({"class": "A", "vectorIndexConfig": {"rq": {"enabled": True, **given}}})
+
+    assert client.schema.get("A")["vectorIndexConfig"]["rq"]["rescoreLimit"] == limit

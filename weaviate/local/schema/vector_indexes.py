@@ -172,6 +172,8 @@ def _check_range(settings: Document, name: str, least: int, most: int | None = N
 
 def _merge(defaults: Mapping[str, Any], given: Mapping[str, Any]) -> Document:
     """Return the defaults with the given settings in their place. Unknown keys and wrong types are ignored."""
+    if defaults is HNSW["rq"] and given.get("bits") == 1:
+        defaults = {**defaults, "rescoreLimit": 512}
     return {key: _merge_value(key, default, given.get(key)) for key, default in defaults.items()}
 
 
