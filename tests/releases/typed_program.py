@@ -1,6 +1,7 @@
 """What programs do with a generated module of typed classes. It runs with the `library.py` of each release."""
 
 from pathlib import Path
+from typing import assert_type
 
 from library import Article, ArticleDetails, ArticleDetailsPrinter, Author, Shelf, verify
 
@@ -22,6 +23,8 @@ found = (
     .do()
 )
 total = client.query.aggregate(Shelf).with_fields(Shelf.meters.agg.sum).do()
+queries = client.query.get(Author, [Author.name]), client.query.get(Shelf, [Shelf.place])
+assert_type(client.query.multi_get(queries).do(), tuple[list[Author], list[Shelf]])
 
 assert verify(client) == []
 assert [row.title for row in found] == ["The Sea Around Us"]

@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from weaviate.classes.queries import HasRows
     from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import AsyncConnection
+    from weaviate.gql.builder import AnyName
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.query import First, Second, Third
 
@@ -65,7 +66,7 @@ class AsyncQuery:
     @overload
     def get(
         self, class_name: type[A], properties: Sequence[Selectable[A]] | Selectable[A] | None = None
-    ) -> AsyncTypedGet[A, Any, A]: ...
+    ) -> AsyncTypedGet[A, AnyName, A]: ...
     @overload
     def get(self, class_name: str, properties: Properties | None = None) -> AsyncGetBuilder: ...
     def get(self, class_name: Any, properties: Any = None) -> AsyncGetBuilder | AsyncTypedGet[Any, Any, Any]:

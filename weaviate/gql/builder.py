@@ -36,7 +36,9 @@ Answer = TypeVar("Answer")
 if TYPE_CHECKING:
     import typing_extensions
 
-    VectorName = typing_extensions.TypeVar("VectorName", bound=str, default=Any)
+    # With a plain `Any` in the type of a query, mypy finds the overloads of `multi_get` ambiguous and returns `Any`.
+    AnyName: typing_extensions.TypeAlias = Any
+    VectorName = typing_extensions.TypeVar("VectorName", bound=str, default=AnyName)
 else:
     VectorName = TypeVar("VectorName", bound=str)
 

@@ -19,6 +19,7 @@ if TYPE_CHECKING:
     from weaviate.classes.queries import HasRows, TypedAggregate, TypedGet, TypedMultiGet
     from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import Connection
+    from weaviate.gql.builder import AnyName
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.selection import Properties
     from weaviate.types import JsonObject
@@ -42,7 +43,7 @@ class Query:
     @overload
     def get(
         self, class_name: type[A], properties: Sequence[Selectable[A]] | Selectable[A] | None = None
-    ) -> TypedGet[A, Any, A]: ...
+    ) -> TypedGet[A, AnyName, A]: ...
     @overload
     def get(self, class_name: str, properties: Properties | None = None) -> GetBuilder: ...
     def get(self, class_name: Any, properties: Any = None) -> GetBuilder | TypedGet[Any, Any, Any]:
