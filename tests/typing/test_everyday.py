@@ -37,6 +37,24 @@ NOT_FOUND = {
     "classes": NEVER_FOUND,
     "dicts": NEVER_FOUND | {"mean of a text", "property behind a reference", "property that was not selected"},
 }
+CAUSES = {
+    "class name": "Artikel",
+    "selected property": "titel",
+    "filtered property": "wordcount",
+    "operator": "Matches",
+    "sort order": "descending",
+    "vector name in a search": "body_vector",
+    "option of a search": "maxDistance",
+    "query without a tenant": "TenantMissing",
+    "property of a result": "titel",
+    "written property": "titel|WrongDict",
+    "write without a tenant": "[Tt]enant",
+    "consistency level of a write": "TWO",
+    "name of a reference": "'title'",
+    "setting of an index": "distnce",
+    "distance metric": "euclidean",
+}
+"""A pattern that the errors for a mistake in v3's dicts must contain."""
 
 
 def write_programs(folder: Path) -> list[str]:
@@ -70,6 +88,9 @@ def test_mistakes_are_found_right_forms_pass_and_results_are_typed(checker: str,
         missed = {name for line, name in enumerate(MISTAKES, FIRST_LINE) if (f"wrong_{style}.py", line) not in errors}
         print(f"{checker} finds {len(MISTAKES) - len(missed)} of {len(MISTAKES)} mistakes with {style}")
         assert missed == expected
+    for name, cause in CAUSES.items():
+        place = "wrong_dicts.py", FIRST_LINE + list(MISTAKES).index(name)
+        assert re.search(cause, " ".join(item.text for item in messages if item.is_error and item[:2] == place)), name
     types = {RESULTS[item.line - FIRST_LINE]: item.text for item in messages if item.file == "results.py"}
     untyped = [result for result, text in types.items() if re.search(r"\b(Any|Unknown)\b", text)]
     print(f"{checker} has Any in {len(untyped)} of {len(types)} results: {untyped}")

@@ -3,9 +3,10 @@
 # These classes take less than their bases, on purpose.
 # mypy: disable-error-code="override, misc"
 # pyright: reportIncompatibleMethodOverride=false, reportIncompatibleVariableOverride=false, reportRedeclaration=false
+# pyright: reportInvalidTypeVarUse=false, reportGeneralTypeIssues=false, reportOverlappingOverload=false
 
 from collections.abc import Mapping, Sequence
-from typing import Any, Generic, Literal, Self, TypeAlias, TypeVar, Unpack, overload
+from typing import Any, Generic, Literal, Never, Protocol, Self, TypeAlias, TypeVar, Unpack, overload
 
 from weaviate_graphql import types as graphql
 
@@ -29,8 +30,8 @@ class Ready(TenantMissing):
 class NeedsTenant(Generic[_Other]):
     """Appears in the error for a call that names a multi-tenant class and no tenant."""
 
-class Unchecked:
-    """Stands for `unchecked(name)`, a class name that is computed."""
+class UncheckedNameOrWrongDict:
+    """Stands for `unchecked(name)`, a computed class name. pyright also reports it for a wrong dict in a write."""
 
 class UnknownClassOrProperty:
     """The result of `get` with a name that the schema or this class lacks."""
@@ -100,6 +101,20 @@ _TextOf: TypeAlias = TextExpression[_Class] | ListExpression[_Class, str]
 
 MYPY = False  # mypy takes this name for True
 
+# If no overload fits, mypy names the wrong argument only of one that fits roughly, and no dict roughly fits a
+# TypedDict. It does fit the bound of these variables. mypy can't choose between the two, so it solves both as `Never`,
+# and then checks the dict against the TypedDict alone. `self: OnlyMypy` hides such overloads from pyright and editors.
+Either = TypeVar("Either", bound=Mapping[Never, Never])
+Or = TypeVar("Or", bound=Mapping[Never, Never])
+
+if MYPY:
+    class OnlyMypy(Protocol): ...
+
+else:
+    class OnlyMypy: ...
+
+FittingClass: TypeAlias = Literal["(a class that fits the other arguments, and tenant= if it is multi-tenant)"]
+
 class _Filters(Generic[_Where, _Unfit]):
     if MYPY:  # it names the wrong key or value only without overloads, and if the union has nothing but TypedDicts
         def with_where(self, content: _Where) -> Self: ...
@@ -119,14 +134,26 @@ class _Searches(Generic[_Vector]):
         self, content: dicts.NearVector[_Vector], **options: Unpack[SearchOptions[_Vector]]
     ) -> Self: ...
     @overload
+    def with_near_vector(
+        self: OnlyMypy, content: dicts.NearVector[_Vector] | Either | Or, **options: Unpack[SearchOptions[_Vector]]
+    ) -> Self: ...
+    @overload
     def with_near_text(self, content: Sequence[str], **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
     @overload
     def with_near_text(self, content: dicts.NearText[_Vector], **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
+    @overload
+    def with_near_text(
+        self: OnlyMypy, content: dicts.NearText[_Vector] | Either | Or, **options: Unpack[SearchOptions[_Vector]]
+    ) -> Self: ...
     @overload
     def with_near_object(self, content: UUID, **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
     @overload
     def with_near_object(
         self, content: dicts.NearObject[_Vector], **options: Unpack[SearchOptions[_Vector]]
+    ) -> Self: ...
+    @overload
+    def with_near_object(
+        self: OnlyMypy, content: dicts.NearObject[_Vector] | Either | Or, **options: Unpack[SearchOptions[_Vector]]
     ) -> Self: ...
     @overload
     def with_near_image(
@@ -135,6 +162,13 @@ class _Searches(Generic[_Vector]):
     @overload
     def with_near_image(
         self, content: dicts.NearImage[_Vector], encode: bool = True, **options: Unpack[SearchOptions[_Vector]]
+    ) -> Self: ...
+    @overload
+    def with_near_image(
+        self: OnlyMypy,
+        content: dicts.NearImage[_Vector] | Either | Or,
+        encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
     ) -> Self: ...
 
 class _TypedSearches(_Searches[_Vector], Generic[_Class, _Vector]):
@@ -199,6 +233,8 @@ class _ByName(
     def with_sort(self, content: Sequence[_Sort]) -> Self: ...
     @overload
     def with_sort(self, content: _Sort) -> Self: ...
+    @overload
+    def with_sort(self: OnlyMypy, content: _Sort | Either | Or) -> Self: ...
     def with_additional(self, properties: _Additional) -> Self: ...
 
 class _ByClass(

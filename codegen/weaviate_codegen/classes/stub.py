@@ -5,7 +5,6 @@ from __future__ import annotations
 import hashlib
 import re
 from dataclasses import replace
-from textwrap import indent
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.classes.class_settings import stored_name
@@ -13,7 +12,7 @@ from weaviate_codegen.classes.module import class_sources, literal, module, read
 from weaviate_codegen.classes.module_check import differences
 from weaviate_codegen.classes.signatures import Sources
 from weaviate_codegen.classes.stub_dicts import Dicts, is_plain, kind_of
-from weaviate_codegen.classes.stub_methods import Group, Methods, last_resort
+from weaviate_codegen.classes.stub_methods import Group, Methods
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import header, replace_file
 
@@ -113,7 +112,7 @@ def stub(classes: Sequence[Class]) -> str:
             sources.imported(home, name)
     parts = [part for item in classes for part in class_sources(item, is_stub=True)]
     parts += ["\n".join(dicts.lines(item)) + "\n" for item in classes]
-    parts.append("\n".join(_schema_names(classes, groups)) + "\n")
+    parts.append("\n".join([*_schema_names(classes, groups), dicts.any_input()]) + "\n")
     for prefix in "", "Async":
         parts += ["\n".join(_resource(name, prefix, sources, groups, dicts)) + "\n" for name in _RESOURCES]
         parts.append("\n".join(_clients(prefix, sources)) + "\n")
@@ -140,6 +139,8 @@ def _schema_names(classes: Sequence[Class], groups: Sequence[Group]) -> Iterator
     yield "_KnownClass: typing.TypeAlias = _KnownName | type[wv.Model]"
     properties = (stored_name(each.name) for item in classes for each in item.properties if is_plain(each))
     yield f"_KnownProperty: typing.TypeAlias = {literal(properties)}"
+    vectors = literal(["", *(name for item in classes for name in item.vectors)])
+    yield f"_KnownVector: typing.TypeAlias = {vectors}"
     yield f"_ReferenceName: typing.TypeAlias = {literal(references)}"
     yield from (f"{name}: typing.TypeAlias = dicts.{name}[_KnownName]" for name in _DEFINITIONS if name not in taken)
     yield '_State = typing.TypeVar("_State", bound=queries.TenantMissing, covariant=True)'
@@ -156,14 +157,9 @@ def _resource(name: str, prefix: str, sources: Sources, groups: Sequence[Group],
     yield f"class {owner}Filters:"
     yield from [line for each in changed if each[0].type_of("where") for line in _method(each)] or ["    pass"]
     changed = [each for each in changed if not each[0].type_of("where")]
-    start = [f"class {owner}({owner}Filters, {owner}_, typing.Generic[_State]):", *_attributes(name, prefix, "_State")]
-    lines = [*start, *(line for each in changed for line in _method(each))]
-    if name != "Query":
-        yield from lines
-        return
-    # With the last resort, editors would offer the properties of all classes.
-    for_mypy = [*start, *(line for each in changed for line in _method([*each, last_resort(each[1])]))]
-    yield from ["if queries.MYPY:", indent("\n".join(for_mypy), "    "), "else:", indent("\n".join(lines), "    ")]
+    yield f"class {owner}({owner}Filters, {owner}_, typing.Generic[_State]):"
+    yield from _attributes(name, prefix, "_State")
+    yield from (line for each in changed for line in _method(each))
 
 
 def _attributes(owner: str, prefix: str, state: str) -> Iterator[str]:

@@ -105,6 +105,16 @@ class Dicts:
         yield f"{self.name(item, 'Where')}: typing.TypeAlias = {where}"
         yield from self._objects(item)
 
+    def any_input(self) -> str:
+        """Return the definition of a dict that takes the properties of all classes."""
+        types: dict[str, set[str]] = {}
+        for item in self._classes.values():
+            for each in item.properties:
+                for name in each.name, stored_name(each.name):
+                    types.setdefault(name, set()).add(self._value(each, "Data"))
+        keys = {name: f"_ReadOnly_[{' | '.join(sorted(found))}]" for name, found in types.items()}
+        return _typed_dict("_KnownProperties", keys, total=False)
+
     def _completed(self, item: Class) -> Iterator[str]:
         """Yield the dicts in which editors complete names. pyright does that in no generic TypedDict."""
         any_filter = self.name(item, "AnyFilter")

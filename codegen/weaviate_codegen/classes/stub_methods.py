@@ -16,6 +16,10 @@ if TYPE_CHECKING:
     from weaviate_codegen.classes.stub_dicts import Dicts
 
 _FILE = "str | _PathLike_[str]"
+_ONLY_MYPY = "queries.OnlyMypy"
+_ROUGH_STRING, _ROUGH_DICT = "_Sequence_[typing.Never]", "queries.Either | queries.Or"
+"""Types that mypy finds similar to any string or dict, and that accept none. See `checked_queries.pyi`."""
+
 _ENUMS = {
     "backend": "dicts.Backend",
     "consistency_level": "dicts.Level",
@@ -85,12 +89,17 @@ class Methods:
             "Batch.import_objects": self._by_class,
         }
         key = f"{self._resource}.{definitions[0].name}"
-        declared = list(definitions[:-1] or definitions)
+        declared, method = list(definitions[:-1] or definitions), _strict(definitions[-1])
         if key in writers:
-            return [*_for_computed_names([*map(_strict, declared)]), *writers[key](_strict(definitions[-1]))]
+            last = _last_resort(method, is_query=self._resource == "Query")
+            return [*_for_computed_names([*map(_strict, declared)]), *writers[key](method), last]
         if key in _DEFINITIONS:
             name, *types = _DEFINITIONS[key]
-            return [_strict(definitions[-1]).typed(**{name: type_}) for type_ in types]
+            rough = method.typed(
+                **{"class_name": f"_KnownClass | {_ROUGH_STRING}", name: f"{types[-1]} | {_ROUGH_DICT}"}
+            )
+            exact = [method.typed(**{name: type_}) for type_ in types]
+            return [*exact, replace(rough, self_type=_ONLY_MYPY)] if len(exact) > 1 else exact
         changed = [_strict(each) for each in declared]
         return [] if changed == declared else changed
 
@@ -185,24 +194,33 @@ class Methods:
             yield method.typed(tenant="str").required_up_to("tenant")
 
 
-def last_resort(query: Signature) -> Signature:
-    """Return an overload of `get` or `aggregate` for all classes, with which mypy names a misspelled class or property.
+def _last_resort(method: Signature, *, is_query: bool) -> Signature:
+    """Return an overload for all classes, with which mypy names the wrong argument of a call that fits no other.
 
     mypy reports the errors of the first overload that fits if literals are strings and type arguments are ignored.
     """
-    one = "_KnownProperty | _LinkTo_"
-    return query.typed(
-        "queries.UnknownClassOrProperty",
-        class_name="_KnownName | _Sequence_[typing.Never]",
-        properties=f"_Sequence_[{one}] | None",
-    )
+    method = replace(method, self_type=_ONLY_MYPY)
+    if is_query:
+        return method.typed(
+            "queries.UnknownClassOrProperty",
+            class_name=f"_KnownName | {_ROUGH_STRING}",
+            properties="_Sequence_[_KnownProperty | _LinkTo_] | None",
+        )
+    subject, *classes = (each.name for each in method.parameters if "class_name" in each.name)
+    types = {name: f"{method.type_of(name)} | {_ROUGH_STRING}" for name in (*_ENUMS, *classes)}
+    types[subject] = f"queries.FittingClass | {_ROUGH_STRING} | type[typing.Never]"  # so that it accepts no call
+    if method.type_of("data_object"):
+        types |= {"data_object": f"_KnownProperties | {_ROUGH_DICT}", "vector": "dicts.Vectors[_KnownVector] | None"}
+    if method.name in {"get", "get_by_id"}:  # optional parameters come before the class
+        return method.typed(**types).required_keyword(subject, types[subject])
+    return method.typed(**types).required_up_to(subject)
 
 
 def _for_computed_names(declared: Sequence[Signature]) -> list[Signature]:
     """Return the client's own signatures for a class name, which take only `unchecked(name)` here."""
     by_name = [each for each in declared if re.search(r"\b(str|_KnownClass)\b", each.type_of("class_name"))]
     return [
-        each.typed(class_name="queries.Unchecked" + " | None" * each.type_of("class_name").endswith("None"))
+        each.typed(class_name="queries.UncheckedNameOrWrongDict" + " | None" * each.type_of("class_name").endswith("None"))
         for each in by_name
     ]
 

@@ -110,6 +110,7 @@ def forms_of_v3(client: TypedClient, uuid: UUID, words: list[str]) -> None:
         batch.add_data_object({"title": "a"}, "Journal", uuid, None, "anna")
         batch.add_reference(uuid, "Article", "hasAuthors", uuid, "Author")
         batch.add_data_object({"titel": "a"}, "Article")  # mistake
+        batch.add_data_object({"issn": "a"}, "Article")  # mistake
 
 
 def variables_and_computed_values(client: TypedClient, name: str, loaded: dict[str, object]) -> None:
@@ -201,6 +202,14 @@ def typed_classes_on_a_plain_client(client: weaviate.Client, hit: Hit, words: in
     client.data_object.create(hit, Article)
     query.with_hybrid("a", target="body")  # mistake
     client.query.get(Author).with_near_vector([1], target="body_vector")  # mistake
+
+
+def annotated_queries_keep_their_results(client: weaviate.Client, query: TypedGet[Article]) -> None:
+    assert_type(client.query.multi_get((query, query)).do(), tuple[list[Article], list[Article]])
+    assert_type(client.query.multi_get([query, query]).do(), list[list[Article]])
+    other = client.query.get(Article)
+    other = query
+    query = other
 
 
 def odd_names(client: odd.TypedClient) -> None:
