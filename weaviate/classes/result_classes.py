@@ -237,9 +237,8 @@ def _source_by_name(kind: Any, item: Field, name: str) -> Selectable[Any] | None
     """Return the property or additional value with the name of a field, or None if the field keeps its default."""
     if found := find_property(kind, item.name) or find_property(kind, item.key):
         return cast("Selectable[Any]", getattr(kind, found.attribute))
-    added = getattr(getattr(kind, "additional", None), "id" if item.name == "uuid" else item.name, None)
-    if isinstance(added, Selectable):
-        return cast("Selectable[Any]", added)
+    if (added := _additional_by_name(kind, "id" if item.name == "uuid" else item.name)) is not None:
+        return added
     if item.has_default:
         return None
     from weaviate.gql.argument_checker import did_you_mean
@@ -248,10 +247,15 @@ def _source_by_name(kind: Any, item: Field, name: str) -> Selectable[Any] | None
     raise QueryTypeError(f"{name} is not a property of {kind.__name__}{hint}")
 
 
+def _additional_by_name(kind: Any, name: str) -> Selectable[Any] | None:
+    added = getattr(getattr(kind, "additional", None), name, None)
+    return cast("Selectable[Any]", added) if isinstance(added, Selectable) else None
+
+
 def with_server_names(values: JsonObject, item: object, kind: Any) -> JsonObject:
     """Return the values of a pydantic model as properties of the typed class `kind`, which may be None.
 
-    Fields that `require` and `pick` fill from additional values or other objects are left out.
+    Fields that `into` fills from scores, times or other objects are left out: auto-schema would add them to the class.
     """
     choices = _choices(type(item))
     declared: Mapping[str, Any] = getattr(type(item), "model_fields", {})
@@ -262,9 +266,11 @@ def with_server_names(values: JsonObject, item: object, kind: Any) -> JsonObject
         if choice := choices.get(name):
             if choice.source._step is None and (found := choice.source._property):
                 properties[found.name] = _stored_value(found, value, getattr(item, name))
+            elif key == "id" and choice.source._step is None:
+                properties[key] = value
         elif found := kind and (find_property(kind, name) or find_property(kind, key)):
             properties[found.name] = _stored_value(found, value, getattr(item, name, None))
-        else:
+        elif name in {"id", "vector"} or _additional_by_name(kind, name) is None:
             properties[key] = value
     return properties
 

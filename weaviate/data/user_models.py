@@ -28,6 +28,8 @@ def plain_object(
         return data_object, uuid
     properties = model_properties(data_object, class_name, only_given=only_given)
     own = properties.pop("id", None)
+    if own is None and isinstance(class_name, type) and not hasattr(class_name, "uuid"):  # as `into` fills it
+        own = properties.pop("uuid", None)
     return properties, own if uuid is None else uuid
 
 

@@ -202,3 +202,21 @@ def test_typed_objects_are_json_for_pydantic_and_fastapi(client):
     expected = [{"word_count": 3, "cover": "/w==", "in_category": [{"name": "sea"}], "additional": {"id": UUID}}]
     assert encoders.jsonable_encoder(articles) == expected
     assert TypeAdapter(list[Article]).dump_python(articles, mode="json") == expected
+
+
+def test_a_result_is_written_back_without_its_score_and_uuid(client):
+    hit_class = create_model("Hit", uuid=(str, ...), title=(str, ...), score=(float, ...))
+    (hit,) = client.query.get(Article).with_bm25("tides").into(hit_class).do()
+    before = client.schema.get(Article)
+
+    client.data_object.update(hit, Article, hit.uuid)
+
+    assert client.schema.get(Article) == before
+
+
+def test_a_required_id_is_the_uuid_of_a_write(client):
+    class Named(BaseModel):
+        name: str
+        id: uuid.UUID = require(Author.additional.id)
+
+    assert client.data_object.create(Named(name="Cy", id=UUID), Author) == UUID
