@@ -28,7 +28,7 @@ from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
-    from types import ModuleType
+    from types import EllipsisType, ModuleType
 
     from typing_extensions import TypeVar
 
@@ -152,12 +152,13 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         timeout: TimeoutConfig | None = None,
         headers: Mapping[str, str] | None = None,
         retry: Retry | Literal[False] | None = None,
-        tenant: str | None = None,
+        tenant: str | EllipsisType | None = ...,
     ) -> Self:
         """Return a client with other settings that shares connections and credentials. Closing it does nothing.
 
         `headers` are added to those of this client. `retry=False` turns retries off. `tenant` is the tenant of all
-        query builders, objects and batches that name none. `query.raw` and `client.rest` send only what you give them.
+        query builders, objects and batches that name none, and `tenant=None` removes it. `query.raw` and `client.rest`
+        send only what you give them.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -170,8 +171,8 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
             headers=check_headers((headers or {}).items()),
             retry=None if retry is None else RetryPolicy(retry or None),
         )
-        if tenant is not None:
-            if not check_type(tenant, str, "tenant"):
+        if tenant is not ...:
+            if tenant is not None and not check_type(tenant, str, "tenant"):
                 raise ValueError("tenant is empty: give the name of a tenant")
             fork._connection.tenant = tenant
         return fork

@@ -204,7 +204,9 @@ class AsyncBatch(BatchState[TaskEngine]):
         blocks = self._blocks
         engine = blocks.engine_for_adding(self._block)
         await engine.wait_for_room()
-        tenant = tenant_of(tenant, self._connection.tenant, from_object_uuid, from_object_class_name)
+        tenant = tenant_of(
+            tenant, self._connection.tenant, from_object_uuid, from_object_class_name, targets=[to_object_uuid]
+        )
         source, _ = uuid_and_class(from_object_uuid, from_object_class_name, tenant)
         name = class_name_of(from_object_class_name)
         to_uuid, to_class = uuid_and_class(to_object_uuid, to_object_class_name, tenant)
@@ -261,11 +263,11 @@ class AsyncBatch(BatchState[TaskEngine]):
         settings = self.settings
         if objects_per_minute is not None:
             settings = replace(settings, objects_per_minute=objects_per_minute)
-        tenant = tenant_of(tenant, self._connection.tenant, class_name)
+        is_implied, tenant = tenant is None, tenant_of(tenant, self._connection.tenant, class_name)
         name, engine = class_name_of(class_name), self._engine.with_settings(settings)
         self._shards[Shard(name, tenant)] = None
         engine.send_in_background()
-        request = ImportRequest(name, uuid, vector, tenant, options, class_name)
+        request = ImportRequest(name, uuid, vector, tenant, options, class_name, is_tenant_implied=is_implied)
         return await import_objects_async(engine, BulkImport(engine, objects, request, progress, total))
 
     async def update_objects(

@@ -54,7 +54,7 @@ class AsyncReference:
         tenant: str | None = None,
     ) -> None:
         """Add a reference."""
-        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=[to_uuid])
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         await self._connection.run(
@@ -72,7 +72,7 @@ class AsyncReference:
         tenant: str | None = None,
     ) -> None:
         """Delete all references to an object. It is no error if there are none."""
-        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=[to_uuid])
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         await self._connection.run(
@@ -90,9 +90,9 @@ class AsyncReference:
         tenant: str | None = None,
     ) -> None:
         """Replace all references of the property. One class name counts for all targets."""
-        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
-        source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         targets: list[Any] = list(to_uuids) if isinstance(to_uuids, (list, tuple)) else [to_uuids]
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=targets)
+        source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         beacons = _beacons(source, targets, to_class_names)
         await self._connection.run(
             change_references(operations.objects_class_references_put.build, source, beacons, "Replace references", 200)
@@ -335,9 +335,7 @@ class AsyncDataObject:
                 sort=order,
                 tenant=tenant,
             )
-            return await self._connection.run(
-                object_origin.typed_list(class_name, page, tenant, arrays=self._connection.returns_arrays)
-            )
+            return await self._connection.run(object_origin.typed_list(class_name, page, tenant, self._connection))
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
         found = objects.get_object(
             identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant
@@ -371,6 +369,7 @@ class AsyncDataObject:
 
     async def _iterate(self, class_name: ClassName, cursor: Cursor, tenant: str | None) -> AsyncIterator[Any]:
         while page := await self._connection.run(cursor.next_page()):
+            page = object_origin.with_tenant(page, tenant, self._connection)
             for item in object_origin.typed_page(class_name, page, tenant, arrays=self._connection.returns_arrays):
                 yield item
 

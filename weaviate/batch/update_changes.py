@@ -121,13 +121,14 @@ class ChangeReader:
 
     def for_all(self, changes: Any) -> Change:
         """Return the change for all matches of a filter, without a uuid."""
-        _, properties = objects.class_and_properties(changes, self.class_name, self._tenant_of())
+        tenant = self._tenant_of(changes)
+        _, properties = objects.class_and_properties(changes, self.class_name, tenant)
         if not properties:
             raise ValueError('changes is empty: give the new values, such as {"status": "archived"}')
         values = dict(properties)
         vectors = self._pop_vectors(values)
         encode_json(values, "changes")
-        return self._change(0, values, None, _given(vectors))
+        return self._change(0, values, None, _given(vectors), tenant)
 
     def uuid_of(self, row: Any) -> Any:
         """Return the uuid of a row, unchecked. None for an object of a typed class, which knows its own."""
@@ -143,16 +144,14 @@ class ChangeReader:
 
     def of_row(self, number: int, row: Any, uuid: Any) -> Change:
         """Return the change that a row or a typed object asks for."""
+        tenant = self._tenant_of(row)
         if typed := objects.typed_object(row):
-            return Change(
-                number, *objects.update_body(typed, self.class_name, uuid, None, self._tenant_of(typed)), typed
-            )
+            return Change(number, *objects.update_body(typed, self.class_name, uuid, None, tenant), typed)
         row, _ = plain_object(row, self.class_name, None, only_given=True)
         values = detached(ObjectSource((), self.class_name, None).row_of(row))
         if isinstance(values, Exception):
             raise values
-        if {"class", "id", "properties"} <= values.keys() and "properties" not in (self.known or ()):
-            # An object as `data_object.get` and exports return it.
+        if object_origin.is_stored_object(values) and "properties" not in (self.known or ()):
             properties, vectors = values["properties"], _stored_vectors(values)
         else:
             properties = {
@@ -161,14 +160,16 @@ class ChangeReader:
                 if key != self.uuid and key.partition(".")[0] not in {"id", ABOUT}
             }
             vectors = self._pop_vectors(properties)
-        return self._change(number, properties, get_valid_uuid(uuid), _given(vectors))
+        return self._change(number, properties, get_valid_uuid(uuid), _given(vectors), tenant)
 
     def _pop_vectors(self, values: JsonObject) -> JsonObject:
         """Remove `vector` and `vectors.NAME`, unless the class has such a property, and return the vectors by name."""
         keys = [key for key in map(str, values) if key == "vector" or key.startswith("vectors.")]
         return {key.partition(".")[2]: values.pop(key) for key in keys if key not in (self.known or ())}
 
-    def _change(self, number: int, given: Mapping[str, Any], uuid: str | None, vector: Any) -> Change:
+    def _change(
+        self, number: int, given: Mapping[str, Any], uuid: str | None, vector: Any, tenant: str | None
+    ) -> Change:
         """Servers append the references of a patch. They are replaced instead, so that an update can be repeated."""
         properties: JsonObject = {}
         references: dict[str, list[JsonObject]] = {}
@@ -180,12 +181,11 @@ class ChangeReader:
                 properties[name] = int(value)  # pandas makes floats of a column with gaps
             else:
                 properties[name] = value
-        return Change(
-            number, objects.object_body(properties, self.class_name, uuid, vector, self._tenant_of()), references
-        )
+        return Change(number, objects.object_body(properties, self.class_name, uuid, vector, tenant), references)
 
-    def _tenant_of(self, typed: Model | None = None) -> str | None:
-        return object_origin.tenant_of(self.tenant, self.default_tenant, typed, self.class_name)
+    def _tenant_of(self, row: object) -> str | None:
+        tenant = object_origin.tenant_of(self.tenant, self.default_tenant, row, self.class_name)
+        return object_origin.check_tenant(row, tenant) if self.tenant is None else tenant
 
     def _data_type(self, name: str) -> str | None:
         return self.known[name]["dataType"][0] if self.known and name in self.known else None

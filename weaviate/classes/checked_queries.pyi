@@ -104,8 +104,8 @@ MYPY = False  # mypy takes this name for True
 # If no overload fits, mypy names the wrong argument only of one that fits roughly, and no dict roughly fits a
 # TypedDict. It does fit the bound of these variables. mypy can't choose between the two, so it solves both as `Never`,
 # and then checks the dict against the TypedDict alone. `self: OnlyMypy` hides such overloads from pyright and editors.
-Either = TypeVar("Either", bound=Mapping[Never, Never])
-Or = TypeVar("Or", bound=Mapping[Never, Never])
+Either = TypeVar("Either", bound=Mapping[Never, Never])  # noqa: PYI001 - generated stubs use it
+Or = TypeVar("Or", bound=Mapping[Never, Never])  # noqa: PYI001 - generated stubs use it
 
 if MYPY:
     class OnlyMypy(Protocol): ...

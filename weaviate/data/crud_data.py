@@ -328,9 +328,7 @@ class DataObject:
                 sort=order,
                 tenant=tenant,
             )
-            return self._connection.run(
-                object_origin.typed_list(class_name, page, tenant, arrays=self._connection.returns_arrays)
-            )
+            return self._connection.run(object_origin.typed_list(class_name, page, tenant, self._connection))
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
         found = objects.get_object(
             identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant
@@ -371,6 +369,7 @@ class DataObject:
 
     def _iterate(self, class_name: ClassName, cursor: Cursor, tenant: str | None) -> Iterator[Any]:
         while page := self._connection.run(cursor.next_page()):
+            page = object_origin.with_tenant(page, tenant, self._connection)
             yield from object_origin.typed_page(class_name, page, tenant, arrays=self._connection.returns_arrays)
 
     @overload

@@ -1,40 +1,66 @@
-"""What a typed object knows about itself, in reads and writes: its uuid, its tenant, and whether it was read."""
+"""The origin of an object in reads and writes: its uuid, its tenant, and whether it was read."""
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.connect.vector_arrays import with_arrays
-from weaviate.types import TypedClass
+from weaviate.types import TypedClass, is_object
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
+    from collections.abc import Iterable
+
     from weaviate.classes.record import Model
+    from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.types import ClassName, JsonObject
 
 
-def tenant_of(tenant: str | None, default: str | None, *subjects: object) -> str | None:
-    """Return the tenant of a call: the given one, that of a typed object, or `default`, which is that of the client.
+def tenant_of(tenant: str | None, default: str | None, *subjects: object, targets: Iterable[object] = ()) -> str | None:
+    """Return the tenant of a call: the given one, that of its object, or `default`, which is that of the client.
 
-    `subjects` are the object and the class of the call. A typed class without tenants does not get the default.
+    `subjects` are the object and the class of the call, `targets` the objects that it refers to. A typed class without
+    tenants does not get the default. Only a given tenant may differ from that of an object: see `check_tenant`.
     """
     if tenant is not None:
         return tenant
+    chosen = default
     for subject in subjects:
-        kind = subject if isinstance(subject, type) else type(subject)
-        if not issubclass(kind, TypedClass):
-            continue
-        if not cast("type[Model]", kind).__multi_tenant__:
+        if getattr(subject, "__multi_tenant__", None) is False:
             return None
-        own: str | None = None if subject is kind else cast("Any", subject).additional.tenant
-        if own is not None and default not in {None, own}:
-            raise ValueError(
-                f"this {kind.__name__} belongs to the tenant {own!r}, the client is for {default!r}: pass tenant= to "
-                "choose one"
-            )
-        return own or default
-    return default
+        if isinstance(subject, TypedClass):
+            chosen = check_tenant(subject, chosen)
+    for target in targets:
+        check_tenant(target, chosen)
+    return chosen
+
+
+def check_tenant(item: object, implied: str | None) -> str | None:
+    """Return the tenant for a typed object or a row, in a call that names none. `implied` is that of the client.
+
+    Raises `ValueError` if the item belongs to another tenant.
+    """
+    own: str | None = None
+    if isinstance(item, TypedClass):
+        own = cast("Any", item).additional.tenant
+    elif is_object(item) and "tenant" in item and is_stored_object(item):
+        own = item["tenant"]
+    if own and implied not in {None, own}:
+        raise ValueError(
+            f"this object belongs to the tenant {own!r}, the call is for {implied!r}: pass tenant= to choose one"
+        )
+    return own or implied
+
+
+def is_stored_object(row: JsonObject) -> bool:
+    """Return True for an object as `data_object.get` and exports return it, rather than its properties."""
+    return {"class", "id", "properties"} <= row.keys()
+
+
+def with_tenant(page: list[JsonObject], tenant: str | None, connection: BaseConnection) -> list[JsonObject]:
+    """Add the key "tenant", which servers leave out in lists. Clients without a tenant return the server's dicts."""
+    return page if tenant is None or connection.tenant is None else [item | {"tenant": tenant} for item in page]
 
 
 def warn_of_copy(data_object: object, tenant: str | None) -> None:
@@ -64,11 +90,12 @@ def typed(
 
 
 def typed_list(
-    class_name: ClassName | None, flow: Flow[JsonObject | None], tenant: str | None, *, arrays: bool
+    class_name: ClassName | None, flow: Flow[JsonObject | None], tenant: str | None, connection: BaseConnection
 ) -> Flow[Any]:
     """Return the page that a flow returns, as a list of objects if `class_name` is a typed class."""
     page = yield from flow
-    found = typed_page(class_name, (page or {}).get("objects") or [], tenant, arrays=arrays)
+    listed = with_tenant((page or {}).get("objects") or [], tenant, connection)
+    found = typed_page(class_name, listed, tenant, arrays=connection.returns_arrays)
     if isinstance(class_name, type):
         return found
     return page | {"objects": found} if page and found else page

@@ -13,6 +13,7 @@ from weaviate.connect import operations
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall
 from weaviate.connect.operations import decode_object
 from weaviate.data.arrow_columns import ArrowColumns
+from weaviate.data.object_origin import with_tenant
 from weaviate.data.objects import next_objects, reading_context
 from weaviate.data.uuid_ranges import END, boundary, prefixes, uuid_number, uuid_text
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, WeaviateGraphQLError
@@ -115,7 +116,8 @@ class ObjectReader:
         if (failure := self._failed_message) is not None:
             self._failed_message = None
             self._connection.apis.saw_fallback_work(failure)
-        return page._replace(objects=[self._selected(item) for item in page.objects])
+        objects = [self._selected(item) for item in page.objects]
+        return page._replace(objects=with_tenant(objects, self.tenant, self._connection))
 
     def count(self) -> Flow[int | None]:
         """Return the number of objects, None if the server doesn't tell."""

@@ -53,6 +53,8 @@ class ImportRequest:
     options: FileOptions = field(default_factory=FileOptions)
     given_class: ClassName | None = None
     """The class as the user gave it. A typed class knows the properties for the fields of pydantic models."""
+    is_tenant_implied: bool = False
+    """True if the tenant is the client's, which refuses objects of other tenants."""
 
     def __post_init__(self) -> None:
         for name, source in dict[str, object](uuid=self.uuid, vector=self.vector).items():

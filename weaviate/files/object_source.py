@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.arguments import class_name_of
 from weaviate.class_parts import ABOUT
+from weaviate.data.object_origin import check_tenant, is_stored_object
 from weaviate.data.objects import class_and_properties, typed_object
 from weaviate.data.user_models import is_pydantic, model_properties
 from weaviate.files.sources import ROW_ERRORS, SURVEYED_ROWS, Part, Source, survey_rows, with_additional
@@ -29,9 +30,10 @@ class ObjectSource(Source):
 
     had_nulls = True
 
-    def __init__(self, objects: Any, class_name: ClassName, tenant: str | None) -> None:
+    def __init__(self, objects: Any, class_name: ClassName, tenant: str | None, *, is_implied: bool = False) -> None:
         self._objects: Any = list(objects) if _is_container(objects) else objects
         self._class_name, self._tenant = class_name, tenant
+        self._checks_tenant = is_implied and tenant is not None
         self.count = len(objects) if isinstance(objects, Sized) else None
         self.is_stream = self.is_cut = not issubclass(self._objects.__class__, (list, tuple))
 
@@ -42,7 +44,7 @@ class ObjectSource(Source):
     def survey(self, columns: Columns) -> None:
         for start in () if self.is_stream else range(0, len(self._objects), SURVEYED_ROWS):
             items = self._objects[start : start + SURVEYED_ROWS]
-            rows = [item if item.__class__ is dict and ABOUT not in item else self.row_of(item) for item in items]
+            rows = [item if is_plain_row(item) else self.row_of(item) for item in items]
             if not survey_rows(rows, columns) and not isinstance(items[0], Mapping):
                 return  # the class has all of their fields
 
@@ -61,6 +63,8 @@ class ObjectSource(Source):
             row: JsonObject = item
             return row
         try:
+            if self._checks_tenant:
+                check_tenant(item, self._tenant)
             row = self._values(item)
         except ROW_ERRORS as error:
             return error
@@ -77,6 +81,11 @@ class ObjectSource(Source):
             row = {field.name: getattr(item, field.name) for field in fields(item)}
             return row if all(map(_is_flat, row.values())) else asdict(item)
         return _from_other(item, self._class_name)
+
+
+def is_plain_row(item: Any) -> bool:
+    """Return True for a dict without `_additional` and without a tenant of its own, which `row_of` has to see."""
+    return item.__class__ is dict and ABOUT not in item and not ("tenant" in item and is_stored_object(item))
 
 
 def _is_container(objects: object) -> bool:

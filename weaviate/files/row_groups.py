@@ -7,8 +7,8 @@ from time import monotonic
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from weaviate.class_parts import ABOUT
 from weaviate.data.objects import typed_object
+from weaviate.files.object_source import is_plain_row
 from weaviate.files.sources import Part
 from weaviate.files.tables import PLAIN_TYPES, references
 
@@ -38,7 +38,7 @@ class RowGroups:
     def add(self, item: Any) -> bool:
         """Take an object. Return True if the part has to be read before the next one."""
         try:
-            row = _copy(item) if item.__class__ is dict and ABOUT not in item else None
+            row = _copy(item) if is_plain_row(item) else None
         except RecursionError:
             row = None
         kept, can_wait = row, row is not None

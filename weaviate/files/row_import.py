@@ -145,7 +145,9 @@ class RowImport:
         if not self.is_file:
             objects, request = self.objects, self.request
             table = objects if isinstance(objects, Source) else open_table(objects)
-            self.source = table or ObjectSource(objects, request.given_class or request.class_name, request.tenant)
+            self.source = table or ObjectSource(
+                objects, request.given_class or request.class_name, request.tenant, is_implied=request.is_tenant_implied
+            )
             self._first_row = self.source.first_row()
 
     def find_class(self) -> Flow[None]:

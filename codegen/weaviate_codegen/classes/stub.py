@@ -181,7 +181,9 @@ def _clients(prefix: str, sources: Sources) -> Iterator[str]:
     yield f"class {prefix}TypedClient(weaviate.{prefix}Client{rest}):"
     yield f'    """`weaviate.{prefix}Client`, whose calls are checked against the schema."""'
     yield from _attributes("Client", prefix, "queries.TenantMissing")
-    yield from _method([options.required_keyword("tenant", "str").typed(f"{prefix}TenantClient{rest}"), options])
+    with_tenant = options.required_keyword("tenant", "str").typed(f"{prefix}TenantClient{rest}")
+    without_tenant = options.required_keyword("tenant", "str | None").typed(f"{prefix}TypedClient{rest}")
+    yield from _method([with_tenant, without_tenant, options.without("tenant")])
     yield f"\nclass {prefix}TenantClient({prefix}TypedClient{rest}):"
     yield '    """The result of `client.with_options(tenant=...)`, for annotations."""'
     yield from _attributes("Client", prefix, "queries.Ready")

@@ -220,7 +220,9 @@ def _for_computed_names(declared: Sequence[Signature]) -> list[Signature]:
     """Return the client's own signatures for a class name, which take only `unchecked(name)` here."""
     by_name = [each for each in declared if re.search(r"\b(str|_KnownClass)\b", each.type_of("class_name"))]
     return [
-        each.typed(class_name="queries.UncheckedNameOrWrongDict" + " | None" * each.type_of("class_name").endswith("None"))
+        each.typed(
+            class_name="queries.UncheckedNameOrWrongDict" + " | None" * each.type_of("class_name").endswith("None")
+        )
         for each in by_name
     ]
 

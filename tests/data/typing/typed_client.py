@@ -36,6 +36,7 @@ def it_is_a_client(client: TypedClient, other: AsyncTypedClient) -> tuple[weavia
     with TypedClient(":memory:") as opened:
         assert_type(opened.with_options(timeout=5), TypedClient)
         assert_type(opened.with_options(tenant="anna").with_options(timeout=5), TenantClient)
+        assert_type(opened.with_options(tenant="anna").with_options(tenant=None), TypedClient)
     builder: GetBuilder = client.query.get("Article", "title")
     typed: TypedGet[Article] = client.query.get(Article)
     client.query.multi_get([builder, client.query.get("Author", ["name"]).with_alias("a")])

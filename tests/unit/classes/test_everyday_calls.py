@@ -129,7 +129,7 @@ def test_an_object_of_one_tenant_does_not_go_through_the_client_of_another(clien
     journal = Journal(title="Nature")
     client.data_object.create(journal, tenant="anna")
 
-    with pytest.raises(ValueError, match="belongs to the tenant 'anna', the client is for 'ben'"):
+    with pytest.raises(ValueError, match="belongs to the tenant 'anna', the call is for 'ben'"):
         client.with_options(tenant="ben").data_object.delete(pickle.loads(pickle.dumps(journal)))
 
 

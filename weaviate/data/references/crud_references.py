@@ -48,7 +48,7 @@ class Reference:
         >>> first, second = (client.data_object.create({}, "Article") for _ in range(2))
         >>> client.data_object.reference.add(first, "next", second, "Article", "Article")
         """
-        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=[to_uuid])
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         self._connection.run(
@@ -66,7 +66,7 @@ class Reference:
         tenant: str | None = None,
     ) -> None:
         """Delete all references to an object. It is no error if there are none."""
-        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=[to_uuid])
         source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         (beacon,) = _beacons(source, [to_uuid], to_class_name)
         self._connection.run(
@@ -84,9 +84,9 @@ class Reference:
         tenant: str | None = None,
     ) -> None:
         """Replace all references of the property. One class name counts for all targets."""
-        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name)
-        source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         targets: list[Any] = list(to_uuids) if isinstance(to_uuids, (list, tuple)) else [to_uuids]
+        tenant = tenant_of(tenant, self._connection.tenant, from_uuid, from_class_name, targets=targets)
+        source = _source(from_uuid, from_property_name, from_class_name, consistency_level, tenant)
         beacons = _beacons(source, targets, to_class_names)
         self._connection.run(
             change_references(operations.objects_class_references_put.build, source, beacons, "Replace references", 200)
