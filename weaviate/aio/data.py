@@ -17,7 +17,7 @@ from weaviate.data.object_origin import tenant_of
 from weaviate.data.objects import change_references
 from weaviate.data.references.crud_references import _beacons, _source
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.data.user_models import plain_object
+from weaviate.data.user_models import plain_object, pop_references
 from weaviate.types import resource
 
 if TYPE_CHECKING:
@@ -180,6 +180,7 @@ class AsyncDataObject:
             given = await json_object_async(given, "data_object")
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body, references = objects.update_body(given, class_name, uuid, vector, tenant)
+        references |= pop_references(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         await self._connection.run(objects.update_object(body, references, level, data_object))
 

@@ -10,7 +10,7 @@ from weaviate.data import object_origin, objects
 from weaviate.data.cursor import Cursor
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.data.user_models import plain_object
+from weaviate.data.user_models import plain_object, pop_references
 from weaviate.types import resource
 
 if TYPE_CHECKING:
@@ -167,6 +167,7 @@ class DataObject:
             given = json_object(given, "data_object")
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body, references = objects.update_body(given, class_name, uuid, vector, tenant)
+        references |= pop_references(body["properties"], data_object, class_name)
         level = consistency_value(consistency_level)
         self._connection.run(objects.update_object(body, references, level, data_object))
 

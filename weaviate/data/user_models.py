@@ -33,6 +33,20 @@ def plain_object(
     return properties, own if uuid is None else uuid
 
 
+def pop_references(properties: JsonObject, data_object: object, class_name: Any) -> dict[str, list[JsonObject]]:
+    """Remove and return the references that an update by a pydantic model replaces. Servers would append them.
+
+    Those to several classes stay, because a result of `into` has only the targets of the classes that it names.
+    """
+    if not (is_pydantic(data_object) and isinstance(class_name, type)):
+        return {}
+    from weaviate.classes.record import properties_of
+
+    known = properties_of(cast("Any", class_name)).items()
+    names = [name for name, item in known if len(getattr(item, "targets", ())) == 1]
+    return {name: properties.pop(name) for name in names if properties.get(name) is not None}
+
+
 def model_properties(item: Any, class_name: ClassName | None = None, *, only_given: bool = False) -> JsonObject:
     """Return an object of a pydantic model as a dict, with the aliases of its fields.
 

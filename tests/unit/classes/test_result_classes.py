@@ -204,14 +204,15 @@ def test_typed_objects_are_json_for_pydantic_and_fastapi(client):
     assert TypeAdapter(list[Article]).dump_python(articles, mode="json") == expected
 
 
-def test_a_result_is_written_back_without_its_score_and_uuid(client):
-    hit_class = create_model("Hit", uuid=(str, ...), title=(str, ...), score=(float, ...))
-    (hit,) = client.query.get(Article).with_bm25("tides").into(hit_class).do()
+def test_a_result_is_written_back_without_new_properties_or_references(client):
+    hit_class = create_model("Hit", uuid=(str, ...), distance=(float, ...), has_authors=(list[str], ...))
+    (hit,) = client.query.get(Article).with_near_vector([1, 0], target="body_vector").into(hit_class).do()
     before = client.schema.get(Article)
 
     client.data_object.update(hit, Article, hit.uuid)
 
     assert client.schema.get(Article) == before
+    assert len(client.data_object.get_by_id(UUID, class_name=Article).has_authors) == 2
 
 
 def test_a_required_id_is_the_uuid_of_a_write(client):
