@@ -138,6 +138,8 @@ def variables_and_computed_values(client: TypedClient, name: str, loaded: dict[s
         "a", [unchecked(name)]
     )
     query.with_where(unchecked(json.loads(name))).with_sort(unchecked(loaded)).do()
+    searched = query.with_near_text(unchecked(loaded)).with_sort(unchecked(loaded))
+    assert_type(searched.do()["data"]["Get"]["Article"][0], ArticleRow)
     client.query.get(name)  # mistake
 
 
