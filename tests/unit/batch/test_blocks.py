@@ -11,6 +11,7 @@ from contextlib import ExitStack, contextmanager, suppress
 
 import pytest
 
+import weaviate
 from tests.unit.batch import test_tasks
 from tests.unit.batch.fault_server import FaultServer, batch_on
 from tests.unit.support import connection_over
@@ -415,3 +416,21 @@ def test_a_cancelled_block_gives_up_only_its_own_items():
 
     assert names(batch.failed_objects) == ["anna"]
     assert [item["properties"] for item in server.faults.objects.values()] == [{"by": "ben"}]
+
+
+@quiet
+def test_a_later_request_of_a_worker_thread_does_not_see_the_failures_of_an_earlier_one():
+    both_are_open = threading.Barrier(2)
+
+    def request(value):
+        with client.batch(callback=None) as batch:
+            batch.add_data_object({"n": value}, "Article")
+            both_are_open.wait(60)
+        return list(batch.failed_objects) if value == 1 else None
+
+    with weaviate.Client(":memory:") as client, ThreadPoolExecutor(2) as workers:
+        client.data_object.create({"n": 1}, "Article")
+        list(workers.map(request, ["no number"] * 2))
+
+        assert list(workers.map(request, [1, 1])) == [[], []]
+        assert len(client.batch.failed_objects) == 2

@@ -8,7 +8,7 @@ import pytest
 
 import weaviate
 from tests.unit.search.proxy import FAULTS, first_times, is_message
-from tests.unit.support import URL, answer, client_of
+from tests.unit.support import URL, answer, client_by, client_of
 from weaviate.connect.grpc_web import unframed
 from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
@@ -247,3 +247,14 @@ def test_the_error_of_a_second_request_replaces_the_objects_that_were_cut_off():
 )
 def test_a_refused_limit_is_lowered(refused, error, lower):
     assert ServerApis.lower_limit(refused, error) == lower
+
+
+@pytest.mark.parametrize("status", [429, 500])
+def test_a_failed_look_up_of_an_alias_is_an_error(status):
+    def respond(request):
+        return httpx.Response(status if "/aliases/" in request.url.path else 200)
+
+    client, _ = client_by(respond)
+
+    with pytest.raises(UnexpectedStatusCodeException, match="Check if Book is an alias"):
+        client.schema.delete_class("Book")

@@ -54,3 +54,40 @@ def test_a_text_is_embedded_again_only_beyond_what_graphql_returned(count, embed
         response = client.query.get("Article", ["title"]).with_near_text("sea", distance=0.5).do()
 
     assert (len(response["data"]["Get"]["Article"]), texts.count("sea")) == (count, embeddings)
+
+
+@pytest.mark.parametrize("api", ["graphql", "search"])
+@pytest.mark.parametrize(("count", "offset"), [(100, 3), (150, 3), (150, 120)])
+def test_sorting_and_an_offset_apply_to_all_objects_within_a_distance(api, count, offset):
+    rows = [{"n": n, "vector": [1 if n < count else -1, n / 1000]} for n in range(count + 5)]
+    with weaviate.Client(":memory:", additional_config=weaviate.Config(query_api=api)) as client:
+        client.batch.import_objects(rows, "Article")
+        query = client.query.get("Article", ["n"]).with_near_vector([1, 0], distance=0.5).with_offset(offset)
+        nearest_first = query.do()["data"]["Get"]["Article"]
+        highest_first = query.with_sort({"path": ["n"], "order": "desc"}).do()["data"]["Get"]["Article"]
+
+    assert [row["n"] for row in nearest_first] == list(range(count))[offset:]
+    assert [row["n"] for row in highest_first] == list(reversed(range(count)))[offset:]
+
+
+def test_a_beacon_does_not_lend_its_vector_to_another_name(client):
+    uuid = client.data_object.create({}, "Reader", vector=[1, 0])
+    near = {"beacon": f"weaviate://localhost/Reader/{uuid}", "targetVectors": ["body"]}
+
+    response = client.query.get("Article", ["n"]).with_near_object(near).do()
+
+    assert "vector 'body' not found in object" in response["errors"][0]["message"]
+
+
+def test_a_multi_vector_with_one_row_is_an_array_with_one_row():
+    tokens = {
+        "vectorizer": {"none": {}},
+        "vectorIndexType": "hnsw",
+        "vectorIndexConfig": {"multivector": {"enabled": True}},
+    }
+    with weaviate.Client(":memory:", additional_config=weaviate.Config(query_api="search", vectors="numpy")) as client:
+        client.schema.create_class({"class": "Page", "vectorConfig": {"tokens": tokens}})
+        client.data_object.create({"n": 1}, "Page", vector={"tokens": [[1, 2]]})
+        (row,) = client.query.get("Page").with_additional("vectors { tokens }").do()["data"]["Get"]["Page"]
+
+    assert row["_additional"]["vectors"]["tokens"].tolist() == [[1, 2]]

@@ -145,3 +145,17 @@ def test_asyncio_generates_a_text_for_each_object(proxy):
     rows = asyncio.run(ask())["data"]["Get"]["Book"]
 
     assert [item["_additional"]["generate"]["singleResult"] for item in rows] == ["T", "TT", "TTT", "TTTT"]
+
+
+def test_a_hybrid_search_moves_to_concepts():
+    near = '{concepts: "x", moveTo: {force: 1, concepts: "y"}}'
+
+    message = message_for(f"{{ Get {{ Book(hybrid: {{searches: {{nearText: {near}}}}}) {{ n }} }} }}")
+
+    assert message["hybridSearch"]["nearText"]["moveTo"]["concepts"] == ["y"]
+
+
+def test_the_largest_count_is_sent():
+    message = message_for(f"{{ Get {{ Book({NEAR}, mmr: {{limit: 2147483647}}) {{ n }} }} }}")
+
+    assert message["nearVector"]["selection"]["mmr"]["limit"] == 2**31 - 1
