@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, TypeVar
 
 from weaviate.connect.flow import Pause, respond
 from weaviate.connect.operations import expect
@@ -16,6 +16,8 @@ if TYPE_CHECKING:
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Steps
+
+T = TypeVar("T")
 
 _WAIT_SECONDS = 60
 _PAUSE_SECONDS = 2
@@ -31,14 +33,14 @@ class IncompleteError(MigrationError):
 SERVER_ERRORS = (UnexpectedStatusCodeException, WeaviateConnectionError, IncompleteError)
 
 
-def despite_outage(connection: BaseConnection, goal: str, attempt: Callable[[], Steps[None]]) -> Steps[None]:
+def despite_outage(connection: BaseConnection, goal: str, attempt: Callable[[], Steps[T]]) -> Steps[T]:
     """Repeat steps for up to a minute after their first failure. Then raise the last error."""
     end: float | None = None
     while True:
         try:
             if end is not None:  # a server that is starting may not know its classes yet
                 expect((yield from connection.steps(respond(READY))), "Check if the server is ready", 200)
-            yield from attempt()
+            return (yield from attempt())
         except SERVER_ERRORS as error:
             is_refusal = isinstance(error, UnexpectedStatusCodeException) and error.status_code in _REFUSALS
             if is_refusal or is_in_process(connection) or (end is not None and connection.clock() >= end):
@@ -46,6 +48,4 @@ def despite_outage(connection: BaseConnection, goal: str, attempt: Callable[[], 
             if end is None:
                 end = connection.clock() + _WAIT_SECONDS
                 LOG.warning("The server failed a request. Trying for %d seconds to %s.", _WAIT_SECONDS, goal)
-        else:
-            return
         yield Pause(_PAUSE_SECONDS)

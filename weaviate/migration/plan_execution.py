@@ -10,7 +10,13 @@ from typing import TYPE_CHECKING
 from weaviate.class_parts import has_tenants, reference_targets
 from weaviate.exceptions import MigrationError, WeaviateBaseError
 from weaviate.migration import gate, schema_calls
-from weaviate.migration.checkpoints import Checkpoint, CheckpointKeeper, TakenOverError, checkpoint_class
+from weaviate.migration.checkpoints import (
+    Checkpoint,
+    CheckpointKeeper,
+    TakenOverError,
+    checkpoint_class,
+    has_checkpoint_class,
+)
 from weaviate.migration.class_backup import write_backup
 from weaviate.migration.class_mirror import try_conversion
 from weaviate.migration.class_replacement import ClassReplacement
@@ -35,8 +41,9 @@ def apply_schema(
     connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions
 ) -> Steps[MigrationPlan]:
     """Make a plan, carry it out if it is confirmed, and return it."""
-    classes = under_aliases(classes, (yield from connection.steps(schema_calls.read_catalog())))
-    plan = yield from connection.steps(read_plan(connection, classes, options))
+    catalog = yield from connection.steps(schema_calls.read_catalog())
+    classes = under_aliases(classes, catalog)
+    plan = yield from _read_plan(connection, classes, options, catalog)
     if plan.obstacles:
         raise MigrationError(f"nothing was changed. {'. '.join(plan.obstacles)}")
     if plan and options.confirm is not None and not options.confirm(plan):
@@ -49,6 +56,27 @@ def apply_schema(
     catalog = yield from connection.steps(schema_calls.read_catalog())
     again = yield from _Execution(connection, classes, options, catalog).run([each for each in plan.classes if each])
     return plan if again is None else (yield from apply_schema(connection, again, options)) or plan
+
+
+def _read_plan(
+    connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Catalog
+) -> Steps[MigrationPlan]:
+    """Wait for the server only if an interrupted run may have left a class read-only or incomplete."""
+
+    def attempt() -> Steps[MigrationPlan]:
+        return connection.steps(read_plan(connection, classes, options))
+
+    unfinished = ", ".join(each.name for each in classes if has_checkpoint_class(each.name, catalog))
+    if not unfinished:
+        return (yield from attempt())
+    try:
+        return (yield from despite_outage(connection, f"continue with {unfinished}", attempt))
+    except SERVER_ERRORS as error:
+        error.add_note(
+            f"Nothing was changed. After the interrupted run, {unfinished} may be read-only, missing or incomplete "
+            "until the schema is applied again."
+        )
+        raise
 
 
 class _Execution:

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.unit.migration.test_gate import AFTER_REFILL, BEFORE_SWITCH, UNCHANGED
+from tests.unit.migration.test_gate import AFTER_REFILL, BEFORE_SWITCH, UNCHANGED, crash_at
 from tests.unit.migration.test_interruptions import CONVERTED, THREE, WANTED, Scene, once
 from tests.unit.support import Clock, answer, connection_over
 from weaviate.exceptions import UnexpectedStatusCodeException
@@ -12,10 +12,14 @@ DOWN = answer(500, {"error": [{"message": "node down"}]})
 
 
 class Outage(Scene):
-    """A server that fails requests for some seconds, from the first write with a text on."""
+    """A server that fails requests for some seconds, from the first write with a text on, or from the start."""
+
+    clock, end = Clock(), 0
 
     def apply_with_outage(self, moment, seconds, *, only="", response=DOWN, is_carried_out=False):
         self.clock, self.end, self.only, self.response = Clock(), 0, only, response
+        if not moment:
+            self.end = self.clock() + seconds
 
         def begin(text):
             if moment in text and not self.end:
@@ -77,6 +81,17 @@ def test_a_switch_that_has_begun_is_finished_when_the_server_is_back(way, moment
 
     assert scene.objects() == CONVERTED
     assert scene.is_tidy()
+
+
+def test_the_run_after_a_crash_waits_for_the_node_of_the_checkpoint():
+    scene = Outage("new alias")
+    crash_at(scene, BEFORE_SWITCH)
+
+    with pytest.raises(UnexpectedStatusCodeException, match="After the interrupted run, Article may be read-only"):
+        scene.apply_with_outage("", 3600, only="Article_migration")
+    scene.apply_with_outage("", 50, only="Article_migration")
+
+    assert scene.objects() == CONVERTED
 
 
 def test_objects_that_a_replica_refused_are_written_again():
