@@ -144,6 +144,9 @@ def pytest_collection() -> Iterator[None]:
         # An example that takes long on a busy machine is no failure.
         hypothesis.settings.register_profile("patient", deadline=None, suppress_health_check=["too_slow"])
         hypothesis.settings.load_profile("patient")
+        # It also draws the constants of all imported modules, so a seed's examples would depend on the tests before.
+        providers = hypothesis.internal.conjecture.providers
+        providers._get_local_constants = lambda: providers._local_constants
         return (yield)
     finally:
         gc.freeze()
