@@ -37,6 +37,15 @@ def test_both_apis_give_equal_answers(filled):
     assert sum(outcome.startswith("equal") for outcome, _ in outcomes) > 100
 
 
+def test_an_object_without_the_multi_vector_is_not_within_a_certainty(filled):
+    near = '{vector: [[1, 1], [0, 1]], certainty: 0.25, targetVectors: ["many"]}'
+    where = f'{{path: ["id"], operator: LessThanEqual, valueText: "{library.uid(402)}"}}'
+    query = f"{{Get {{Photo(nearVector: {near}, where: {where}) {{_additional {{id}}}}}}}}"
+
+    assert len(filled.ask_messages(query)["data"]["Get"]["Photo"]) == 2
+    assert compare(filled, query) == "equal"
+
+
 def test_queries_go_on_while_the_server_switches_its_apis(server, tmp_path):
     settings = tmp_path / "settings.yaml"
     settings.write_text("disable_graphql: false")

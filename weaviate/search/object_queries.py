@@ -243,6 +243,17 @@ class GetTranslation:
         return [result for _, result in hits]
 
     def _send(self, limits: Sequence[int], message: AnyDict) -> Flow[JsonObject]:
+        """Send a search, and return the reply without objects that only an added limit lets in."""
+        searches = (near for name, near in self._search.items() if name.startswith("near"))
+        if not (self._asks_for_all and any(near.get("certainty") for near in searches)):
+            return (yield from self._send_with_limits(limits, message))
+        # With a limit, a distance above 2 passes every certainty. An object without the multi-vector has such a one:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L639
+        metadata = {**message["metadata"], "distance": True}
+        reply = yield from self._send_with_limits(limits, {**message, "metadata": metadata})
+        return {**reply, "results": [each for each in reply["results"] if each.metadata.get("distance", 0) <= 2]}
+
+    def _send_with_limits(self, limits: Sequence[int], message: AnyDict) -> Flow[JsonObject]:
         """Send a search with growing limits until its results don't fill the limit, and return the reply."""
         if "boost" in message:  # servers score only the properties that are requested
             scored = _properties_of(message["boost"]["conditions"])
