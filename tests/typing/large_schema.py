@@ -10,6 +10,7 @@ import os
 import subprocess
 import sys
 import tempfile
+import time
 from pathlib import Path
 
 from weaviate_codegen.cli import main as codegen
@@ -48,14 +49,16 @@ def main(folder: Path) -> None:
     start = 'import large\nclient = large.TypedClient().with_options(tenant="a")\nclient.query.get("Thing99", ["no"])\n'
     folder.joinpath("program.py").write_text(start + "".join(map(CALLS.format, range(9, CLASSES, 10))))
     for name, options in ("mypy", {"cache": folder / "cache"}), ("basedpyright", dict[str, Path]()):
-        before = cpu_seconds()
+        before, start_time = cpu_seconds(), time.monotonic()
         messages = getattr(checkers, name)(folder, "program.py", "large.pyi", **options)
         assert {message.line for message in messages} == {3}
-        print(f"{name}: {cpu_seconds() - before:.0f} s of CPU", flush=True)
-    for module in "plain", "large":
-        program = f"import time; start = time.process_time(); import {module}; print(time.process_time() - start)"
-        runs = [float(subprocess.check_output([sys.executable, "-c", program], cwd=folder)) for _ in range(6)]
-        print(f"import {module}: {runs[0]:.3f} s at first, then {min(runs):.3f} s")
+        print(f"{name}: {time.monotonic() - start_time:.0f} s, {cpu_seconds() - before:.0f} s of CPU", flush=True)
+    program = "import time; start = time.process_time(); import {}; print(time.process_time() - start)"
+    runs: dict[str, list[float]] = {"plain": [], "large": []}
+    for module in [*runs] * 15:
+        runs[module].append(float(subprocess.check_output([sys.executable, "-c", program.format(module)], cwd=folder)))
+    for module, seconds in runs.items():
+        print(f"import {module}: {seconds[0]:.3f} s at first, then {min(seconds):.3f} s")
 
 
 if __name__ == "__main__":

@@ -107,15 +107,15 @@ class Methods:
         is_get = method.name == "get"
         builder = f"queries.{self._prefix}{method.name.title()}"
         parts = ("Row" if is_get else "Metrics", "Where", "Filter", "Names", *["Sort", "Texts"] * is_get, "Keywords")
-        for item in self._classes:
-            name, one = literal([item.name]), f"{self._name(item, 'Property')} | _LinkTo_"
-            types = ", ".join([_state(item), name, *(self._name(item, part) for part in parts), literal(item.vectors)])
-            yield method.typed(f"{builder}[{types}]", class_name=name, properties=f"_Sequence_[{one}] | {one} | None")
-        for group in self._groups:
+        for group in self._groups:  # first, or pyright compares typed properties with the names of each class
             item, model = group.classes[0], group.variable
             types = ", ".join([_state(item), model, literal(item.vectors), *[model] * is_get])
             selected = f"_Sequence_[wv.Selectable[{model}]] | wv.Selectable[{model}] | None"
             yield method.typed(f"{builder}Objects[{types}]", class_name=f"type[{model}]", properties=selected)
+        for item in self._classes:
+            name, one = literal([item.name]), f"{self._name(item, 'Property')} | _LinkTo_"
+            types = ", ".join([_state(item), name, *(self._name(item, part) for part in parts), literal(item.vectors)])
+            yield method.typed(f"{builder}[{types}]", class_name=name, properties=f"_Sequence_[{one}] | {one} | None")
 
     def _write(self, method: Signature) -> Iterator[Signature]:
         is_change = method.name in {"replace", "update"}
