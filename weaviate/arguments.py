@@ -7,6 +7,7 @@ import math
 import re
 import uuid as uuid_lib
 from collections.abc import Mapping
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, overload
 
 if TYPE_CHECKING:
@@ -101,6 +102,12 @@ def class_name_of(value: object, argument: str = "class_name") -> str:
     return value[0].capitalize() + value[1:]
 
 
+@lru_cache(256)
+def stored_class_name(name: str) -> str:
+    """Return what `class_name_of` does for a string, in less time if it is repeated."""
+    return class_name_of(name)
+
+
 def property_name_of(name: str) -> str:
     """Return the name of a property as the server stores it: with a small first letter. Nested names stay."""
     return name[:1].lower() + name[1:]
@@ -112,6 +119,8 @@ def get_valid_uuid(uuid: UUID) -> str:
     Accepts a `uuid.UUID`, every text that `uuid.UUID` accepts, a beacon ("weaviate://localhost/Article/<id>"), and the
     URL or path of an object ("/v1/objects/Article/<id>"). Raises `ValueError` for other texts.
     """
+    if type(uuid) is str and _CANONICAL_UUID.fullmatch(uuid):  # the usual value needs no other check
+        return uuid
     if isinstance(uuid, uuid_lib.UUID):
         return str(uuid)
     if _CANONICAL_UUID.fullmatch(check_type(uuid, (str, uuid_lib.UUID), "uuid")):

@@ -8,7 +8,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self, Unpack, cast, overload
 
-from weaviate.arguments import check_type, class_name_of, get_valid_uuid
+from weaviate.arguments import check_type, class_name_of, get_valid_uuid, stored_class_name
 from weaviate.batch import maintenance
 from weaviate.batch.blocks import Blocks, calling_frame, only_for_block
 from weaviate.batch.crud_batch import _NOT_ADDED, _SEE_FAILED, BatchResponse
@@ -168,7 +168,10 @@ class AsyncBatch(BatchState[TaskEngine]):
             if uuid is None:
                 warn_of_copy(data_object, tenant)
         identity = random_uuid() if uuid is None else get_valid_uuid(uuid)
-        name, properties = class_and_properties(given, class_name, tenant)
+        if kind is dict and type(class_name) is str:
+            name, properties = stored_class_name(class_name), given
+        else:
+            name, properties = class_and_properties(given, class_name, tenant)
         payload, plain = encode_object(properties, name, identity, vector, tenant, as_message=engine.as_message)
         if blocks.have_overlapped and uuid is not None:
             await self._flush_others(blocks.sending([identity], tenant, self._block))
@@ -183,7 +186,8 @@ class AsyncBatch(BatchState[TaskEngine]):
         engine.queue.add("object", name, identity, tenant, payload, None, plain)
         if blocks.have_overlapped:
             blocks.added(engine, self._block)
-        mark_stored(data_object, identity, tenant)
+        if kind is not dict:
+            mark_stored(data_object, identity, tenant)
         engine.send_full()
         return identity
 

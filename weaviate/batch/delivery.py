@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.batch.item_encoding import batch_request, fit_single_rows, is_message, with_single_rows
 from weaviate.batch.look_ups import LOOKUPS_AT_ONCE, find_references, has_object
-from weaviate.batch.queue import State
+from weaviate.batch.queue import SENT
 from weaviate.batch.rejections import LONG_WAITS, SHORT_WAITS, is_after_storing, seconds_before, waits_for
 from weaviate.batch.responses import all_stored, item_results
 from weaviate.batch.restarts import PROBE_SECONDS, RestartWatch, may_be_restart
@@ -225,7 +225,7 @@ class Delivery:
         answers = [
             (item, result, item_error(result))
             for item, result in zip(chunk.items, results, strict=True)
-            if result is not None and item.state is State.SENT
+            if result is not None and item.state is SENT
         ]
         self._mark_stored([item for item, _, reason in answers if reason is None])
         _doubt([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
@@ -428,7 +428,7 @@ class Delivery:
 
 def _still_sent(items: Sequence[Item]) -> list[Item]:
     """Return the items that have no result yet, and were not given up in the meantime."""
-    return [item for item in items if item.state is State.SENT]
+    return [item for item in items if item.state is SENT]
 
 
 def extend_message(error: WeaviateBaseError, text: str) -> None:

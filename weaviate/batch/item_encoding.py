@@ -11,7 +11,15 @@ from typing import TYPE_CHECKING, Any, cast
 
 import orjson
 
-from weaviate.arguments import FLOAT32_MAX, beacon_of, get_vector, is_single_row, reference_source, type_name
+from weaviate.arguments import (
+    FLOAT32_MAX,
+    beacon_of,
+    get_valid_uuid,
+    get_vector,
+    is_single_row,
+    reference_source,
+    type_name,
+)
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties
 from weaviate.connect.floats import is_finite, pack_floats, read_floats
@@ -34,6 +42,8 @@ if TYPE_CHECKING:
 _RESULT_KEY = b'"result"'
 _END_WITH_SINGLE_ROW = b" }"  # JSON ignores the space, which marks the object until its class is known
 _FLOAT_BYTES = 4
+_ANY_UUID = "00000000-0000-0000-0000-000000000000"
+_BRACE, _QUOTE, _SPACE, _E, _U = b'{" eu'  # bytes are searched and compared faster as numbers
 _UNNAMED = frozenset({list, tuple, ColumnVector})  # `isinstance` takes longer
 
 
@@ -85,7 +95,7 @@ def fit_single_rows(items: Sequence[Item]) -> Flow[None]:
 
 def with_single_rows(items: Sequence[Item]) -> list[Item]:
     """Return the items that need `fit_single_rows`."""
-    return [item for item in items if item.payload.endswith(_END_WITH_SINGLE_ROW) and not is_message(item.payload)]
+    return [item for item in items if item.payload[-2] == _SPACE and not is_message(item.payload)]
 
 
 def without_uuid(payload: bytes, uuid: str) -> bytes:
@@ -126,21 +136,29 @@ def encode_reference(
     *,
     as_message: bool = False,
 ) -> bytes:
-    """Return an encoded reference, for the REST API or `as_message`. Beacons need no escapes in JSON."""
+    """Return an encoded reference, for the REST API or `as_message`."""
     if as_message:
         message = {"fromCollection": class_name, "fromUuid": uuid, "name": property_name, "tenant": tenant}
         return encode("BatchReference", {**message, "toCollection": target[0], "toUuid": target[1]})
-    source, beacon = reference_source(uuid, class_name, property_name), beacon_of(target[1], target[0])
-    parts = [b'{"from":"', source.encode(), b'","to":"', beacon.encode(), b'"']
+    start, middle = _reference_frame(class_name, property_name, target[0])
+    parts = [start, get_valid_uuid(uuid).encode(), middle, get_valid_uuid(target[1]).encode(), b'"']
     if tenant is not None:
         parts += (b',"tenant":', encode_json(tenant, "tenant"))
     parts.append(b"}")
     return b"".join(parts)
 
 
+@lru_cache(256, typed=True)
+def _reference_frame(class_name: str, property_name: str, to_class: str | None) -> tuple[bytes, bytes]:
+    """Check the names of a reference, and return what stands before each uuid. Beacons need no escapes in JSON."""
+    source, beacon = reference_source(_ANY_UUID, class_name, property_name), beacon_of(_ANY_UUID, to_class)
+    start, middle, _ = f'{{"from":"{source}","to":"{beacon}'.split(_ANY_UUID)
+    return start.encode(), middle.encode()
+
+
 def is_message(payload: bytes) -> bool:
     """Return True if an item is encoded for the message API, and False if it is for the REST API, which takes JSON."""
-    return not payload.startswith(b"{")
+    return not payload or payload[0] != _BRACE
 
 
 def item_of(payload: bytes, kind: Kind) -> JsonObject:
@@ -164,7 +182,7 @@ def item_of(payload: bytes, kind: Kind) -> JsonObject:
 
 def batch_request(items: Sequence[Item], consistency_level: str | None, *, as_message: bool = False) -> Operation[Any]:
     """Return the request that creates these items, which are all of one kind. `as_message` needs encoded messages."""
-    if sum(len(item.payload) for item in items) > LARGE_BODY:
+    if sum([len(item.payload) for item in items]) > LARGE_BODY:
         keep_freed_memory()
     is_object = items[0].kind == "object"
     if as_message:
@@ -242,10 +260,12 @@ def _flat_vector(vector: Any) -> bytes | None:
         encoded = orjson.dumps(vector, None, orjson.OPT_SERIALIZE_NUMPY)
     except TypeError:
         return None
-    if b"u" in encoded or b"s" in encoded or b'"' in encoded or b"{" in encoded or encoded.rfind(b"[") != 0:
+    if _U in encoded or _QUOTE in encoded or _BRACE in encoded or encoded.rfind(b"[") != 0:
         return None
-    if b"e" in encoded and encoded.count(b"e") != encoded.count(b"e-"):
-        return None  # large numbers, which `get_vector` checks
+    if _E in encoded:
+        part = encoded[encoded.find(_E) : encoded.rfind(_E) + 2]  # counting takes far longer than finding
+        if part.count(b"e") != part.count(b"e-"):
+            return None  # false, or large numbers, which `get_vector` checks
     return encoded
 
 

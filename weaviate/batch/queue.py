@@ -40,6 +40,10 @@ class State(Enum):
     """It was sent, but no response says whether it was stored."""
 
 
+# Python 3.11 takes several times as long to find a member in its enum, and each item needs these often.
+SENT, STORED = State.SENT, State.STORED
+
+
 @dataclass(slots=True, eq=False)
 class Item:
     """An object or reference in the queue. Only the queue, and the delivery that the item is part of, change it.
@@ -237,7 +241,7 @@ class ItemQueue:
         objects, references = self._waiting["object"], self._waiting["reference"]
         full = flush or self.is_full(sizer)
         objects_are_sent = any(
-            item.kind == "object" and item.state is State.SENT for chunk in self._chunks.values() for item in chunk
+            item.kind == "object" and item.state is SENT for chunk in self._chunks.values() for item in chunk
         )
         references_are_due = full and (len(references) >= sizer.size("reference") or not objects)
         if references and references_are_due:
@@ -260,12 +264,12 @@ class ItemQueue:
             item = waiting[0]
             size = len(item.payload)
             max_bytes -= size
-            if (taken and max_bytes < 0) or (item.uuid in sent and sent[item.uuid].state is State.SENT):
+            if (taken and max_bytes < 0) or (item.uuid in sent and sent[item.uuid].state is SENT):
                 break
             del waiting[0]
             self._waiting_bytes[kind] -= size
             item.attempts += 1
-            item.state = State.SENT
+            item.state = SENT
             taken.append(item)
         if taken:
             self._chunks[taken[0].sequence] = taken
@@ -287,7 +291,7 @@ class ItemQueue:
         """Return items that were taken to the front of the queue."""
         with self.changed:
             for item in reversed(items):
-                if item.state is State.SENT:
+                if item.state is SENT:
                     size = len(item.payload)
                     self._waiting_bytes[item.kind] += size
                     item.state = State.PENDING
@@ -298,11 +302,11 @@ class ItemQueue:
         """End items that the server stored. Items that were given up in the meantime stay failed."""
         with self.changed:
             for item in items:
-                if item.state is not State.SENT:
+                if item.state is not SENT:
                     continue
                 if self._failed_uuids and item.kind == "object":
                     self._failed_uuids.get(item.uuid, set()).discard(item.class_name)
-                item.state = State.STORED
+                item.state = STORED
                 del self._unfinished[item.sequence]
                 self._stored += 1
             self.changed.notify_all()
@@ -313,7 +317,7 @@ class ItemQueue:
         """End items that were not stored. Those that may have been stored by an earlier request are unknown."""
         with self.changed:
             for item in items:
-                if item.state is State.SENT:
+                if item.state is SENT:
                     self._fail(item, reason, status, called_back=called_back)
             self.changed.notify_all()
 
@@ -396,7 +400,7 @@ class ItemQueue:
                 self._waiting_bytes[kind] = 0
                 waiting.clear()
             for item in items:
-                item.doubtful = item.doubtful or item.state is State.SENT
+                item.doubtful = item.doubtful or item.state is SENT
                 self._fail(item, f"{'no response' if item.doubtful else 'not sent'} before {event}", None)
             self.changed.notify_all()
         return len(items)
@@ -422,7 +426,7 @@ class ItemQueue:
         if any(waiting and waiting[0].sequence <= sequence for waiting in self._waiting.values()):
             return False
         return all(
-            first > sequence or (in_callback and all(item.state is not State.SENT for item in chunk))
+            first > sequence or (in_callback and all(item.state is not SENT for item in chunk))
             for first, chunk in self._chunks.items()
         )
 

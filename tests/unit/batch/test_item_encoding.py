@@ -62,6 +62,8 @@ def test_vectors(vector, expected):
         [0.5, [1]],
         [[1], 0.5],
         [0.5, -1e39],
+        [1e-9, False],
+        [1e-9, 1e39, 1e-9],
         np.array([0.5, 1e39]),
         np.array([0.5, np.nan]),
         np.array([0.5, -np.inf], dtype=np.float32),
@@ -109,6 +111,15 @@ def test_references():
         "to": f"weaviate://localhost/Author/{ID}",
         "tenant": "a",
     }
+
+
+@pytest.mark.parametrize("place", range(5))
+def test_each_part_of_a_reference_is_checked_also_after_a_similar_one(place):
+    parts = [ID, "Article", "by", "Author", ID]
+    encode_reference(*parts[:3], tuple(parts[3:]), None)
+    parts[place] += '"'
+    with pytest.raises(ValueError, match=r"invalid|not a uuid"):
+        encode_reference(*parts[:3], tuple(parts[3:]), None)
 
 
 def test_random_uuids_are_of_version_4():
