@@ -244,8 +244,8 @@ class GetTranslation:
 
     def _send(self, limits: Sequence[int], message: AnyDict) -> Flow[JsonObject]:
         """Send a search, and return the reply without objects that only an added limit lets in."""
-        searches = (near for name, near in self._search.items() if name.startswith("near"))
-        if not (self._asks_for_all and any(near.get("certainty") for near in searches)):
+        searches = (near for name, near in self._arguments.items() if name.startswith("near"))
+        if not (self._asks_for_all and any(near and near.get("certainty") for near in searches)):
             return (yield from self._send_with_limits(limits, message))
         # With a limit, a distance above 2 passes every certainty. An object without the multi-vector has such a one:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L639
