@@ -61,7 +61,11 @@ def install(version: str, binary: Path, releases: str, newest: str) -> None:
             raise WeaviateStartUpError(f"{url} is damaged or was changed: its SHA-256 is {actual}, not {expected}")
         unpack(url, archive, unpacked)
         unpacked.chmod(0o755)
-        unpacked.replace(binary)
+        try:
+            unpacked.replace(binary)
+        except PermissionError:  # on Windows, while another download has the file open
+            if not binary.exists():
+                raise
 
 
 def archive_name(tag: str) -> str:
