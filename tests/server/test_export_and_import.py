@@ -33,6 +33,8 @@ VALUES = {
     "geoCoordinates": st.just({"latitude": 52.5, "longitude": -4.25}),
     "phoneNumber": st.just({"input": "+31 20 1234567"}),
 }
+# 1.24 refuses a list of strings of which only some look like uuids or dates.
+VALUES_OF_1_24 = VALUES | {"text[]": VALUES["text[]"].map(lambda texts: texts[:1] * len(texts))}
 NESTED = [{"name": "a", "dataType": ["text"]}, {"name": "b", "dataType": ["int"]}]
 VECTORS = st.lists(st.sampled_from([0.1, -1.0, 2.5]), min_size=2, max_size=2)
 
@@ -43,7 +45,7 @@ def command(client):
 
 
 @st.composite
-def classes(draw):
+def classes(draw, values):
     """A definition, and its objects with their vectors and the targets of their references."""
     kinds = {f"p{n}": kind for n, kind in enumerate(draw(st.lists(st.sampled_from(list(VALUES)), min_size=3)))}
     extras = {
@@ -59,7 +61,7 @@ def classes(draw):
         "invertedIndexConfig": {"indexTimestamps": draw(st.booleans())},
         **({"vectorConfig": {name: {"vectorizer": {"none": {}}, **index} for name in names}} if names else index),
     }
-    properties = st.fixed_dictionaries({}, optional={name: VALUES[kind] for name, kind in kinds.items()})
+    properties = st.fixed_dictionaries({}, optional={name: values[kind] for name, kind in kinds.items()})
     vectors = st.fixed_dictionaries(dict.fromkeys(names, VECTORS)) if names else VECTORS
     targets = st.lists(st.sampled_from(IDS), max_size=2, unique=True)
     return definition, {uuid: draw(st.tuples(properties, vectors, targets)) for uuid in IDS}
@@ -73,10 +75,10 @@ def contents(client, name, tenant=None):
 
 
 @seed(37)
-@given(drawn=classes())
+@given(data=st.data())
 @settings(max_examples=6, suppress_health_check=list(HealthCheck), deadline=None)
-def test_a_random_class(client, make_class, command, tmp_path, drawn):
-    definition, objects = drawn
+def test_a_random_class(client, make_class, command, tmp_path, back_end, data):
+    definition, objects = data.draw(classes(VALUES_OF_1_24 if back_end.version == "1.24" else VALUES))
     name = make_class(**definition)
     client.schema.property.create(name, {"name": "next", "dataType": [name]})
     with client.batch as batch:
