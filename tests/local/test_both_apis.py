@@ -5,6 +5,7 @@ import json
 from array import array
 
 import orjson
+import pytest
 
 from tests.search import library
 from tests.search.comparison import Server, difference
@@ -21,6 +22,8 @@ def comparable(answer):
     return json.loads(json.dumps(answer, sort_keys=True), parse_float=lambda text: array("f", [float(text)])[0])
 
 
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+@pytest.mark.slow
 def test_both_apis_give_equal_answers():
     recorded = [query for query, *_ in orjson.loads(gzip.decompress(RECORDINGS.read_bytes()))]
     queries = [query for query in recorded if WITH_MODULES not in query]

@@ -118,3 +118,13 @@ def test_a_batch_that_adds_to_an_empty_list_of_references(client, name, check, n
         return numbers({"path": ["cites"], "operator": "Equal", "valueInt": 1})
 
     check(add_and_find, right=[1], on_server=[])
+
+
+def test_references_from_a_tenant_to_a_class_without_tenants(client, name, make_class, check):
+    note = make_class(prop("about", name), multiTenancyConfig={"enabled": True})
+    client.schema.add_class_tenants(note, ["anna"])
+    client.data_object.create({}, note, uid(9), tenant="anna")
+    client.data_object.reference.add(uid(9), "about", uid(2), note, name, tenant="anna")
+    query = client.query.get(note, f"about {{ ... on {name} {{ n }} }}").with_tenant("anna")
+
+    check(lambda: query.do()["data"]["Get"][note], right=[{"about": [{"n": 2}]}], on_server=None)

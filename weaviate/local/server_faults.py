@@ -32,6 +32,11 @@ EMPTY_REFERENCES = (
 
 DELETE_FROM_EMPTY = "fails to delete a reference while '{}' is an empty list. Delete only references that exist."
 
+TARGET_WITHOUT_TENANTS = (
+    "fails to return references to {} in the query of a tenant, because that class has no tenants."
+    " Read the targets with a second request."
+)
+
 TRIGRAM_PATTERN = (
     "fails or finds nothing: it splits the pattern of Like for the trigrams of '{}' into bytes, not into letters."
     " Use Equal for text that is not ASCII."

@@ -70,7 +70,7 @@ def _selected_below(info: GraphQLResolveInfo[Any], nodes: Sequence[FieldNode]) -
 
 
 def _check_tenant(info: GraphQLResolveInfo[Any], rows: Sequence[Row], selected: Sequence[FieldNode]) -> None:
-    """Refuse references to classes without the tenant of the rows, at every level, as the server does."""
+    """Refuse references to classes whose tenants lack that of the rows, at every level, as the server does."""
     steps = [
         (node.name.value, type_name, list(fields(info, inner.selections)))
         for node in selected
@@ -79,7 +79,7 @@ def _check_tenant(info: GraphQLResolveInfo[Any], rows: Sequence[Row], selected: 
     ]
     for name, type_name, inner in steps:
         target = rows[0].store.find(type_name)
-        if target is not None:
+        if target is not None and target.multi_tenant:
             target.partition(rows[0].tenant)
         below = [
             found

@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
+from weaviate.local.server_faults import TARGET_WITHOUT_TENANTS
+
 if TYPE_CHECKING:
     from array import array
     from collections.abc import Callable, Iterator, Mapping
@@ -59,4 +61,6 @@ class Row:
         tenant = self.tenant if collection.multi_tenant else ""
         partition = collection.partitions.get(tenant)
         if partition is not None and id in partition.objects:
+            if tenant != self.tenant:
+                self.store.faults.append(TARGET_WITHOUT_TENANTS.format(collection.name))
             yield Row(self.store, collection, partition, tenant, partition.objects[id], score=None)
