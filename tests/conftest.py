@@ -159,9 +159,14 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
         items[:] = [item for item in items if is_quick(item)]
 
 
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Save a quick run the import of Ray and of the tools for packaging."""
+    return (config.option.quick and collection_path.name in {"packaging", "test_ray.py"}) or None
+
+
 def is_quick(test: pytest.Item) -> bool:
     is_marked = any(mark.name in {"hypothesis", "slow", "tools"} for mark in test.iter_markers())
-    needs_wheel = "wheel" in test.fixturenames or test.path.parent.name == "packaging"
+    needs_wheel = "wheel" in test.fixturenames
     return back_end_of(test) in QUICK_BACK_ENDS and not is_marked and not needs_wheel
 
 

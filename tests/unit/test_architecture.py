@@ -19,6 +19,7 @@ def source_folders():
     }
 
 
+@pytest.mark.slow
 def test_the_checkout():
     assert architecture.violations(architecture.read(source_folders())) == []
 

@@ -317,6 +317,7 @@ def test_modules_can_be_imported_from_the_package():
     assert subprocess.check_output([sys.executable, "-c", program], text=True).split() == ["Client", "GetBuilder"]
 
 
+@pytest.mark.tools
 def test_connection_errors_have_the_name_that_older_clients_gave_them():
     with pytest.raises(weaviate.RequestsConnectionError):
         weaviate.Client("http://127.0.0.1:9", startup_period=None)

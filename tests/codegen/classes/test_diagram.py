@@ -31,6 +31,7 @@ def test_the_documentation_shows_the_diagram_of_the_example(draw):
     assert draw(json.loads(LIBRARY.read_text())) in page
 
 
+@pytest.mark.tools
 def test_mermaid_draws_classes_with_hard_names(draw):
     names = ["Note", "End", "Class", "Namespace", "Click", "A_b", "Z9"]
     properties = [
