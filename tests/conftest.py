@@ -1,8 +1,8 @@
 """Fixtures for all tests: real servers by version, and the wheel of this checkout.
 
-`server("1.39")` starts a server, or returns the one that is running. `weaviate_server` runs a test once for each version;
+`server(NEWEST)` starts a server, or returns the one that is running. `weaviate_server` runs a test once for each version;
 the marks `since("1.30")` and `only("1.24", "1.39")` choose versions. A version without a binary skips its tests, or
-fails them if `WEAVIATE_REQUIRE_SERVERS` lists it, as in `WEAVIATE_REQUIRE_SERVERS=1.24,1.30,1.39`.
+fails them if `WEAVIATE_REQUIRE_SERVERS` lists it, as in `WEAVIATE_REQUIRE_SERVERS=1.24,1.30,1.39,newest`.
 """
 
 from __future__ import annotations
@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
 ROOT = Path(__file__).parents[1]
-REQUIRED = os.environ.get("WEAVIATE_REQUIRE_SERVERS", "").replace(" ", "").split(",")
+REQUIRED = os.environ.get("WEAVIATE_REQUIRE_SERVERS", "").replace(" ", "").replace("newest", servers.NEWEST).split(",")
 QUICK_BACK_ENDS = frozenset({"", "memory", "http_without_graphql"})
 RUNNING = pytest.StashKey[dict[object, servers.Server]]()
 
@@ -102,7 +102,7 @@ def versions_for(test: pytest.Item) -> list[str]:
     versions = list(servers.VERSIONS)
     for mark in test.iter_markers():
         if mark.name == "since":
-            versions = versions[versions.index(mark.args[0]) :]
+            versions = [version for version in versions if version >= mark.args[0]]
         elif mark.name == "only":
             versions = [version for version in versions if version in mark.args]
     return versions

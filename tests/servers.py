@@ -13,9 +13,34 @@ from weaviate.embedded.options import DEFAULT_BINARY_PATH
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-VERSIONS = ("1.24", "1.30", "1.39")
-WITHOUT_GRAPHQL = "1.39_without_graphql"
+_CACHED = [path.name for path in Path(DEFAULT_BINARY_PATH).glob("weaviate-v*")]
+_MINORS = [int(match[1]) for name in _CACHED if (match := re.match(r"weaviate-v1\.(\d+)\.\d+-[0-9a-f]{64}$", name))]
+
+NEWEST = f"1.{max([40, *_MINORS])}"
+"""The newest version in the cache, at least 1.40. Tests that need just one real server take it."""
+
+VERSIONS = ("1.24", "1.30", "1.39", NEWEST)
+WITHOUT_GRAPHQL = f"{NEWEST}_without_graphql"
 """The name of the back end for tests that is a server with GraphQL turned off."""
+
+CLOUD = f"{NEWEST}_cloud"
+"""The name of the back end for tests that has the settings of Weaviate Cloud."""
+
+CLOUD_KEY = "root-key"
+CLOUD_SETTINGS = {
+    "ALLOWED_VECTOR_INDEX_TYPES": "hfresh",
+    "ASYNC_INDEXING": "true",
+    "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
+    "AUTHENTICATION_APIKEY_ALLOWED_KEYS": CLOUD_KEY,
+    "AUTHENTICATION_APIKEY_ENABLED": "true",
+    "AUTHENTICATION_APIKEY_USERS": "root",
+    "AUTHORIZATION_RBAC_ENABLED": "true",
+    "AUTHORIZATION_RBAC_ROOT_USERS": "root",
+    "DEFAULT_QUANTIZATION": "rq-8",
+    "DEFAULT_VECTOR_INDEX": "hfresh",
+    "DISABLE_GRAPHQL": "true",
+    "QUEUE_SCHEDULER_INTERVAL": "20ms",  # not Cloud's: tests would wait a second for each index
+}
 
 SETTINGS = {
     "API_BASED_MODULES_DISABLED": "true",

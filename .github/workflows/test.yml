@@ -4,6 +4,8 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 5 * * 1" # a new release of the server can break what no commit has touched
 
 permissions:
   contents: read
@@ -23,7 +25,7 @@ jobs:
         python: ["3.11", "3.14"]
     env:
       SERVERS: 1.24.26 1.30.23 1.39.0
-      WEAVIATE_REQUIRE_SERVERS: 1.24,1.30,1.39
+      WEAVIATE_REQUIRE_SERVERS: 1.24,1.30,1.39,newest
     steps:
       - uses: actions/checkout@v5
         with:
@@ -33,10 +35,16 @@ jobs:
           python-version: ${{ matrix.python }}
           cache: pip
           cache-dependency-path: scripts/requirements/*.txt
+      - name: Find the newest release of the server
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          newest=$(gh release list --repo weaviate/weaviate --exclude-drafts --exclude-pre-releases --json tagName --jq '.[].tagName' | sort -V | tail -1)
+          echo "NEWEST=${newest#v}" >> "$GITHUB_ENV"
       - uses: actions/cache@v5
         with:
           path: ~/.cache/weaviate-embedded
-          key: servers-${{ env.SERVERS }}
+          key: servers-${{ env.SERVERS }} ${{ env.NEWEST }}
       - run: scripts/install
       - name: Download the servers as embedded mode does
         run: |
@@ -45,7 +53,7 @@ jobs:
 
           from weaviate.embedded import EmbeddedDB, EmbeddedOptions
 
-          for version in os.environ["SERVERS"].split():
+          for version in [*os.environ["SERVERS"].split(), os.environ["NEWEST"]]:
               database = EmbeddedDB(EmbeddedOptions(version=version))
               database.ensure_paths_exist()
               database.ensure_weaviate_binary_exists()

@@ -4,10 +4,11 @@ import httpx
 
 from tests.gateway import users
 from tests.gateway.process import gateway_process
+from tests.servers import NEWEST
 
 
 def test_nobody_learns_the_names_that_another_user_may_see(server):
-    upstream = server("1.39", users.SETTINGS).url
+    upstream = server(NEWEST, users.SETTINGS).url
     users.create(upstream)
 
     with gateway_process(upstream) as (_, port), httpx.Client(timeout=60) as client:

@@ -13,6 +13,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.servers import NEWEST
+
 ROOT = Path(__file__).parents[2]
 PYTHON = ROOT / ".venv-beside" / "bin" / "python"
 APPLICATION = Path(__file__).with_name("application")
@@ -73,7 +75,7 @@ def without_graphql(server):
     """The URL and the gRPC port of a real server."""
     with socket.create_server(("127.0.0.1", 0)) as free:
         grpc_port = str(free.getsockname()[1])
-    return server("1.39", {"DISABLE_GRAPHQL": "true", "GRPC_PORT": grpc_port}).url, grpc_port
+    return server(NEWEST, {"DISABLE_GRAPHQL": "true", "GRPC_PORT": grpc_port}).url, grpc_port
 
 
 def test_both_clients_on_a_server_without_graphql(run_tests, without_graphql):

@@ -10,6 +10,7 @@ from tests.local.conftest import exchange_with
 from tests.search import library, modules
 from tests.search.comparison import Server
 from tests.search.explore import compare, explored
+from tests.servers import NEWEST
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 QUERY = "{Get{Article{title}}}"
@@ -18,7 +19,7 @@ QUERY = "{Get{Article{title}}}"
 @pytest.fixture(scope="module")
 def filled(server):
     with modules.serving() as url:
-        started = server("1.39", modules.environment(url))
+        started = server(NEWEST, modules.environment(url))
         library.load(exchange_with(started.url), url)
         yield Server(started.url)
 
@@ -54,7 +55,7 @@ def test_queries_go_on_while_the_server_switches_its_apis(server, tmp_path):
         "RUNTIME_OVERRIDES_PATH": str(settings),
         "RUNTIME_OVERRIDES_LOAD_INTERVAL": "20ms",
     }
-    url = server("1.39", environment).url
+    url = server(NEWEST, environment).url
 
     with ExitStack() as clients:
         client, *each = (
@@ -73,7 +74,7 @@ def test_queries_go_on_while_the_server_switches_its_apis(server, tmp_path):
 
 
 def test_replies_and_batches_that_are_too_large_for_a_message_are_split(server):
-    url = server("1.39", {"DISABLE_GRAPHQL": "true", "GRPC_MAX_MESSAGE_SIZE": "100000"}).url
+    url = server(NEWEST, {"DISABLE_GRAPHQL": "true", "GRPC_MAX_MESSAGE_SIZE": "100000"}).url
 
     with weaviate.Client(url) as client:
         with client.batch(batch_size=200, dynamic=False, raise_on_error=True) as batch:

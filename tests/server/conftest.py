@@ -5,7 +5,8 @@ GraphQL, and once for each form of local mode when they admit the versions of th
 `address`, `weaviate_url`, `url_with`. The mark `not_for` names the back ends that a test does not apply to, and it is
 not collected for them. The mark `not_on` names those with a known gap, and the test must fail there.
 
-`client` and `connect` also run on `AsyncClient`, on one real version and one form of local mode.
+`client` and `connect` also run on `AsyncClient`, on one real version and one form of local mode, and in the `CENTRAL`
+files with the settings of Weaviate Cloud. The real version for these, and for no GraphQL, is the newest one admitted.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ import weaviate
 from tests import local_mode
 from tests.blocking_facade import blocking_client
 from tests.conftest import versions_for
-from tests.servers import WITHOUT_GRAPHQL
+from tests.servers import CLOUD, CLOUD_KEY, CLOUD_SETTINGS, NEWEST
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
@@ -51,7 +52,7 @@ class BackEnd:
 
     @property
     def server(self) -> str:
-        """A version of real servers, `WITHOUT_GRAPHQL`, or a form of local mode."""
+        """A version of real servers, `WITHOUT_GRAPHQL`, `CLOUD`, or a form of local mode."""
         return self.name.removesuffix("_asyncio")
 
     @property
@@ -70,10 +71,14 @@ class BackEnd:
     @property
     def env(self) -> dict[str, str]:
         """The settings that its server has."""
+        if self.server == CLOUD:
+            return CLOUD_SETTINGS
         return {"DISABLE_GRAPHQL": "true"} if self.server.endswith("_without_graphql") else {}
 
 
-ASYNCIO = ("1.39_asyncio", "file_asyncio")
+CENTRAL = frozenset(
+    f"test_{subject}.py" for subject in ("default_vector", "export", "objects", "queries", "tenants", "updates")
+)
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -83,12 +88,25 @@ def pytest_configure(config: pytest.Config) -> None:
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     if "back_end" in metafunc.fixturenames:
-        versions = versions_for(metafunc.definition)
-        others = (WITHOUT_GRAPHQL, *local_mode.BACK_ENDS, *(ASYNCIO if "connect" in metafunc.fixturenames else ()))
         left_out = {name for mark in metafunc.definition.iter_markers("not_for") for name in mark.args}
-        back_ends = map(BackEnd, [*versions, *others])
-        admitted = [each.name for each in back_ends if each.version in versions and each.server not in left_out]
+        admitted = [name for name in back_ends_for(metafunc) if BackEnd(name).server not in left_out]
         metafunc.parametrize("back_end", admitted, indirect=True, scope="session")
+
+
+def back_ends_for(metafunc: pytest.Metafunc) -> Iterator[str]:
+    """Yield the back ends of the versions that a test admits."""
+    test, has_client = metafunc.definition, "connect" in metafunc.fixturenames
+    versions = versions_for(test)
+    is_long = test.get_closest_marker("slow") or hasattr(metafunc.function, "hypothesis")
+    yield from (each for each in versions if not (is_long and each == "1.39" and NEWEST in versions))
+    if versions and versions[-1] >= "1.39":
+        yield f"{versions[-1]}_without_graphql"
+        yield from [f"{versions[-1]}_asyncio"] * has_client
+    if NEWEST in versions and has_client and test.path.name in CENTRAL and not is_long:
+        yield CLOUD
+    if local_mode.VERSION in versions:
+        yield from local_mode.BACK_ENDS
+        yield from ["file_asyncio"] * has_client
 
 
 def pytest_itemcollected(item: pytest.Item) -> None:
@@ -146,6 +164,8 @@ def connect(
         make = local_mode.connected(back_end.server, tmp_path)
     else:
         make = partial(weaviate.Client, url=request.getfixturevalue("weaviate_url"))
+    if back_end.server == CLOUD:
+        make = partial(make, auth_client_secret=weaviate.AuthApiKey(CLOUD_KEY))
     if back_end.is_asyncio:
         make = partial(blocking_client, **make.keywords)
     with ExitStack() as made:

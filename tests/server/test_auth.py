@@ -5,6 +5,7 @@ import pytest
 import weaviate
 from tests.local_mode import BACK_ENDS, IN_PROCESS
 from tests.server.issuer import running_issuer
+from tests.servers import NEWEST
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.exceptions import AuthenticationFailedException, UnexpectedStatusCodeException
 
@@ -74,7 +75,7 @@ def url_with_roles(server):
     """A server with the class Article. Ann may do everything, Bob nothing, and Eve may read articles."""
     names = {"AUTHENTICATION_APIKEY_ALLOWED_KEYS": "ann,bob,eve", "AUTHENTICATION_APIKEY_USERS": "ann,bob,eve"}
     roles = {"AUTHORIZATION_RBAC_ENABLED": "true", "AUTHORIZATION_RBAC_ROOT_USERS": "ann"}
-    url = server("1.39", env=KEYS | names | roles).url
+    url = server(NEWEST, env=KEYS | names | roles).url
     articles = {"collection": "Article", "tenant": "*", "object": "*"}
     with weaviate.Client(url, AuthApiKey("ann")) as client:
         if not client.schema.exists("Article"):

@@ -99,7 +99,7 @@ def test_an_object_is_only_said_to_be_missing_if_it_is(client, make_class, objec
         assert failed.stored is None or not client.data_object.exists(failed.uuid, name)
 
 
-@pytest.mark.only("1.39")
+@pytest.mark.since("1.39")
 @pytest.mark.not_for(*BACK_ENDS, reason="local mode has no limits and modes")
 @pytest.mark.parametrize("api", ["search", "graphql"])
 @pytest.mark.parametrize(
@@ -259,7 +259,7 @@ def test_an_import_can_be_run_again(client, articles):
         assert number_of(client, articles) == 57
 
 
-@pytest.mark.only("1.39")
+@pytest.mark.since("1.39")
 @pytest.mark.not_for(*IN_PROCESS, reason="a server inside the process takes no settings from the environment")
 def test_deleting_more_objects_than_a_server_deletes_at_once(url_with):
     where = {"path": ["number"], "operator": "GreaterThanEqual", "valueInt": 0}
@@ -333,7 +333,7 @@ VALUES = {
 }
 
 
-@pytest.mark.only("1.39")
+@pytest.mark.since("1.39")
 @pytest.mark.not_for("memory", reason="each client has a server of its own")
 @pytest.mark.parametrize("data_type", [*VALUES, "reference", "unknown property"])
 def test_objects_are_stored_alike_by_each_api(connect, client, back_end, make_class, data_type, caplog):
@@ -366,7 +366,7 @@ def test_objects_are_stored_alike_by_each_api(connect, client, back_end, make_cl
         assert sent == ["/grpc-web/weaviate.v1.Weaviate/BatchObjects", "/batch/objects"]
 
 
-@pytest.mark.only("1.39")
+@pytest.mark.since("1.39")
 @pytest.mark.not_for("memory", reason="each client has a server of its own")
 def test_references_are_stored_alike_by_each_api(connect, client, make_class, back_end, caplog):
     author, publisher, name = make_class(), make_class(), make_class()
@@ -408,7 +408,7 @@ def test_references_are_stored_alike_by_each_api(connect, client, make_class, ba
         assert sent == ["/grpc-web/weaviate.v1.Weaviate/BatchReferences", "/batch/references"]
 
 
-@pytest.mark.only("1.39")
+@pytest.mark.since("1.39")
 def test_a_missing_tenant_raises_where_tenants_are_created_automatically(client, make_class):
     tenancy = {"enabled": True, "autoTenantCreation": True}
     name = make_class({"name": "number", "dataType": ["int"]}, multiTenancyConfig=tenancy)

@@ -11,6 +11,7 @@ import pytest
 import weaviate
 from tests.search import modules
 from tests.server.rag_program import run
+from tests.servers import NEWEST
 
 pytestmark = [pytest.mark.tools, pytest.mark.skipif(not shutil.which("nginx"), reason="nginx is not installed")]
 
@@ -55,10 +56,10 @@ def test_a_v3_program_imports_searches_reranks_and_generates(server, providers, 
     address, calls = providers
     settings = modules.environment(address)
     config = weaviate.Config(query_api="graphql")
-    with weaviate.Client(server("1.39", settings).url, additional_config=config) as client:
+    with weaviate.Client(server(NEWEST, settings).url, additional_config=config) as client:
         calls.clear()
         expected, expected_calls = run(client, address), Counter(calls)
-    upstream = server("1.39", settings | {"DISABLE_GRAPHQL": "true"}).url
+    upstream = server(NEWEST, settings | {"DISABLE_GRAPHQL": "true"}).url
 
     with nginx(upstream, RULES[passed], tmp_path) as url, weaviate.Client(url, startup_period=30) as client:
         calls.clear()

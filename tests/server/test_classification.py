@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.servers import WITHOUT_GRAPHQL
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.util import get_valid_uuid
 
@@ -71,7 +72,7 @@ def test_classified_objects_have_metadata(client, library):
 
 
 @pytest.mark.not_on(
-    "1.39_without_graphql", "http_without_graphql", reason="search messages have no metadata of classifications"
+    WITHOUT_GRAPHQL, "http_without_graphql", reason="search messages have no metadata of classifications"
 )
 def test_queries_select_the_metadata_of_classified_objects(client, library):
     article, _, _ = library

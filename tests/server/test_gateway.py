@@ -19,6 +19,8 @@ from gql import Client, gql
 from gql.dsl import DSLQuery, DSLSchema, dsl_gql
 from gql.transport.httpx import HTTPXTransport
 
+from tests.servers import NEWEST
+
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
@@ -48,7 +50,7 @@ def gateway_for(upstream: str) -> Iterator[tuple[subprocess.Popen[str], str]]:
 @pytest.fixture(scope="module")
 def url(server: ServerFactory) -> Iterator[str]:
     """A gateway to a server that no other test uses."""
-    with gateway_for(server("1.39", {"DISABLE_GRAPHQL": "true", "CLUSTER_HOSTNAME": "gateway"}).url) as (_, url):
+    with gateway_for(server(NEWEST, {"DISABLE_GRAPHQL": "true", "CLUSTER_HOSTNAME": "gateway"}).url) as (_, url):
         yield url
 
 

@@ -4,6 +4,7 @@ import pandas as pd
 import pytest
 
 import weaviate
+from tests.servers import NEWEST
 
 CHECKSUM = "ab" * 16
 BOOK = {"class": "Book", "properties": [{"name": "title", "dataType": ["text"]}]}
@@ -11,7 +12,7 @@ BOOK = {"class": "Book", "properties": [{"name": "title", "dataType": ["text"]}]
 
 @pytest.fixture
 def strict(server):
-    with weaviate.Client(server("1.39", {"AUTOSCHEMA_ENABLED": "false"}).url) as client:
+    with weaviate.Client(server(NEWEST, {"AUTOSCHEMA_ENABLED": "false"}).url) as client:
         client.schema.delete_all()
         yield client
 

@@ -13,13 +13,14 @@ import pytest
 import weaviate
 from tests.search import modules
 from tests.search.comparison import difference
+from tests.servers import NEWEST
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.gateway import Gateway
 
 OBJECTS = 260
 RERANK = 'rerank(property: "title", query: "tides") { score }'
-WAYS = ["1.30", "1.39", "1.39 by GraphQL", "1.39 without GraphQL", "1.39 without GraphQL by the gateway"]
+WAYS = ["1.30", *(NEWEST + way for way in ("", " by GraphQL", " without GraphQL", " without GraphQL by the gateway"))]
 
 
 def uuid(number):
@@ -135,7 +136,7 @@ def world(request, server, providers):
     settings = modules.environment(address)
     url = reference = fill(server(way[:4], settings).url, address)
     if "without" in way:
-        url = fill(server("1.39", settings | {"DISABLE_GRAPHQL": "true"}).url, address)
+        url = fill(server(NEWEST, settings | {"DISABLE_GRAPHQL": "true"}).url, address)
     config = weaviate.Config(query_api="graphql" if "by GraphQL" in way else "auto")
     transport = ThroughGateway(url) if "gateway" in way else None
     with (

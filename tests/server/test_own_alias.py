@@ -6,6 +6,7 @@ import pytest
 
 import weaviate
 from tests.server.test_schema_changes import ONE, classes_like, name, stored, typed  # noqa: F401
+from tests.servers import NEWEST
 from weaviate import Tenant, TenantActivityStatus
 
 # ruff: noqa: F811 - `name` is a fixture
@@ -109,7 +110,7 @@ def test_graphql_filters_work(server):
     where = '(where: {path: ["words"], operator: Equal, valueInt: 7})'
     text = f"""{{Get {{a: Aliased{where} {{words}} b: Aliased {{words}} ...More}}
         Aggregate {{Aliased{where} {{meta {{count}}}}}}}} fragment More on GetObjectsObj {{Aliased{where} {{words}}}}"""
-    with weaviate.Client(server("1.39").url, additional_config=weaviate.Config(query_api="graphql")) as client:
+    with weaviate.Client(server(NEWEST).url, additional_config=weaviate.Config(query_api="graphql")) as client:
         client.data_object.create({"words": "7"}, "Aliased")
         client.schema.apply({"class": "Aliased", "properties": typed(words="int")})
 

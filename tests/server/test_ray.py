@@ -6,13 +6,14 @@ import pyarrow as pa
 import pytest
 
 import weaviate
+from tests.servers import NEWEST
 from weaviate import Tenant
 from weaviate.ray import WeaviateDatasink, WeaviateDatasource
 
 pytestmark = pytest.mark.filterwarnings("ignore::DeprecationWarning")  # Ray has many, about its own code
 
 
-@pytest.mark.only("1.24", "1.39")
+@pytest.mark.only("1.24", NEWEST)
 def test_a_tenant_s_objects_are_written_and_read_by_tasks(weaviate_server):
     few = {"path": ["number"], "operator": "LessThan", "valueInt": 50}
     with weaviate.Client(weaviate_server.url) as client:

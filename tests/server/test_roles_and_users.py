@@ -8,6 +8,7 @@ import pytest
 import weaviate
 from tests.blocking_facade import blocking_client
 from tests.docs.test_examples import ROOT, blocks, shown_output
+from tests.servers import NEWEST
 from weaviate.exceptions import ServerTooOldError, UnauthorizedException, UnexpectedStatusCodeException
 from weaviate.rbac import CurrentUser, Permissions, Role, RoleMember
 
@@ -16,7 +17,7 @@ SETTINGS = dict(line.split("=") for _, lines in blocks(GUIDE, ("sh",)) for line 
 ALL = {"create": True, "read": True, "update": True, "delete": True}
 
 
-@pytest.fixture(params=["1.30", "1.39", "1.39_asyncio"])
+@pytest.fixture(params=["1.30", NEWEST, f"{NEWEST}_asyncio"])
 def admin(request, server):
     connect = blocking_client if "asyncio" in request.param else weaviate.Client
     with connect(
@@ -31,7 +32,7 @@ def name():
 
 
 def is_new(client):
-    return client.get_meta()["version"].startswith("1.39")
+    return client.get_meta()["version"].startswith(NEWEST)
 
 
 def who_has(key, admin):
@@ -42,7 +43,7 @@ def who_has(key, admin):
 
 
 def test_the_guide_runs_and_prints_what_it_shows(server, capsys):
-    url, namespace = server("1.39", SETTINGS).url, {}
+    url, namespace = server(NEWEST, SETTINGS).url, {}
 
     for line, code in blocks(GUIDE, ("python no-run",)):
         exec(compile("\n" * line + "\n".join(code).replace("http://localhost:8080", url), GUIDE, "exec"), namespace)
@@ -165,7 +166,7 @@ def test_an_old_server_names_the_version_that_is_needed(server):
 
 
 def test_an_incremental_backup_restores_users_roles_and_aliases(server, name):
-    with weaviate.Client(server("1.39", SETTINGS).url, weaviate.AuthApiKey("root-key")) as admin:
+    with weaviate.Client(server(NEWEST, SETTINGS).url, weaviate.AuthApiKey("root-key")) as admin:
         admin.schema.create({"classes": [{"class": name}, {"class": f"{name}New"}]})
         admin.backup.create(f"{name}-base", "filesystem", name, wait_for_completion=True)
         key = admin.users.create(name)
@@ -188,7 +189,7 @@ def test_an_incremental_backup_restores_users_roles_and_aliases(server, name):
 
 def test_a_server_without_rbac_names_its_setting(server):
     with (
-        weaviate.Client(server("1.39").url) as client,
+        weaviate.Client(server(NEWEST).url) as client,
         pytest.raises(UnexpectedStatusCodeException, match="RBAC_ENABLED"),
     ):
         client.roles.create("reader", Permissions.cluster())

@@ -16,6 +16,7 @@ from weaviate_codegen.cli import main as codegen
 import weaviate
 from tests.local_mode import IN_PROCESS
 from tests.search import modules
+from tests.servers import NEWEST
 from weaviate.classes import GeoCoordinates, PhoneNumber, require
 
 ROOT = Path(__file__).parents[2]
@@ -250,7 +251,7 @@ def test_every_kind_of_filter(client, library):
     assert [row.additional.id for row in ids] == sorted([ada.additional.id, bob.additional.id], key=str)
 
 
-@pytest.mark.only("1.39")
+@pytest.mark.since("1.39")
 def test_a_filter_is_negated(client, library):
     for rank in range(3):
         client.data_object.create(library.Category(rank=rank))
@@ -432,7 +433,7 @@ def test_rerank_and_a_provider_fill_a_result_class(server, library, api):
         said: str = require(Category.additional.generate.single)
 
     with modules.serving() as url:
-        started = server("1.39", modules.environment(url))
+        started = server(NEWEST, modules.environment(url))
         with weaviate.Client(started.url, additional_config=weaviate.Config(query_api=api)) as client:
             settings = {"generative-mistral": {"baseURL": url}, "reranker-transformers": {}}
             client.schema.create_class({"class": "Category", "vectorizer": "none", "moduleConfig": settings})

@@ -4,13 +4,14 @@ import pytest
 
 import weaviate
 from tests.docs.test_v3_programs import create_classes, functions
+from tests.servers import NEWEST
 
 
 @pytest.mark.filterwarnings("ignore:Dep002")
 @pytest.mark.parametrize("program", list(functions("batches", "objects", "schema")))
 def test_a_program_runs(program, server, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    own_server = server("1.39", env={"DISABLE_GRAPHQL": "true", "LOG_LEVEL": "error"})
+    own_server = server(NEWEST, env={"DISABLE_GRAPHQL": "true", "LOG_LEVEL": "error"})
 
     with weaviate.Client(own_server.url) as client:
         client.schema.delete_all()

@@ -34,6 +34,7 @@ def no_proxy(monkeypatch):
     monkeypatch.setenv("no_proxy", "127.0.0.1")
 
 
+@pytest.mark.only("1.24", "1.30", "1.39")
 def test_what_a_server_serves_is_the_snapshot(weaviate_server, weaviate_url, tmp_path):
     kept = tmp_path / "kept.json"
 
