@@ -12,7 +12,7 @@ from __future__ import annotations
 import sys
 from typing import TYPE_CHECKING, Any
 
-from weaviate.imports import lazy_name
+from weaviate._core.imports import lazy_name
 from weaviate.version import V4_NAME, __version__
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, TypeVar
 
-from weaviate.arguments import class_name_of
+from weaviate._core.arguments import class_name_of
 from weaviate.connect import operations
 from weaviate.connect.operations import require_server, typed_or_none, typed_result
 

@@ -8,8 +8,8 @@ from functools import partial
 from inspect import iscoroutinefunction
 from typing import TYPE_CHECKING, Self
 
+from weaviate._core.arguments import type_name
 from weaviate.aio.client_members import AsyncClientMembers
-from weaviate.arguments import type_name
 from weaviate.connect import startup
 from weaviate.connect.connection import AsyncConnection
 from weaviate.connect.retry import RetryPolicy

@@ -10,18 +10,18 @@ from functools import cache, cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Generic, Literal, Self, TypeAlias, cast
 
-from weaviate.arguments import check_type, type_name
+from weaviate._core.arguments import check_type, type_name
 from weaviate.config import Config
 from weaviate.connect import startup
 from weaviate.connect.authentication import ClientAuth
 from weaviate.connect.connection import Connection, check_startup_period
 from weaviate.connect.encoding import ServerUrl, check_headers
+from weaviate.connect.generated_api import GeneratedApi, GeneratedParts
 from weaviate.connect.message_tables import message_tables
 from weaviate.connect.operations import RestTransport, decode_object, expect
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import Timeouts, Transport
 from weaviate.exceptions import WeaviateConnectionError
-from weaviate.generated_api import GeneratedApi, GeneratedParts
 from weaviate.types import resource
 from weaviate.version import BESIDE
 from weaviate.warnings import Warnings

@@ -14,7 +14,7 @@ import zipfile
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from weaviate.console import CommandParser, escape_unknown_characters
+from weaviate._core.terminal import CommandParser, escape_unknown_characters
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

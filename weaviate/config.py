@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Literal
 
-from weaviate.arguments import check_type
-from weaviate.imports import optional_package
+from weaviate._core.arguments import check_type
+from weaviate._core.imports import optional_package
 
 _VALIDATION_LEVELS = ("static", "schema", "off")
 _VECTOR_TYPES = ("list", "numpy")

@@ -31,7 +31,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Protocol
 
-from weaviate.advice import with_advice
+from weaviate._core.hints import with_advice
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

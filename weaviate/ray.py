@@ -12,12 +12,12 @@ from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import check_type, class_name_of
+from weaviate._core.arguments import check_type, class_name_of
+from weaviate._core.uuids import CONTENT, random_uuid
 from weaviate.batch.results import ImportResult
 from weaviate.data.uuid_ranges import END, divided, uuid_number, uuid_text
 from weaviate.exceptions import BatchError, WeaviateGraphQLError
 from weaviate.files.column_names import UUID_NAMES
-from weaviate.files.identity import CONTENT, random_uuid
 from weaviate.files.table_sources import ArrowSource
 from weaviate.files.tally import CompactCounter
 from weaviate.version import install_command

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import uuid as uuid_lib
 from collections.abc import Iterator, Mapping, Sequence
+from enum import Enum
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, ClassVar, Protocol, TypeAlias, TypeGuard, TypeVar
 
@@ -106,3 +107,11 @@ AnyDict: TypeAlias = Mapping[Any, Any]
 `Where | AnyDict` as the type of an argument lets editors complete the keys of a dict literal, and accepts every
 variable that holds a dict: `dict[str, str]`, `dict[str, object]`, a row of `df.to_dict("records")`.
 """
+
+
+class ConsistencyLevel(str, Enum):
+    """The replicas that must acknowledge a read or a write. QUORUM is more than half of them."""
+
+    ALL = "ALL"
+    ONE = "ONE"
+    QUORUM = "QUORUM"

@@ -12,7 +12,7 @@ from io import BufferedReader
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
-from weaviate.arguments import (
+from weaviate._core.arguments import (
     beacon_of,
     get_valid_uuid,
     get_vector,

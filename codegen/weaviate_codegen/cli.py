@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from weaviate.console import CommandParser, escape_unknown_characters, write_document
+from weaviate._core.terminal import CommandParser, escape_unknown_characters, write_document
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import check_package_name, outdated, read_source, replace_file, replace_folder
 from weaviate_codegen.source import access, add_source_arguments, endpoint, fetch_json, read_json

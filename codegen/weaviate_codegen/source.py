@@ -17,7 +17,7 @@ from urllib.request import getproxies
 
 import httpx2
 
-from weaviate.console import unset_variable
+from weaviate._core.terminal import unset_variable
 from weaviate_codegen.errors import CodegenError
 
 if TYPE_CHECKING:

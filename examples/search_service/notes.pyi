@@ -47,7 +47,7 @@ from weaviate.batch.crud_batch import Batch as _Batch_
 from weaviate.batch.results import ImportResult as _ImportResult_
 from weaviate.batch.settings import Callback as _Callback_
 from weaviate.batch.settings import WeaviateErrorRetryConf as _WeaviateErrorRetryConf_
-from weaviate.batch.updates import UpdateResult as _UpdateResult_
+from weaviate.batch.results import UpdateResult as _UpdateResult_
 from weaviate.classes.expressions import Condition as _Condition_
 from weaviate.classes.record import A as _A_
 from weaviate.classes.record import Model as _Model_

@@ -5,11 +5,13 @@ from __future__ import annotations
 import shlex
 from contextlib import ExitStack
 from pathlib import Path
-
-import pytest
+from typing import TYPE_CHECKING
 
 from tests.local_mode import serving
 from weaviate.cli.command_line import main
+
+if TYPE_CHECKING:
+    import pytest
 
 PAGE = Path(__file__).parents[2] / "docs" / "guides" / "command-line.md"
 SERVERS = {

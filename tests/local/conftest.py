@@ -5,8 +5,7 @@ from __future__ import annotations
 import itertools
 import json
 from collections.abc import Callable, Iterator
-from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import hypothesis
 import pytest
@@ -16,6 +15,9 @@ from weaviate.connect.http import HttpTransport
 from weaviate.connect.transport import Deadline, Request, Transport
 from weaviate.local import LocalTransport
 from weaviate.local.server_settings import Settings
+
+if TYPE_CHECKING:
+    from pathlib import Path
 
 Exchange = Callable[..., tuple[int, Any]]
 

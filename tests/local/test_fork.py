@@ -7,13 +7,16 @@ import signal
 import sqlite3
 import subprocess
 import sys
-from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pytest
 
 import weaviate
 
 from .processes import environment
+
+if TYPE_CHECKING:
+    from pathlib import Path
 
 pytestmark = [pytest.mark.tools, pytest.mark.skipif(not hasattr(os, "fork"), reason="this platform has no fork")]
 

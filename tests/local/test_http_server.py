@@ -6,9 +6,9 @@ import http.client
 import json
 import socket
 import threading
-from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from typing import TYPE_CHECKING
 
 import pytest
 
@@ -17,6 +17,9 @@ from weaviate.local.server import Server
 from weaviate.local.server_settings import Settings
 
 from .conftest import exchange_with
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
 
 
 @contextmanager

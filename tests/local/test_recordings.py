@@ -6,13 +6,16 @@ import importlib.util
 import json
 import sys
 import warnings
+from typing import TYPE_CHECKING
 
 import pytest
 
 from weaviate.local import ProductionWarning
 
-from .conftest import Exchange
 from .recorded import RECORDINGS, Step, ask, difference, load
+
+if TYPE_CHECKING:
+    from .conftest import Exchange
 
 SCENARIOS = {name: steps for path in RECORDINGS for name, steps in load(path).items()}
 METRICS = ("dot", "l2-squared", "manhattan", "hamming")

@@ -5,10 +5,12 @@ from __future__ import annotations
 import json
 import re
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pytest
 
-from .conftest import Exchange
+if TYPE_CHECKING:
+    from .conftest import Exchange
 
 SNAPSHOT = Path(__file__).parents[2] / "codegen" / "snapshots" / "openapi-1.39.json"
 OPERATIONS = [

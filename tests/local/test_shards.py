@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import pytest
 
 from weaviate.local import LocalTransport
 
 from .conftest import Exchange, exchange_with, prop, uid
+
+if TYPE_CHECKING:
+    from pathlib import Path
 
 READ_ONLY = "the shard is read-only: set its status to READY to write"
 FIRST, SECOND, UNKNOWN = uid(1), uid(2), uid(9)

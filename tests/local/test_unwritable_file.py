@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
 from contextlib import contextmanager
-from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import pytest
 
@@ -14,6 +12,10 @@ from weaviate.local.errors import Refusal
 from weaviate.local.storage.store import Journal, Store
 
 from .conftest import Exchange, exchange_with, prop, uid
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from pathlib import Path
 
 resource = pytest.importorskip("resource")
 

@@ -5,9 +5,7 @@ from __future__ import annotations
 import math
 import subprocess
 import sys
-from collections.abc import Iterator
-from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import pytest
 
@@ -18,6 +16,10 @@ from weaviate.local.storage.collection import Collection
 
 from .conftest import exchange_with, uid
 from .processes import environment
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from pathlib import Path
 
 PLACES = {"cat": [1.0, 0.0, 0.0], "dog": [0.6, 0.8, 0.0], "car": [0.0, 0.0, 1.0]}
 

@@ -190,8 +190,7 @@ print(json.dumps([sorted(hidden & {{"numpy", "gql", "pytest"}}), failed]))
     assert set(failed) == NOT_IMPORTABLE, failed
 
 
-def test_its_imports_point_the_right_way(unpacked_wheel):
+def test_it_has_every_module(unpacked_wheel):
     modules = architecture.read({name: unpacked_wheel / name for name in architecture.PACKAGES})
 
     assert [module.path for module in modules] == [module.path for module in architecture.read(source_folders())]
-    assert architecture.violations(modules) == []

@@ -6,7 +6,7 @@ import re
 import warnings
 from base64 import b64decode, b64encode
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import Any, TypeAlias
 
 from graphql import parse
 
@@ -18,9 +18,6 @@ from weaviate.connect.protobuf import decode, encode
 from weaviate.connect.transport import Deadline, Request, Response
 from weaviate.exceptions import GraphQLRequiredError, UnexpectedStatusCodeException
 from weaviate.search.translation import answer_document
-
-if TYPE_CHECKING:
-    pass
 
 Reply: TypeAlias = "dict[str, Any]"
 POINTER = re.compile(r"\{(.*) 0x[0-9a-f]+\}")

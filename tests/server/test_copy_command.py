@@ -2,16 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pytest
 
 import weaviate
 from tests import copied_library
-from tests.conftest import ServerFactory
-from tests.servers import Server
 from weaviate.cli.command_line import main
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from pathlib import Path
+
+    from tests.conftest import ServerFactory
+    from tests.servers import Server
 
 
 @pytest.fixture

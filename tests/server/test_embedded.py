@@ -3,13 +3,17 @@
 from __future__ import annotations
 
 import asyncio
-from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pytest
 
 import weaviate
 from tests import servers
-from weaviate.embedded import EmbeddedDB
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from weaviate.embedded import EmbeddedDB
 
 pytestmark = pytest.mark.tools
 

@@ -8,7 +8,7 @@ from hypothesis import HealthCheck, given, seed, settings
 from hypothesis import strategies as st
 
 import weaviate
-from weaviate.class_parts import creatable
+from weaviate._core.definitions import creatable
 from weaviate.cli.command_line import main
 
 pytestmark = pytest.mark.not_for("memory", "file", "reopened", reason="the command needs a URL")

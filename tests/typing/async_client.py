@@ -4,22 +4,21 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, assert_type
 
+from gql.client import AsyncClientSession
+from weaviate_rest import AsyncRestApi
+from weaviate_rest.models import Meta
+
 import weaviate
 from tests.typing.typed_library import Article, Author
+from weaviate.aio.batch import AsyncBatch
+from weaviate.aio.data import AsyncDataObject
+from weaviate.aio.query import AsyncGetBuilder
+from weaviate.batch.results import FailedItem, ImportResult
+from weaviate.classes.queries import Aggregated
+from weaviate.responses import BatchDeleteResponse
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator
-
-    from gql.client import AsyncClientSession
-    from weaviate_rest import AsyncRestApi
-    from weaviate_rest.models import Meta
-
-    from weaviate.aio.batch import AsyncBatch
-    from weaviate.aio.data import AsyncDataObject
-    from weaviate.aio.query import AsyncGetBuilder
-    from weaviate.batch.results import FailedItem, ImportResult
-    from weaviate.classes.queries import Aggregated
-    from weaviate.responses import BatchDeleteResponse
 
 
 async def a_connected_client() -> None:

@@ -7,20 +7,21 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, assert_type
 
+from graphql import DocumentNode
+from weaviate_rest import RestApi
+from weaviate_rest.models import Meta
+
 import weaviate
+from weaviate.batch.crud_batch import Batch
+from weaviate.data.crud_data import DataObject
+from weaviate.gql.get import GetBuilder
+from weaviate.gql.query import Query
+from weaviate.schema.crud_schema import Schema
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from graphql import DocumentNode
-    from weaviate_rest import RestApi, Transport
-    from weaviate_rest.models import Meta
-
-    from weaviate.batch.crud_batch import Batch
-    from weaviate.data.crud_data import DataObject
-    from weaviate.gql.get import GetBuilder
-    from weaviate.gql.query import Query
-    from weaviate.schema.crud_schema import Schema
+    from weaviate_rest import Transport
 
 
 def attributes_of_a_client(client: weaviate.Client) -> None:

@@ -14,7 +14,6 @@ import httpx
 import pytest
 
 import weaviate
-from weaviate.config import Retry
 from weaviate.connect import Connection, Response
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.retry import RetryPolicy
@@ -23,6 +22,7 @@ from weaviate.connect.transport import Timeouts
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
 
+    from weaviate.config import Retry
     from weaviate.connect import Deadline, Request
 
 URL = "http://weaviate.test"

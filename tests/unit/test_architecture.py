@@ -1,6 +1,8 @@
 """Imports point one way, in the checkout and in the wheel, and the check would notice if one didn't."""
 
-from graphlib import TopologicalSorter
+import shutil
+import subprocess
+import sys
 from pathlib import Path
 
 import pytest
@@ -19,27 +21,8 @@ def source_folders():
     }
 
 
-@pytest.mark.slow
-def test_the_checkout():
-    assert architecture.violations(architecture.read(source_folders())) == []
-
-
 def test_no_modules_import_each_other_in_a_circle():
     assert architecture.import_circle(architecture.read(source_folders())) == []
-
-
-def test_no_further_folders_import_each_other():
-    # v3 has ConsistencyLevel in `data`, exports send queries, and typed classes are part of both.
-    as_one = dict.fromkeys(["classes", "gql", "search"], "data")
-    imported = {}
-    for module in architecture.read({"weaviate": source_folders()["weaviate"]}):
-        own = as_one.get(module.room, module.room)
-        rooms = {name.split(".")[1] for name in module.loads if name.startswith("weaviate.")}
-        imported.setdefault(own, set()).update({as_one.get(room, room) for room in rooms} - {own})
-
-    order = list(TopologicalSorter(imported).static_order())
-
-    assert order.index("connect") < order.index("files") < order.index("batch")
 
 
 def test_a_circle_through_a_lazy_import_is_noticed(tmp_path):
@@ -51,58 +34,32 @@ def test_a_circle_through_a_lazy_import_is_noticed(tmp_path):
     assert set(circle) == {"weaviate.a", "weaviate.b"}
 
 
-def test_every_seam_is_there_and_is_one():
-    modules = {module.path: module for module in architecture.read(source_folders())}
-
-    for seam in architecture.SEAMS:
-        assert any(name.partition(".")[0] in architecture.GENERATED for name in modules[seam].imports), seam
-
-
-@pytest.mark.parametrize(
-    ("path", "source", "complaint"),
-    [
-        ("weaviate/data/a.py", "import weaviate_rest.models", "through a seam"),
-        ("weaviate/data/a.py", "def f():\n    from weaviate_graphql import tables", "through a seam"),
-        ("weaviate/data/a.py", "import weaviate_codegen", "nothing imports codegen"),
-        ("weaviate_rest/a.py", "from weaviate_codegen import cli", "nothing imports codegen"),
-        ("weaviate_rest/api/a.py", "from weaviate.types import UUID", "stands on its own"),
-        ("weaviate_rest/api/a.py", "import http.client", "no input or output"),
-        ("weaviate_graphql/a.py", "import weaviate_rest", "stands on its own"),
-        ("weaviate_codegen/a.py", "from weaviate.gql import printer", "weaviate.version alone"),
-        ("weaviate_codegen/a.py", "from weaviate_graphql import tables", "weaviate.version alone"),
-        ("weaviate/types.py", "from weaviate.connect import transport", "types stands below"),
-        ("weaviate/types.py", "from .connect import transport", "types stands below"),
-        ("weaviate/connect/a.py", "from ..data.b import C", "connect stands below"),
-        ("weaviate/data/a.py", "if TYPE_CHECKING:\n    import weaviate_rest", "through a seam"),
-        ("weaviate/gql/a.py", "from weaviate import local", "gql stands below"),
-        ("weaviate/gql/a.py", "import weaviate", "gql stands below"),
-        ("weaviate/gql/a.py", "from weaviate import Client", "gql stands below"),
-        ("weaviate/client.py", "from urllib.request import urlopen", "input and output"),
-        ("weaviate/local/b.py", "import httpx2", "only connect imports an HTTP library"),
-    ],
-)
-def test_a_wrong_import_is_noticed(tmp_path, path, source, complaint):
-    files = {
-        "weaviate/connect/http.py": "import httpcore2, socket",
-        "weaviate/connect/operations.py": "from weaviate_rest import RestApi",
-        "weaviate/exceptions.py": "if TYPE_CHECKING:\n    from httpx import URL\n    from weaviate.client import Client",
-        "weaviate/local/__init__.py": "import sqlite3\nfrom weaviate.gql.server_schema import x",
-        "weaviate/gql/server_schema.py": "import graphql",
-        "weaviate/types.py": "import uuid",
-        "weaviate/client.py": "from weaviate.local import LocalTransport\nfrom . import types",
-        "weaviate_rest/a.py": "from .types import UNSET",
-        "weaviate_codegen/a.py": "from weaviate.version import install_command",
-    }
-    assert found(tmp_path / "right", files) == []
-
-    (violation,) = found(tmp_path / "wrong", files | {path: source})
-
-    assert complaint in violation
+WRONG_IMPORTS = {
+    "weaviate/data/a.py": ("import weaviate_rest.models", "weaviate.data.a -> weaviate_rest.models"),
+    "weaviate/data/b.py": ("import weaviate_codegen", "weaviate.data.b -> weaviate_codegen"),
+    "weaviate/connect/a.py": ("def f():\n    from .._server import aliases", "weaviate.connect.a -> weaviate._server"),
+    "weaviate/gql/a.py": ("if TYPE_CHECKING:\n    import weaviate.search", "weaviate.gql.a -> weaviate.search"),
+    "weaviate/gql/b.py": ("from weaviate import Client", "weaviate.gql.b -> weaviate "),
+    "weaviate/_core/a.py": ("import socket", "weaviate._core.a -> socket"),
+    "weaviate/local/a.py": ("import httpx2", "weaviate.local.a -> httpx2"),
+    "weaviate/helpers.py": ("", "weaviate.helpers"),
+    "weaviate_rest/a.py": ("from weaviate.types import UUID", "weaviate_rest.a -> weaviate.types"),
+    "weaviate_graphql/a.py": ("import weaviate_rest", "weaviate_graphql.a -> weaviate_rest"),
+    "weaviate_codegen/a.py": ("from weaviate.gql import get", "weaviate_codegen.a -> weaviate.gql.get"),
+}
 
 
-def found(root, files):
-    for name, source in files.items():
-        file = root / name
-        file.parent.mkdir(parents=True, exist_ok=True)
-        file.write_text(source)
-    return architecture.violations(architecture.read({name: root / name for name in architecture.PACKAGES}))
+@pytest.mark.tools
+def test_the_linter_names_each_wrong_import(tmp_path):
+    for name, folder in source_folders().items():
+        shutil.copytree(folder, tmp_path / name, ignore=shutil.ignore_patterns("__pycache__"))
+    shutil.copy(ROOT / ".importlinter", tmp_path)
+    for name, (source, _) in WRONG_IMPORTS.items():
+        tmp_path.joinpath(name).write_text(source)
+    command = [sys.executable, "-c", "from importlinter.cli import lint_imports_command as main; main()", "--no-cache"]
+
+    linted = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8", check=False)
+
+    report = " ".join(linted.stdout.split())
+    assert linted.returncode == 1
+    assert [edge for _, edge in WRONG_IMPORTS.values() if edge not in report] == []

@@ -13,7 +13,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from tests.unit.support import UUID as ID
-from weaviate.arguments import (
+from weaviate._core.arguments import (
     CLASS_NAME,
     PRIMITIVE_TYPES,
     PROPERTY_NAME,

@@ -9,8 +9,8 @@ from tempfile import SpooledTemporaryFile
 import pytest
 
 import weaviate
-from weaviate.batch import row_queue
 from weaviate.connect.flow import finish_in_thread
+from weaviate.files import row_queue
 from weaviate.util import generate_uuid5
 
 ARTICLE = {"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]}

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from weaviate._core.arguments import class_name_of
 from weaviate.alias import Alias, T
-from weaviate.arguments import class_name_of
 from weaviate.connect import operations
 from weaviate.connect.operations import require_server, typed_or_none, typed_result
 

@@ -8,7 +8,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self, Unpack, cast, overload
 
-from weaviate.arguments import check_type, class_name_of, get_valid_uuid, stored_class_name
+from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, stored_class_name
+from weaviate._core.uuids import random_uuid
 from weaviate.batch import maintenance
 from weaviate.batch.blocks import Blocks, calling_frame, only_for_block
 from weaviate.batch.crud_batch import _NOT_ADDED, _SEE_FAILED, BatchResponse
@@ -28,7 +29,6 @@ from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
 from weaviate.data.objects import class_and_properties, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import plain_object
-from weaviate.files.identity import random_uuid
 from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
 
@@ -37,9 +37,8 @@ if TYPE_CHECKING:
     from types import TracebackType
 
     from weaviate import responses
-    from weaviate.batch.results import ImportResult, Kind
+    from weaviate.batch.results import ImportResult, Kind, UpdateResult
     from weaviate.batch.settings import Callback
-    from weaviate.batch.updates import UpdateResult
     from weaviate.classes.expressions import Condition
     from weaviate.classes.record import A, Model
     from weaviate.classes.relations import ReferenceExpression
@@ -261,7 +260,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         `options`: `rename`, `schema`, `decimal`, `date_order`, and for files `detect_types`, `columns`, `encoding`,
         `separator`, `quoting`, `null`, `skip_lines`, `sheet` and `rows_key`. They are those of `weaviate import`.
         """
-        from weaviate.batch.bulk import BulkImport, import_objects_async
+        from weaviate.files.bulk import BulkImport, import_objects_async
         from weaviate.files.import_plan import ImportRequest
 
         settings = self.settings
@@ -302,7 +301,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         `parallel`: the number of requests at the same time. Each object takes one.
         `progress`: show a progress bar. By default on terminals, if `rich` is installed (extra "progress").
         """
-        from weaviate.batch.updates import UpdateArguments, update_objects_async
+        from weaviate.files.updates import UpdateArguments, update_objects_async
 
         which = class_name, changes, where, all_objects, uuid, upsert, tenant
         arguments = UpdateArguments(*which, dry_run, parallel, progress, self.consistency_level, self.settings)

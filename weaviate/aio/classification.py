@@ -9,7 +9,7 @@ import operator
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Self, cast
 
-from weaviate.arguments import check_type, class_name_of, get_valid_uuid, type_name
+from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, type_name
 from weaviate.classification.config_builder import _REQUIRED, _names, _start_classification, get_classification
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.gql.where import rest_where

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate.client import BaseClient, RestT_co, TransportT
 from weaviate.connect import startup
 from weaviate.connect.connection import AsyncConnection
+from weaviate.connect.generated_api import AsyncGeneratedApi
 from weaviate.connect.operations import AsyncRestTransport, decode_object, expect
 from weaviate.exceptions import WeaviateConnectionError
-from weaviate.generated_api import AsyncGeneratedApi
 from weaviate.types import resource
 
 if TYPE_CHECKING:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, cast
 
-from weaviate.arguments import check_type, class_name_of
+from weaviate._core.arguments import check_type, class_name_of
 from weaviate.cluster.cluster import _nodes
 from weaviate.connect import operations
 from weaviate.types import ClassName

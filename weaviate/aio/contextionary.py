@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.contextionary.crud_contextionary import _concept, _extend
 
 if TYPE_CHECKING:

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Self, cast, overload
 
+from weaviate._core.arguments import check_type
 from weaviate.aio.builder import AsyncGraphQL
-from weaviate.arguments import check_type
 from weaviate.gql.aggregate import AggregateQuery
 from weaviate.gql.execute import QueryText, default_settings, run_query
 from weaviate.gql.get import GetQuery

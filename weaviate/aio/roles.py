@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.connect import operations
 from weaviate.connect.operations import require_server, typed_or_none, typed_result
 from weaviate.rbac.permissions import permission_bodies

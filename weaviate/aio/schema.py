@@ -7,9 +7,17 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate.alias_mark import is_later_version, marks_of, with_marks
-from weaviate.arguments import check_type, class_name_of, release_numbers
-from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, with_aliases
+from weaviate._core.arguments import check_type, class_name_of, release_numbers
+from weaviate._core.definitions import (
+    checked_class,
+    is_contained,
+    merged,
+    missing_references,
+    references_of,
+    without_references,
+)
+from weaviate._core.marks import is_later_version, marks_of, with_marks
+from weaviate._server.aliases import FIRST_WITH_ALIASES, with_aliases
 from weaviate.connect.json_source import json_object_async
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 from weaviate.schema.alias_deletes import delete_behind_alias, delete_own_alias, delete_tenants, update_class
@@ -28,16 +36,8 @@ from weaviate.schema.crud_schema import (
     _update_shard,
     _update_tenants,
 )
-from weaviate.schema.definitions import (
-    checked_class,
-    is_contained,
-    merged,
-    missing_references,
-    references_of,
-    warn_of_unknown_keys,
-    without_references,
-)
 from weaviate.schema.properties.crud_properties import add_property, check_data_types
+from weaviate.schema.unknown_keys import warn_of_unknown_keys
 from weaviate.types import resource
 
 if TYPE_CHECKING:

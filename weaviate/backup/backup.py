@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, Any, Unpack, cast
 
-from weaviate.arguments import check_type, class_name_of
+from weaviate._core.arguments import check_type, class_name_of
 from weaviate.backup.backup_options import BackupLocation, BackupOptions, RestoreOptions, location_of, options_body
 from weaviate.backup.stored_names import names_in_backup, names_on_server, send_with_stored_names
 from weaviate.connect import operations

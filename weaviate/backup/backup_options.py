@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypedDict, get_args
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.connect.operations import require_server
 
 if TYPE_CHECKING:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate.alias_mark import is_later_version
+from weaviate._core.marks import is_later_version
+from weaviate._server.aliases import resolve, resolve_all
 from weaviate.connect import operations
-from weaviate.connect.alias_resolution import resolve, resolve_all
 from weaviate.connect.operations import decode
 from weaviate.types import is_list
 

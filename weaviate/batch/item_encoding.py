@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 import orjson
 
-from weaviate.arguments import (
+from weaviate._core.arguments import (
     FLOAT32_MAX,
     beacon_of,
     get_valid_uuid,
@@ -20,13 +20,13 @@ from weaviate.arguments import (
     reference_source,
     type_name,
 )
+from weaviate._core.vector_arrays import ColumnVector
+from weaviate._server.multi_vectors import multi_vector_names, with_rows
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties
 from weaviate.connect.floats import is_finite, pack_floats, read_floats
 from weaviate.connect.protobuf import decode, encode, encode_struct, encoded_key, varint
 from weaviate.connect.transport import LARGE_BODY, keep_freed_memory
-from weaviate.data.multi_vectors import multi_vector_names, with_rows
-from weaviate.files.tables import ColumnVector
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
-from weaviate.arguments import target_of
+from weaviate._core.arguments import target_of
+from weaviate._server.objects import get_object, object_exists
 from weaviate.connect.flow import Together
 from weaviate.data.comparison import is_same_object
-from weaviate.data.objects import get_object, object_exists
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.types import is_list
 

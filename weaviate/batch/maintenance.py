@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.arguments import check_type, class_name_of
+from weaviate._core.arguments import check_type, class_name_of
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_list, decode_object, expect

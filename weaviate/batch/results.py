@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field, fields
-from typing import TYPE_CHECKING, Any, Literal, TypeAlias
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
 
+from weaviate._core.arguments import count_text
 from weaviate.batch.item_encoding import item_of
+from weaviate.display.html_tables import MOST_ROWS, rows_html
 
 if TYPE_CHECKING:
-    from weaviate.files.tally import SkippedRow
     from weaviate.types import JsonObject
 
 Kind: TypeAlias = Literal["object", "reference"]
@@ -64,6 +65,30 @@ class BatchSnapshot:
     sent: int
 
 
+class SkippedRow(NamedTuple):
+    """A row of a file that is no object, such as a title or a row without values."""
+
+    line: int
+    reason: str
+
+
+@dataclass(frozen=True, slots=True)
+class UpdateResult:
+    """The result of `batch.update_objects`. With `dry_run`, the numbers say what would happen.
+
+    Each of the `matches`, which are the rows or the objects that the filter found, is counted in `updated`, `created`
+    or `unchanged`, or listed in `failed`. Unchanged are rows without values and typed objects without changes.
+    """
+
+    matches: int
+    updated: int
+    created: int
+    unchanged: int
+    failed: list[FailedItem]
+    dry_run: bool
+    seconds: float
+
+
 @dataclass(frozen=True, slots=True)
 class ImportResult:
     """The result of an import: `read` is the sum of `stored`, `len(failed)`, `skipped` and `replaced`.
@@ -91,9 +116,11 @@ class ImportResult:
         return [item for item in self.failed if item.attempts == 0]
 
     def _repr_html_(self) -> str:
-        from weaviate.display.html_tables import import_html
-
-        return import_html(self)
+        title = f"Stored {self.stored:,} of {count_text(self.read)} in {self.seconds:.1f} s"
+        counts = {"skipped": self.skipped, "replaced": self.replaced}
+        title += "".join(f", {count:,} {name}" for name, count in counts.items() if count)
+        failed = [{"index": item.index, "uuid": item.uuid, "reason": item.reason} for item in self.failed[:MOST_ROWS]]
+        return rows_html(f"{title}, {len(self.failed):,} failed", failed, len(self.failed))
 
 
 # Before Python 3.11.4, `dataclass` replaces a `__setstate__` in the body of such a class.

@@ -6,7 +6,7 @@ import math
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.util import check_batch_result
 
 if TYPE_CHECKING:

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Generic, TypeVar
 
+from weaviate._core.arguments import consistency_value
 from weaviate.batch.failures import read
-from weaviate.data.replication import ConsistencyLevel, consistency_value
 
 if TYPE_CHECKING:
     from weaviate.batch.blocks import Block, Blocks
@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from weaviate.batch.settings import BatchSettings
     from weaviate.batch.task_engine import TaskEngine
     from weaviate.batch.thread_engine import ThreadEngine
-    from weaviate.types import JsonObject
+    from weaviate.types import ConsistencyLevel, JsonObject
 
 EngineT = TypeVar("EngineT", bound="ThreadEngine | TaskEngine")
 

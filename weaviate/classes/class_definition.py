@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.class_parts import section
+from weaviate._core.definitions import section
 from weaviate.classes.record import properties_of
 from weaviate.classes.relations import Nesting, Reference
 

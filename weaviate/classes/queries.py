@@ -7,14 +7,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Protocol, Self, TypeAlias, TypeVar, Unpack, cast, overload
 
-from weaviate.arguments import beacon_of
+from weaviate._core.arguments import beacon_of
+from weaviate._core.hints import did_you_mean
 from weaviate.classes.additional import AdditionalField
 from weaviate.classes.expressions import Condition, Filterable, Metric, Ordering, Selectable, group_value, own_name
 from weaviate.classes.record import A, Model, Origin, Ref, example_of, from_row, properties_of, uuid_of
 from weaviate.classes.result_classes import ResultReader, result_reader
 from weaviate.exceptions import QueryAttributeError, QueryValueError
 from weaviate.gql.aggregate import AggregateQuery
-from weaviate.gql.argument_checker import did_you_mean
 from weaviate.gql.builder import Answer, ClassQuery, GraphQL, VectorName
 from weaviate.gql.get import GetQuery
 from weaviate.gql.multi_get import MultiGetQuery

@@ -8,10 +8,10 @@ from __future__ import annotations
 import difflib
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, NamedTuple, Protocol, Self, TypeVar, cast, dataclass_transform
 
-from weaviate.arguments import get_valid_uuid, property_name_of
+from weaviate._core.arguments import get_valid_uuid, property_name_of
+from weaviate._core.vector_arrays import with_lists
 from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.web_json import core_schema, json_schema, to_json
-from weaviate.connect.vector_arrays import with_lists
 from weaviate.types import TypedClass, is_list
 
 if TYPE_CHECKING:

@@ -8,7 +8,7 @@ from __future__ import annotations
 import uuid as uuid_lib
 from typing import TYPE_CHECKING, Any, Generic, Protocol, Self, TypeVar, cast, overload
 
-from weaviate.arguments import beacon_of, is_uuid, target_of
+from weaviate._core.arguments import beacon_of, is_uuid, target_of
 from weaviate.classes.expressions import Comparable, Filterable, R, Selectable, Step, T, field
 from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.record import (

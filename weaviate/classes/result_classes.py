@@ -12,14 +12,14 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
-from weaviate.class_parts import omit, section
+from weaviate._core.definitions import omit, section
+from weaviate._core.vector_arrays import with_lists
 from weaviate.classes.additional import AdditionalField
 from weaviate.classes.expressions import Selectable, field
 from weaviate.classes.property import PhoneNumber
 from weaviate.classes.record import Model, Record, additional_of, find_property, properties_of
 from weaviate.classes.relations import ObjectExpression, ReferenceExpression
 from weaviate.classes.result_fields import Field, fields_of, is_result_class
-from weaviate.connect.vector_arrays import with_lists
 from weaviate.exceptions import QueryTypeError, ResultValueError
 from weaviate.types import is_list, is_object
 
@@ -241,7 +241,7 @@ def _source_by_name(kind: Any, item: Field, name: str) -> Selectable[Any] | None
         return added
     if item.has_default:
         return None
-    from weaviate.gql.argument_checker import did_you_mean
+    from weaviate._core.hints import did_you_mean
 
     hint = did_you_mean(item.name, kind._attributes) or ": give it require(...), pick(...) or a default"
     raise QueryTypeError(f"{name} is not a property of {kind.__name__}{hint}")

@@ -8,7 +8,7 @@ import uuid
 from base64 import b64decode, b64encode
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, TypeVar, overload
 
-from weaviate.arguments import is_uuid, rfc3339
+from weaviate._core.arguments import is_uuid, rfc3339
 from weaviate.classes.expressions import (
     BooleanExpression,
     DateExpression,

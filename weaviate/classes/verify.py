@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate.alias_mark import marked_alias, split_version
-from weaviate.class_parts import has_tenants, properties_by_name, section, vectors_by_name
+from weaviate._core.definitions import has_tenants, properties_by_name, section, vectors_by_name
+from weaviate._core.marks import marked_alias, split_version
 from weaviate.classes.class_definition import definition_of
 from weaviate.classes.record import properties_of
 from weaviate.classes.relations import Nesting, Reference
@@ -36,8 +36,8 @@ class Verifier:
         return client.schema._run_flow(self._compare())
 
     def _compare(self) -> Flow[list[str]]:
+        from weaviate._server.aliases import with_aliases
         from weaviate.connect import operations
-        from weaviate.connect.alias_resolution import with_aliases
 
         schema = operations.decode_object((yield operations.schema_dump.build()), "Get schema")
         names = [model.__collection__ for model in self._models]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, cast
 
-from weaviate.arguments import get_valid_uuid
+from weaviate._core.arguments import get_valid_uuid
 from weaviate.classification.config_builder import ConfigBuilder, get_classification
 from weaviate.exceptions import WeaviateConnectionError
 

@@ -6,7 +6,7 @@ import operator
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, Self
 
-from weaviate.arguments import check_type, class_name_of, type_name
+from weaviate._core.arguments import check_type, class_name_of, type_name
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_object, expect

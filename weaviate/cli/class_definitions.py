@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import omit_everywhere
+from weaviate._core.definitions import CHOSEN_BY_THE_SERVER, COMPRESSION, as_allowed, omit_everywhere, portable
 from weaviate.migration.class_comparison import mismatches
-from weaviate.migration.portable_class import CHOSEN_BY_THE_SERVER, COMPRESSION, as_allowed, portable
 
 if TYPE_CHECKING:
     from weaviate.types import JsonObject

@@ -10,12 +10,12 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
-from weaviate.class_parts import has_tenants
+from weaviate._core.definitions import has_tenants
+from weaviate._core.terminal import CommandParser, escape_unknown_characters, write_document
 from weaviate.cli.connection_options import UsageError, add_connection_options, connect, connection_of
 from weaviate.cli.file_options import add_file_options, file_options
 from weaviate.cli.run_report import RunReport, printable
 from weaviate.cli.schema_changes import add_apply_options, add_diff_options, run_apply, run_diff
-from weaviate.console import CommandParser, escape_unknown_characters, write_document
 from weaviate.exceptions import AuthenticationFailedException, WeaviateBaseError
 
 if TYPE_CHECKING:
@@ -125,7 +125,7 @@ def _add_import(parser: argparse.ArgumentParser) -> None:
 
 
 def _import(args: Namespace) -> int:
-    from weaviate.arguments import class_name_of
+    from weaviate._core.arguments import class_name_of
     from weaviate.cli.file_import import FileImport
     from weaviate.files.import_plan import ImportRequest
 
@@ -296,7 +296,7 @@ def _show_schema(args: Namespace) -> int:
 
 
 def _as_programs_know(client: Client, classes: Sequence[JsonObject]) -> list[JsonObject]:
-    from weaviate.connect.alias_resolution import as_programs_know
+    from weaviate._server.aliases import as_programs_know
 
     return list(connection_of(client).run(as_programs_know(classes)).values())
 

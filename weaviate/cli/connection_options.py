@@ -7,7 +7,7 @@ import re
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from weaviate.console import unset_variable
+from weaviate._core.terminal import unset_variable
 
 if TYPE_CHECKING:
     import argparse

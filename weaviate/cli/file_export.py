@@ -16,13 +16,13 @@ from typing import IO, TYPE_CHECKING, Any
 
 import orjson
 
-from weaviate.class_parts import properties_by_name, section
+from weaviate._core.definitions import properties_by_name, section
+from weaviate._core.imports import optional_package
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.object_rows import new_object, row_of
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.exported_schema import METADATA_KEY, encode_classes, schema_path
 from weaviate.files.spreadsheet import escape_cell
-from weaviate.imports import optional_package
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

@@ -7,12 +7,12 @@ from contextlib import nullcontext
 from functools import partial
 from typing import TYPE_CHECKING
 
-from weaviate.batch.bulk import BulkImport, import_objects
-from weaviate.batch.row_queue import refused_row
+from weaviate._core.vector_arrays import ColumnVector
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.cli.object_rows import NewObject, failed_row, new_object, row_of
 from weaviate.cli.run_report import json_line, printable
-from weaviate.files.tables import ColumnVector
+from weaviate.files.bulk import BulkImport, import_objects
+from weaviate.files.row_queue import refused_row
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, TypeVar
 
-from weaviate.arguments import count_text
-from weaviate.class_parts import omit, reference_targets, replication_factor, section, vectors_by_name
+from weaviate._core.arguments import count_text
+from weaviate._core.definitions import omit, reference_targets, replication_factor, section, vectors_by_name
 from weaviate.cli.class_definitions import names_of_hashes
 from weaviate.cli.connection_options import connection_of
 from weaviate.cli.object_rows import NewObject, failed_row, new_object

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
-from weaviate.class_parts import ABOUT, NAMED_VECTOR, UNNAMED
+from weaviate._core.definitions import ABOUT, NAMED_VECTOR, UNNAMED
 
 if TYPE_CHECKING:
     from weaviate.types import JsonObject, VectorInput

@@ -5,10 +5,10 @@ from __future__ import annotations
 from functools import cache
 from typing import TYPE_CHECKING, TypeAlias
 
-from weaviate.arguments import target_of
+from weaviate._core.arguments import target_of
+from weaviate._core.definitions import references_of
 from weaviate.cli.object_rows import NewObject, failed_row, new_object
 from weaviate.exceptions import WeaviateBaseError
-from weaviate.schema.definitions import references_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator

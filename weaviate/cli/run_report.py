@@ -10,7 +10,7 @@ from typing import IO, TYPE_CHECKING, Any, Self
 
 import orjson
 
-from weaviate.arguments import count_text
+from weaviate._core.arguments import count_text
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

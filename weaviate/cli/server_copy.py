@@ -7,17 +7,24 @@ from functools import partial
 from itertools import islice
 from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate.alias_mark import is_later_version, marked_alias, split_version
-from weaviate.arguments import class_name_of
-from weaviate.class_parts import has_tenants, reference_targets, replication_factor, vectorizers, without_named_vectors
+from weaviate._core.arguments import class_name_of
+from weaviate._core.definitions import (
+    has_tenants,
+    reference_targets,
+    references_of,
+    replication_factor,
+    vectorizers,
+    without_named_vectors,
+    without_references,
+)
+from weaviate._core.marks import is_later_version, marked_alias, split_version
+from weaviate._server.aliases import as_programs_know, resolve, with_aliases
+from weaviate._server.schema_calls import create_alias, read_catalog
 from weaviate.cli.class_definitions import as_allowed, differences, names_of_hashes, portable
 from weaviate.cli.connection_options import UsageError, connection_of
 from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, Written
-from weaviate.connect.alias_resolution import as_programs_know, resolve, with_aliases
 from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.migration.schema_calls import create_alias, read_catalog
 from weaviate.schema.crud_schema import Tenant, TenantActivityStatus
-from weaviate.schema.definitions import references_of, without_references
 from weaviate.types import is_object
 
 if TYPE_CHECKING:

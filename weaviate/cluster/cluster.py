@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.arguments import check_type, class_name_of
+from weaviate._core.arguments import check_type, class_name_of
 from weaviate.connect import operations
 from weaviate.connect.operations import decode
 from weaviate.exceptions import EmptyResponseException

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.arguments import check_type, type_name
+from weaviate._core.arguments import check_type, type_name
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthCredentials
 from weaviate.connect.encoding import check_headers
 from weaviate.util import is_weaviate_domain

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.connect.base_connection import BaseConnection, encode_body
 from weaviate.connect.encoding import ServerUrl, check_call_path, encode_query
 from weaviate.connect.flow import drive, drive_async, respond

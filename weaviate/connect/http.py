@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeAlias
 
 import httpcore2
 
-from weaviate.arguments import release_numbers
+from weaviate._core.arguments import release_numbers
 from weaviate.config import MAX_CONNECTIONS
 from weaviate.connect.network import Network, is_loopback
 from weaviate.connect.pool import KEEP_ALIVE, Exchange, Head, IdleConnections

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, urljoin, urlsplit, urlunsplit
 
-from weaviate.arguments import type_name
+from weaviate._core.arguments import type_name
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.transport import Deadline, Request, Response
 from weaviate.types import is_mapping, is_object

@@ -5,12 +5,12 @@ from __future__ import annotations
 from functools import cache, cached_property
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import release_numbers
+from weaviate._core.arguments import release_numbers
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from weaviate.generated_api import PicklableModule
+    from weaviate.connect.generated_api import PicklableModule
 
 _TRANSLATED = (1, 39, 0)
 """The server version whose messages `weaviate.search` translates by hand. Later fields go by their generated names."""

@@ -8,7 +8,7 @@ import ssl
 from contextlib import contextmanager, suppress
 from typing import TYPE_CHECKING, TypeAlias, cast
 
-from weaviate.arguments import check_type, type_name
+from weaviate._core.arguments import check_type, type_name
 from weaviate.connect.encoding import ServerUrl
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import is_mapping

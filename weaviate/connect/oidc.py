@@ -8,7 +8,7 @@ import time
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Self
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.auth import AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.connect.authentication import bearer
 from weaviate.connect.flow import Pause

@@ -11,7 +11,7 @@ from functools import cache
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from weaviate.arguments import release_numbers
+from weaviate._core.arguments import release_numbers
 from weaviate.connect.encoding import encode_json
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,

@@ -11,7 +11,7 @@ import struct
 from functools import cache
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate.advice import with_regeneration
+from weaviate._core.hints import with_regeneration
 from weaviate.connect.floats import json_number, shortest_float
 from weaviate.connect.message_tables import INSTALLED
 from weaviate.connect.wire_format import (

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.arguments import is_at_least
+from weaviate._core.arguments import is_at_least
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_object, expect, object_or_none
 from weaviate.connect.transport import Request, Timeouts, connection_error

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, cast, runtime_checkable
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.exceptions import SNIPPET_LENGTH, WeaviateConnectionError, WeaviateTimeoutError
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import sys
 from typing import TYPE_CHECKING, Any, Protocol
 
-from weaviate.arguments import type_name
+from weaviate._core.arguments import type_name
 from weaviate.connect.transport import Response, request_error, shortest
 
 if TYPE_CHECKING:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.connect.operations import Operation, decode_object, expect
 
 if TYPE_CHECKING:

@@ -8,10 +8,10 @@ from datetime import UTC, datetime, timedelta
 from itertools import accumulate
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate.arguments import PRIMITIVE_TYPES
-from weaviate.class_parts import UNNAMED, section
+from weaviate._core.arguments import PRIMITIVE_TYPES
+from weaviate._core.definitions import UNNAMED, section
+from weaviate._core.imports import optional_package
 from weaviate.connect.floats import read_all_floats
-from weaviate.imports import optional_package
 from weaviate.types import is_list
 
 if TYPE_CHECKING:

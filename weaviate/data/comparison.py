@@ -6,7 +6,7 @@ import json
 from array import array
 from typing import Any
 
-from weaviate.arguments import get_valid_uuid
+from weaviate._core.arguments import get_valid_uuid
 from weaviate.connect.encoding import encode_json
 from weaviate.types import JsonObject, is_list, is_object
 

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Literal, TypedDict, cast, overload
 
-from weaviate.arguments import check_count, class_name_of, get_valid_uuid
+from weaviate._core.arguments import check_count, class_name_of, get_valid_uuid
+from weaviate._server.objects import get_object, object_exists
 from weaviate.connect.json_source import json_object
 from weaviate.data import object_origin, objects
 from weaviate.data.cursor import Cursor
@@ -331,9 +332,7 @@ class DataObject:
             )
             return self._connection.run(object_origin.typed_list(class_name, page, tenant, self._connection))
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
-        found = objects.get_object(
-            identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant
-        )
+        found = get_object(identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant)
         return self._connection.run(
             object_origin.typed(class_name, found, tenant, arrays=self._connection.returns_arrays)
         )
@@ -453,7 +452,7 @@ class DataObject:
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, uuid, class_name)
         identity, owner = objects.uuid_and_class(uuid, class_name, tenant)
         name, level = objects.optional_class(owner), consistency_value(consistency_level)
-        return self._connection.run(objects.object_exists(identity, name, consistency_level=level, tenant=tenant))
+        return self._connection.run(object_exists(identity, name, consistency_level=level, tenant=tenant))
 
     def validate(
         self,

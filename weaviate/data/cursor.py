@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Literal
 
-from weaviate.arguments import check_count, check_type
+from weaviate._core.arguments import check_count, check_type
+from weaviate._server.objects import listed_objects
 from weaviate.connect import operations
-from weaviate.data.objects import listed_objects
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,

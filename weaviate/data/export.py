@@ -6,14 +6,14 @@ import weakref
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast
 
-from weaviate.arguments import check_count, check_type, count_text
+from weaviate._core.arguments import check_count, check_type, count_text
+from weaviate._core.imports import optional_package
+from weaviate._core.terminal import is_shown, progress_bar
+from weaviate._core.vector_arrays import with_arrays
 from weaviate.connect.background import BackgroundTasks, BackgroundThreads
-from weaviate.connect.vector_arrays import with_arrays
 from weaviate.data.arrow_columns import unpacked
 from weaviate.data.object_origin import typed_page
 from weaviate.data.uuid_ranges import UuidRanges
-from weaviate.imports import optional_package
-from weaviate.progress import is_shown, progress_bar
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -25,7 +25,7 @@ if TYPE_CHECKING:
     from weaviate.data.arrow_columns import ArrowColumns, ArrowTable
     from weaviate.data.object_reader import ObjectReader, Page
     from weaviate.data.uuid_ranges import UuidRange
-    from weaviate.display.vector_map import Figure, Reducer
+    from weaviate.data.vector_map import Figure, Reducer
     from weaviate.types import ClassName, JsonObject
 
 T = TypeVar("T")
@@ -211,7 +211,7 @@ class Export(BaseExport[T, "BackgroundThreads[UuidRange | None]"]):
         `limit`: the largest number of points. The rest of the class is not read.
         `reducer`: places the points instead of PCA, such as `sklearn.manifold.TSNE()` or `umap.UMAP()`.
         """
-        from weaviate.display.vector_map import VectorMap
+        from weaviate.data.vector_map import VectorMap
 
         points = VectorMap(self._reader, color, vector, limit, reducer)
         with self:
@@ -275,7 +275,7 @@ class AsyncExport(BaseExport[T, "BackgroundTasks[UuidRange | None]"]):
         self, color: str | None = None, *, vector: str | None = None, limit: int = 5000, reducer: Reducer | None = None
     ) -> Figure:
         """Draw the vectors as a map. See `Export.plot`."""
-        from weaviate.display.vector_map import VectorMap
+        from weaviate.data.vector_map import VectorMap
 
         points = VectorMap(self._reader, color, vector, limit, reducer)
         async with self:

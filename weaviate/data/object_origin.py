@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.connect.vector_arrays import with_arrays
+from weaviate._core.vector_arrays import with_arrays
 from weaviate.types import TypedClass, is_object
 from weaviate.warnings import Warnings
 

@@ -7,14 +7,14 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Unpack, cast
 
 import orjson
 
-from weaviate.arguments import PRIMITIVE_TYPES, check_count, check_type, class_name_of
-from weaviate.class_parts import UNNAMED, properties_by_name
+from weaviate._core.arguments import PRIMITIVE_TYPES, check_count, check_type, class_name_of
+from weaviate._core.definitions import UNNAMED, properties_by_name
+from weaviate._server.objects import next_objects, reading_context
 from weaviate.connect import operations
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall
 from weaviate.connect.operations import decode_object
 from weaviate.data.arrow_columns import ArrowColumns
 from weaviate.data.object_origin import with_tenant
-from weaviate.data.objects import next_objects, reading_context
 from weaviate.data.uuid_ranges import END, boundary, prefixes, uuid_number, uuid_text
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, WeaviateGraphQLError
 from weaviate.search.filters import filter_message, uuid_filter

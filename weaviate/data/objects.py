@@ -5,18 +5,18 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 
-from weaviate.alias_mark import split_version
-from weaviate.arguments import check_type, class_name_of, get_valid_uuid, split_vectors
-from weaviate.class_parts import UNNAMED, module_of, omit, section, vectors_by_name
+from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, split_vectors
+from weaviate._core.definitions import UNNAMED, module_of, omit, section, vectors_by_name
+from weaviate._server.multi_vectors import fit_vectors
+from weaviate._server.objects import found_object, get_object, scoped
+from weaviate._server.unfinished_copies import class_to_ask
 from weaviate.connect import operations
 from weaviate.connect.encoding import warn_of_rounded_integers
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect
 from weaviate.data.comparison import is_same_object
-from weaviate.data.multi_vectors import fit_vectors
 from weaviate.data.object_origin import mark_stored
-from weaviate.data.unfinished_copies import class_to_ask
-from weaviate.exceptions import ObjectAlreadyExistsException, ResponseCannotBeDecodedException, WeaviateBaseError
+from weaviate.exceptions import ObjectAlreadyExistsException, ResponseCannotBeDecodedException
 from weaviate.types import TypedClass, is_list_or_tuple
 from weaviate.warnings import Warnings
 
@@ -311,33 +311,6 @@ def _vectors_of(body: JsonObject) -> JsonObject:
     return {name: vector for name, vector in vectors.items() if vector}
 
 
-def get_object(
-    uuid: str,
-    class_name: str | None,
-    *,
-    include: str | None = None,
-    node_name: str | None = None,
-    consistency_level: str | None = None,
-    tenant: str | None = None,
-) -> Flow[JsonObject | None]:
-    """Return an object, or None if it does not exist."""
-    operation = operations.objects_class_get.build(
-        class_name or "",
-        uuid,
-        include=include,
-        consistency_level=consistency_level,
-        node_name=node_name,
-        tenant=tenant,
-    )
-    found = _found((yield _scoped(operation, class_name)), "Get object")
-    may_be_copy = class_name is None and found and split_version(found.get("class", ""))[1] > 1
-    if may_be_copy and (name := (yield from class_to_ask(uuid, tenant))):
-        return (
-            yield from get_object(uuid, name, include=include, node_name=node_name, consistency_level=consistency_level)
-        )
-    return found
-
-
 def list_objects(
     class_name: str | None,
     *,
@@ -364,57 +337,7 @@ def list_objects(
     response = yield operations.amended(
         operation, query={"consistency_level": consistency_level, "node_name": node_name}
     )
-    return _found(response, "List objects")
-
-
-def next_objects(
-    class_name: str, after: str, *, limit: int, include: str | None, tenant: str | None
-) -> Flow[list[JsonObject]]:
-    """Return the objects of a class that follow a uuid, in the order of uuids. The first ones follow ""."""
-    response = yield operations.objects_list.build(
-        after=after, class_=class_name, include=include, limit=limit, tenant=tenant
-    )
-    return (yield from listed_objects(class_name, after, response))
-
-
-def listed_objects(class_name: str, after: str, response: Response) -> Flow[list[JsonObject]]:
-    """Return the objects in the response to a request for those that follow a uuid."""
-    context = yield from reading_context(class_name, response)
-    objects: list[JsonObject] = decode_object(response, context).get("objects") or []
-    if objects and objects[-1].get("id", after) == after:
-        raise ResponseCannotBeDecodedException(f"{context}: the server returned the same page twice", response)
-    return objects
-
-
-def reading_context(class_name: str, response: Response) -> Flow[str]:
-    """Return the context for errors in the response to a read. It says if the class does not exist."""
-    context = f"Read class {class_name}"
-    if response.status_code != 404:
-        return context
-    try:
-        schema = decode_object((yield operations.schema_dump.build()), context)
-    except WeaviateBaseError:
-        return context
-    names = [item["class"] for item in schema.get("classes") or ()]
-    if class_name in names:  # the tenant is missing
-        return context
-    from weaviate.gql.argument_checker import did_you_mean
-
-    return f"The class {class_name} does not exist{did_you_mean(class_name, names) or '.'} {context}"
-
-
-def object_exists(
-    uuid: str, class_name: str | None, *, consistency_level: str | None, tenant: str | None
-) -> Flow[bool]:
-    """Return True if an object exists."""
-    operation = operations.objects_class_head.build(
-        class_name or "", uuid, consistency_level=consistency_level, tenant=tenant
-    )
-    response = yield _scoped(operation, class_name)
-    exists = expect(response, "Check if object exists", 204, 404).status_code == 204
-    if exists and class_name is None and (name := (yield from class_to_ask(uuid, tenant))):
-        return (yield from object_exists(uuid, name, consistency_level=consistency_level, tenant=tenant))
-    return exists
+    return found_object(response, "List objects")
 
 
 def delete_object(
@@ -424,7 +347,7 @@ def delete_object(
     operation = operations.objects_class_delete.build(
         class_name or "", uuid, consistency_level=consistency_level, tenant=tenant
     )
-    response = yield _scoped(operation, class_name)
+    response = yield scoped(operation, class_name)
     _expect_object(response, "Delete object", class_name, uuid, tenant, 204)
 
 
@@ -454,15 +377,8 @@ def change_references(
     class_name, uuid, name, level, tenant = source
     class_name = class_name or (yield from class_to_ask(uuid, tenant))
     operation = build(class_name or "", uuid, name, body=body, consistency_level=level, tenant=tenant)
-    response = yield _scoped(operation, class_name)
+    response = yield scoped(operation, class_name)
     _expect_object(response, f"{action} of property {name}", class_name, uuid, tenant, status)
-
-
-def _scoped(operation: Operation[T], class_name: str | None) -> Operation[T]:
-    """Return the operation, without the class in its path if there is no class name."""
-    if class_name is not None:
-        return operation
-    return operations.amended(operation, path=operation.path.replace("/{className}", ""))
 
 
 def _expect_object(
@@ -473,12 +389,6 @@ def _expect_object(
     if response.status_code == 404:
         place += " does not exist: create it first, or check its uuid, class and tenant"
     expect(response, f"{action}: {place}", status)
-
-
-def _found(response: Response, context: str) -> JsonObject | None:
-    if expect(response, context, 200, 404).status_code == 404:
-        return None
-    return decode_object(response, context)
 
 
 def _errors(response: Response) -> list[Any]:

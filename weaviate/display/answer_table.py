@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.arguments import check_type, count_text
+from weaviate._core.arguments import check_type, count_text
 from weaviate.display.html_tables import MOST_ROWS, object_row, rows_html
 
 if TYPE_CHECKING:

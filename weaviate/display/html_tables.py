@@ -5,13 +5,12 @@ from __future__ import annotations
 from html import escape
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.arguments import count_text
-from weaviate.connect.vector_arrays import with_lists
+from weaviate._core.arguments import count_text
+from weaviate._core.vector_arrays import with_lists
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from weaviate.batch.results import ImportResult
     from weaviate.types import JsonObject
 
 MOST_ROWS = 20
@@ -62,15 +61,6 @@ def object_row(item: JsonObject) -> JsonObject:
     given = {name: with_lists(item.get(name)) for name in ("vector", "vectors") if name not in properties}
     vectors = {name: value for name, value in given.items() if value}
     return {"id": item["id"], **properties, **vectors}
-
-
-def import_html(result: ImportResult) -> str:
-    """Return the counts of an import, and a table of what failed."""
-    title = f"Stored {result.stored:,} of {count_text(result.read)} in {result.seconds:.1f} s"
-    counts = {"skipped": result.skipped, "replaced": result.replaced}
-    title += "".join(f", {count:,} {name}" for name, count in counts.items() if count)
-    failed = [{"index": item.index, "uuid": item.uuid, "reason": item.reason} for item in result.failed[:MOST_ROWS]]
-    return rows_html(f"{title}, {len(result.failed):,} failed", failed, len(result.failed))
 
 
 def _flattened(row: Mapping[str, Any], prefix: str = "") -> dict[str, Any]:

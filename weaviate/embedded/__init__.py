@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
+from weaviate._core.imports import lazy_name
 from weaviate.embedded.options import EmbeddedOptions
 from weaviate.embedded.options import release_tag as parse_version
-from weaviate.imports import lazy_name
 
 if TYPE_CHECKING:
     from weaviate.embedded.database import EmbeddedDB

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from urllib.parse import urlsplit
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.exceptions import WeaviateEmbeddedInvalidVersion
 
 # Read once, at import, as v3 does. Unlike other programs, v3 uses the XDG folders themselves, not a folder in them.

@@ -4,24 +4,26 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import PRIMITIVE_TYPES
-from weaviate.class_parts import (
+from weaviate._core.arguments import PRIMITIVE_TYPES
+from weaviate._core.definitions import (
     UNNAMED,
+    as_allowed,
     has_tenants,
+    portable,
     properties_by_name,
+    references_of,
     replication_factor,
     section,
     vectorizers,
     without_named_vectors,
+    without_references,
 )
+from weaviate._server import schema_calls
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect
 from weaviate.connect.startup import META
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.notes import Note
-from weaviate.migration import schema_calls
-from weaviate.migration.portable_class import as_allowed, portable
-from weaviate.schema.definitions import references_of, without_references
 from weaviate.types import is_mapping, is_object
 
 if TYPE_CHECKING:

@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
-from weaviate.arguments import PROPERTY_NAME
-from weaviate.class_parts import ABOUT, NAMED_VECTOR
+from weaviate._core.arguments import PROPERTY_NAME
+from weaviate._core.definitions import ABOUT, NAMED_VECTOR
 from weaviate.files.notes import FileError, Note
 
 if TYPE_CHECKING:

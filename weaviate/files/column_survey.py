@@ -8,9 +8,9 @@ from copy import copy
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.uuids import is_uuid
 from weaviate.files.column_names import is_pandas_index
 from weaviate.files.dates import is_instant, needs_order, read_date
-from weaviate.files.identity import is_uuid
 from weaviate.files.notes import FileError, Note
 from weaviate.files.numbers import LARGEST_INT, decimal_mark, is_number, read_float
 from weaviate.files.spreadsheet import TypedCell

@@ -5,7 +5,7 @@ from __future__ import annotations
 import datetime
 import re
 
-from weaviate.arguments import rfc3339
+from weaviate._core.arguments import rfc3339
 
 _INSTANT = re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)", re.ASCII)
 _DAY_AND_TIME = re.compile(r"(.*?\d{4}|\d{4}\S*?)(?:[T,]?\s*(\d\d?:\d\d.*))?", re.IGNORECASE)

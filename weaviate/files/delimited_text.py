@@ -9,7 +9,7 @@ from importlib.util import find_spec, module_from_spec
 from itertools import islice
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from weaviate.arguments import PROPERTY_NAME
+from weaviate._core.arguments import PROPERTY_NAME
 from weaviate.files.column_names import name_key
 from weaviate.files.input_bytes import LONGEST_LINE
 from weaviate.files.notes import FileError, Note, RecordError

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 
 import orjson
 
-from weaviate.class_parts import creatable, has_tenants, omit, properties_by_name, reference_targets
+from weaviate._core.definitions import creatable, has_tenants, omit, properties_by_name, reference_targets
 from weaviate.files.notes import FileError
 from weaviate.types import is_list, is_object
 

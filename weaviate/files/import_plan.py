@@ -7,8 +7,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
-from weaviate.arguments import get_valid_uuid
-from weaviate.class_parts import ABOUT, NAMED_VECTOR, properties_by_name
+from weaviate._core.arguments import get_valid_uuid
+from weaviate._core.definitions import ABOUT, NAMED_VECTOR, properties_by_name
+from weaviate._core.uuids import CANONICAL_UUID, CONTENT, is_uuid
 from weaviate.files.column_names import (
     UUID_COLUMN,
     ColumnNames,
@@ -20,7 +21,6 @@ from weaviate.files.column_names import (
 )
 from weaviate.files.column_survey import CellSurvey, ColumnSurvey, decimal_marks
 from weaviate.files.exported_schema import adapted
-from weaviate.files.identity import CANONICAL_UUID, CONTENT, is_uuid
 from weaviate.files.notes import FileError, Note
 from weaviate.files.records import FileOptions
 from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS

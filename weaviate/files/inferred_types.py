@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate.class_parts import properties_by_name
+from weaviate._core.definitions import properties_by_name
+from weaviate._core.uuids import CANONICAL_UUID
 from weaviate.files.dates import is_instant
-from weaviate.files.identity import CANONICAL_UUID
 from weaviate.files.numbers import loses_digits
 from weaviate.files.value_types import ValueType
 from weaviate.types import is_list_or_tuple, is_object

@@ -9,8 +9,8 @@ from dataclasses import asdict, fields, is_dataclass
 from datetime import datetime
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.arguments import class_name_of
-from weaviate.class_parts import ABOUT
+from weaviate._core.arguments import class_name_of
+from weaviate._core.definitions import ABOUT
 from weaviate.data.object_origin import check_tenant, is_stored_object
 from weaviate.data.objects import class_and_properties, typed_object
 from weaviate.data.user_models import is_pydantic, model_properties

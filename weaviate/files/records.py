@@ -6,7 +6,8 @@ from abc import abstractmethod
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypedDict
 
-from weaviate.class_parts import ABOUT
+from weaviate._core.definitions import ABOUT
+from weaviate.batch.results import SkippedRow
 from weaviate.files.column_names import name_key
 from weaviate.files.delimited_text import delimited_rows, find_layout, settle_quoting
 from weaviate.files.exported_schema import read_classes, schema_path
@@ -16,7 +17,6 @@ from weaviate.files.notes import FileError, Note, RecordError
 from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows, with_additional
 from weaviate.files.spreadsheet import EscapedCell, find_sheet_header, sheet_names, sheet_rows
 from weaviate.files.table_sources import ParquetSource
-from weaviate.files.tally import SkippedRow
 from weaviate.types import is_object
 
 if TYPE_CHECKING:

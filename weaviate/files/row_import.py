@@ -11,13 +11,13 @@ from operator import itemgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import class_name_of
-from weaviate.class_parts import omit, properties_by_name
+from weaviate._core.arguments import class_name_of
+from weaviate._core.definitions import omit, properties_by_name
+from weaviate._core.uuids import CONTENT, derived_uuid
 from weaviate.data.objects import typed_object
 from weaviate.files.class_setup import find_class, set_up
 from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, property_name
 from weaviate.files.exported_schema import needed_classes, read_classes
-from weaviate.files.identity import CONTENT, derived_uuid
 from weaviate.files.import_plan import ImportPlan, ImportRequest
 from weaviate.files.notes import Note
 from weaviate.files.object_source import ObjectSource, detached

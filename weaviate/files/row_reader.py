@@ -9,27 +9,27 @@ from itertools import repeat
 from types import NoneType
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate.arguments import PRIMITIVE_TYPES, PROPERTY_NAME, get_valid_uuid
-from weaviate.class_parts import ABOUT, NAMED_VECTOR
-from weaviate.files.column_names import UUID_COLUMN, is_pandas_index, property_name
-from weaviate.files.column_survey import unclear_marks
-from weaviate.files.exported_schema import retargeted, without_hash
-from weaviate.files.identity import (
+from weaviate._core.arguments import PRIMITIVE_TYPES, PROPERTY_NAME, get_valid_uuid
+from weaviate._core.definitions import ABOUT, NAMED_VECTOR
+from weaviate._core.uuids import (
     CANONICAL_UUID,
     CONTENT,
     are_canonical,
-    content_uuid,
     derived_uuid,
     is_uuid,
     random_uuid_stream,
     read_uuid,
 )
+from weaviate._core.vector_arrays import ColumnVector
+from weaviate.connect.encoding import encode_json
+from weaviate.files.column_names import UUID_COLUMN, is_pandas_index, property_name
+from weaviate.files.column_survey import unclear_marks
+from weaviate.files.exported_schema import retargeted, without_hash
 from weaviate.files.import_plan import ASSIGNED, MIXED
 from weaviate.files.inferred_types import always_fits, checked, expected_type, fit_test
 from weaviate.files.numbers import decimal_mark
 from weaviate.files.sources import ROW_ERRORS
 from weaviate.files.spreadsheet import TypedCell
-from weaviate.files.tables import ColumnVector
 from weaviate.files.value_types import with_strings
 from weaviate.files.values import DATABASE_NULL, TEXT_TYPES, VECTOR, cell_reader, references, value_reader
 from weaviate.types import is_object
@@ -411,3 +411,13 @@ def _short(value: Any) -> str:
     """Return a value for an error message."""
     text = repr(value)
     return text if len(text) <= _SHOWN_LETTERS else f"{text[:_SHOWN_LETTERS]}..."
+
+
+def content_uuid(properties: JsonObject, class_name: str, tenant: str | None) -> str:
+    """Return the same uuid for the same properties, class and tenant."""
+    try:
+        content = encode_json(sorted(properties.items()), "properties").decode()
+    except (TypeError, ValueError):
+        encode_json(properties, "properties")  # raises the same error with the name of the property
+        raise
+    return derived_uuid(content, f"{class_name}/{tenant or ''}/")

@@ -8,16 +8,17 @@ from dataclasses import dataclass
 from itertools import chain
 from typing import TYPE_CHECKING, Any, Protocol, TypeAlias
 
-from weaviate.class_parts import ABOUT
+from weaviate._core.definitions import ABOUT
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterable, Collection, Iterable, Iterator, Sequence
     from os import PathLike
 
+    from weaviate.batch.results import SkippedRow
     from weaviate.files.column_survey import ColumnSurvey
     from weaviate.files.notes import Note
-    from weaviate.files.tally import SkippedRow, UuidCounter
+    from weaviate.files.tally import UuidCounter
     from weaviate.types import JsonObject
 
 

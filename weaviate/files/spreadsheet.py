@@ -11,9 +11,9 @@ from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any
 from zipfile import BadZipFile, ZipFile
 
+from weaviate._core.imports import optional_package
 from weaviate.files.notes import FileError
 from weaviate.files.table_header import Header, find_header
-from weaviate.imports import optional_package
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Sequence

@@ -12,7 +12,7 @@ from itertools import chain, islice, repeat
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from weaviate.class_parts import ABOUT
+from weaviate._core.definitions import ABOUT
 from weaviate.files.column_names import property_name
 from weaviate.files.exported_schema import METADATA_KEY, read_classes
 from weaviate.files.notes import Note

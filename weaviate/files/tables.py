@@ -10,9 +10,8 @@ from types import NoneType
 from typing import TYPE_CHECKING, Any, cast
 from uuid import UUID
 
-import orjson
-
-from weaviate.imports import optional_package
+from weaviate._core.imports import optional_package
+from weaviate._core.vector_arrays import ColumnVector
 from weaviate.version import install_command
 
 if TYPE_CHECKING:
@@ -163,29 +162,6 @@ def references(items: Any) -> list[JsonObject] | None:
     if items and isinstance(items[0], str) and items[0].startswith(_BEACON):
         return [{"beacon": item} for item in items]
     return None
-
-
-class ColumnVector:
-    """A vector of a table: 32-bit floats, all finite."""
-
-    __slots__ = ("_floats",)
-
-    def __init__(self, floats: memoryview) -> None:
-        self._floats = floats
-
-    def packed(self) -> bytes:
-        """Return the vector as messages have it."""
-        return self._floats.tobytes()
-
-    def json(self) -> bytes:
-        """Return the vector as the REST API has it."""
-        import numpy as np
-
-        return orjson.dumps(np.frombuffer(self._floats, "<f4"), option=orjson.OPT_SERIALIZE_NUMPY)
-
-    def tolist(self) -> list[float]:
-        """Return the numbers."""
-        return cast("list[float]", self._floats.tolist())
 
 
 def column_vectors(column: Any) -> list[Any]:

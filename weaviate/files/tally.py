@@ -8,7 +8,9 @@ from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from functools import cached_property
 from struct import Struct
-from typing import TYPE_CHECKING, Literal, NamedTuple, Protocol
+from typing import TYPE_CHECKING, Literal, Protocol
+
+from weaviate.batch.results import SkippedRow
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -18,13 +20,6 @@ LISTED_SKIPS = 1000
 
 _HASH = Struct("q")
 _ONCE = (1).to_bytes(4)
-
-
-class SkippedRow(NamedTuple):
-    """A row of a file that is no object, such as a title or a row without values."""
-
-    line: int
-    reason: str
 
 
 class UuidCounter(Protocol):

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
 import orjson
 
-from weaviate.arguments import PRIMITIVE_TYPES, beacon_of
+from weaviate._core.arguments import PRIMITIVE_TYPES, beacon_of
 from weaviate.files.dates import needs_order, read_date
 from weaviate.files.numbers import LARGEST_INT, TooLargeError, exact_int, read_float, read_int
 from weaviate.types import is_list

@@ -9,10 +9,10 @@ from importlib import metadata
 from importlib.util import find_spec
 from typing import TYPE_CHECKING
 
+from weaviate._core.terminal import CommandParser, escape_unknown_characters
 from weaviate.connect.flow import drive
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.network import Network
-from weaviate.console import CommandParser, escape_unknown_characters
 from weaviate.gateway.grpc_port import serving_grpc
 from weaviate.gateway.limits import Limits
 from weaviate.gateway.proxy import Gateway, upstream_url

@@ -7,7 +7,7 @@ from dataclasses import asdict, dataclass
 from itertools import chain, islice
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.gql.parsing import STRING_COMMENT_OR_VECTOR
 from weaviate.local.http_server import MAX_BODY_BYTES
 from weaviate.types import is_list, is_object

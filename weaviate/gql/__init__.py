@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate.imports import lazy_name
+from weaviate._core.imports import lazy_name
 
 if TYPE_CHECKING:
     from weaviate.gql import aggregate as aggregate

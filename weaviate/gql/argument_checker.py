@@ -7,7 +7,6 @@ makes a function of each type, which checks a value and returns its node. Errors
 from __future__ import annotations
 
 import datetime
-import difflib
 import json
 import math
 import operator
@@ -25,8 +24,8 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, cast
 
 import weaviate_graphql.tables
 
-from weaviate.advice import with_regeneration
-from weaviate.arguments import get_vector, is_single_row, rfc3339, type_name
+from weaviate._core.arguments import get_vector, is_single_row, rfc3339, type_name
+from weaviate._core.hints import did_you_mean, with_regeneration
 from weaviate.connect.floats import PackedVector, pack_floats
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError, WeaviateQueryError
 from weaviate.gql.document import (
@@ -128,12 +127,6 @@ def unknown_key(key: Any, path: str, known: Iterable[str]) -> WeaviateQueryError
     keys = sorted(known)
     hint = did_you_mean(key, keys) or f": its keys are {', '.join(keys)}"
     return QueryValueError(with_regeneration(f"{path} has no key {key!r}{hint}"))
-
-
-def did_you_mean(word: str, known: Iterable[str]) -> str:
-    """Return ", did you mean 'title'?" with the most similar known word, or "" if none is similar."""
-    close = difflib.get_close_matches(word, list(known), n=1)
-    return f", did you mean {close[0]!r}?" if close else ""
 
 
 def string_value(value: Any, path: str) -> ValueNode:

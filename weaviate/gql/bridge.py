@@ -18,10 +18,10 @@ from graphql.language import (
     visit,
 )
 
+from weaviate._core.imports import optional_package
 from weaviate.gql.argument_checker import json_value
 from weaviate.gql.execute import QueryDocument, send_query
 from weaviate.gql.validation import fetch_server_schema
-from weaviate.imports import optional_package
 
 if TYPE_CHECKING:
     from collections.abc import AsyncGenerator, Mapping

@@ -9,7 +9,7 @@ from abc import ABC, abstractmethod
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, NoReturn, Self, TypeVar, Unpack, cast
 
-from weaviate.arguments import class_name_of
+from weaviate._core.arguments import class_name_of
 from weaviate.exceptions import QueryAttributeError, QueryValueError, WeaviateQueryError
 from weaviate.gql import searches
 from weaviate.gql.document import argument_node, checked_name, print_node, print_short

@@ -6,8 +6,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeAlias, Unpack
 
 from graphql.utilities import value_from_ast_untyped
 
-from weaviate.arguments import get_valid_uuid
-from weaviate.data.replication import ConsistencyLevel
+from weaviate._core.arguments import get_valid_uuid
 from weaviate.exceptions import QueryAttributeError
 from weaviate.gql import searches
 from weaviate.gql.builder import Answer, ClassQuery, GraphQL, VectorName
@@ -15,7 +14,7 @@ from weaviate.gql.document import checked_name, enum_node, field_node, print_nod
 from weaviate.gql.ranking import ranking_node
 from weaviate.gql.searches import BM25, GroupBy, Hybrid, HybridFusion
 from weaviate.gql.selection import AdditionalProperties, AdditionalSelection, LinkTo, Properties, merge, property_nodes
-from weaviate.types import JsonObject
+from weaviate.types import ConsistencyLevel, JsonObject
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.execute import QueryText, default_settings, run_query
 from weaviate.gql.get import GetBuilder, GetQuery

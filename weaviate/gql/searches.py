@@ -14,13 +14,12 @@ from enum import Enum
 from io import BufferedReader
 from typing import TYPE_CHECKING, Any, Generic, TypeAlias, TypedDict, TypeVar
 
-from weaviate.advice import with_regeneration
-from weaviate.arguments import get_valid_uuid
+from weaviate._core.arguments import get_valid_uuid
+from weaviate._core.hints import did_you_mean, with_regeneration
 from weaviate.exceptions import QueryKeyError, QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import (
     checked_mapping,
     default_checker,
-    did_you_mean,
     from_text,
     json_value,
     string_value,

@@ -10,9 +10,9 @@ from typing import TYPE_CHECKING, Any, TypeAlias, cast
 from graphql import GraphQLError, parse
 from graphql.language import FieldNode, InlineFragmentNode, OperationDefinitionNode, SelectionSetNode
 
-from weaviate.advice import with_regeneration
+from weaviate._core.hints import did_you_mean, with_regeneration
 from weaviate.exceptions import AdditionalPropertiesException, QueryAttributeError, QueryTypeError, QueryValueError
-from weaviate.gql.argument_checker import did_you_mean, json_value, wrong_type
+from weaviate.gql.argument_checker import json_value, wrong_type
 from weaviate.gql.document import argument_node, checked_name, field_node, fragment_node, print_node
 from weaviate.types import is_list, is_list_or_tuple, is_mapping
 

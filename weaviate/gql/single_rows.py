@@ -28,7 +28,7 @@ def fitted_searches(
     searches = [name for name in ("nearVector", "hybrid") if name in arguments and _has_single_row(arguments[name])]
     if not searches:
         return {}
-    from weaviate.data.multi_vectors import remembered_names  # other queries don't load `weaviate.data`
+    from weaviate._server.multi_vectors import remembered_names  # other queries don't load `weaviate.data`
 
     if not (names := (yield from remembered_names(class_name, connection.apis))):
         return {}

@@ -33,7 +33,7 @@ from graphql.validation import (
     ValuesOfCorrectTypeRule,
 )
 
-from weaviate.class_parts import has_tenants
+from weaviate._core.definitions import has_tenants
 from weaviate.connect import operations
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.operations import decode_object

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Any, cast
 
 from graphql.utilities import value_from_ast_untyped
 
+from weaviate._core.far_dates import DATE_KEYS, warn_of_far_dates
 from weaviate.exceptions import QueryKeyError, QueryValueError
-from weaviate.far_dates import DATE_KEYS, warn_of_far_dates
 from weaviate.gql.argument_checker import (
     checked_mapping,
     default_checker,

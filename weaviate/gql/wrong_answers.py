@@ -9,7 +9,7 @@ from graphql import GraphQLError
 from graphql.language import FieldNode, ObjectFieldNode, ObjectValueNode, Visitor, visit
 from graphql.utilities import value_from_ast_untyped
 
-from weaviate.far_dates import DATE_KEYS, may_have_far_date, warn_of_far_dates
+from weaviate._core.far_dates import DATE_KEYS, may_have_far_date, warn_of_far_dates
 from weaviate.gql.parsing import parse_document
 from weaviate.warnings import Warnings
 

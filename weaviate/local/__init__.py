@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.imports import lazy_name
+from weaviate._core.imports import lazy_name
 
 if TYPE_CHECKING:
     from weaviate.local.embedding_model import ModelVectorizer

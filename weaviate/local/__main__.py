@@ -7,7 +7,7 @@ import os
 import sys
 from typing import TYPE_CHECKING
 
-from weaviate.console import CommandParser, escape_unknown_characters
+from weaviate._core.terminal import CommandParser, escape_unknown_characters
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.embedding_model import DEFAULT_MODEL, ModelVectorizer
 from weaviate.local.http_server import wait_for_signal

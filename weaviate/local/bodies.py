@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 import orjson
 from weaviate_rest.shapes import BODIES, SCHEMAS, Shape
 
-from weaviate.arguments import FLOAT32_MAX
+from weaviate._core.arguments import FLOAT32_MAX
 from weaviate.local.errors import router
 from weaviate.local.jsonvalues import excerpt
 from weaviate.types import is_list, is_object

@@ -9,7 +9,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 
-from weaviate.imports import optional_package
+from weaviate._core.imports import optional_package
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

@@ -7,7 +7,7 @@ import unicodedata
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from weaviate.class_parts import STOPWORDS
+from weaviate._core.definitions import STOPWORDS
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping

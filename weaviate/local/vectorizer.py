@@ -9,7 +9,7 @@ from hashlib import blake2b
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import FLOAT32_MAX
+from weaviate._core.arguments import FLOAT32_MAX
 from weaviate.local.embedded_text import text_of, vectorizer_settings
 from weaviate.local.errors import Refusal
 from weaviate.local.modules import ModuleFunction

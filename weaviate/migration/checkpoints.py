@@ -8,7 +8,8 @@ from uuid import uuid4
 
 import orjson
 
-from weaviate.alias_mark import (
+from weaviate._core.definitions import has_tenants
+from weaviate._core.marks import (
     CHECKPOINT_MARK,
     CHECKPOINT_UUID,
     alias_mark,
@@ -17,18 +18,17 @@ from weaviate.alias_mark import (
     marks_of,
     with_marks,
 )
-from weaviate.class_parts import has_tenants
+from weaviate._server import schema_calls
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect_success
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import schema_calls
 from weaviate.migration.object_access import ObjectAccess
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
 
+    from weaviate._server.schema_calls import Catalog
     from weaviate.connect.flow import Flow
-    from weaviate.migration.schema_calls import Catalog
     from weaviate.types import JsonObject
 
 # Later versions recognize interrupted runs by the marks, and by the fields of the classes below.

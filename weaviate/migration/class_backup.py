@@ -9,11 +9,11 @@ from typing import TYPE_CHECKING
 
 import orjson
 
-from weaviate.alias_mark import under_alias
-from weaviate.class_parts import ABOUT, NAMED_VECTOR, section
+from weaviate._core.definitions import ABOUT, NAMED_VECTOR, section
+from weaviate._core.marks import under_alias
+from weaviate._server import schema_calls
 from weaviate.connect.flow import blocking
 from weaviate.exceptions import MigrationError
-from weaviate.migration import schema_calls
 from weaviate.migration.migration_plan import LOG
 from weaviate.migration.object_access import ObjectAccess
 

@@ -9,8 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias, cast
 
 import orjson
 
-from weaviate.alias_mark import with_marks
-from weaviate.class_parts import (
+from weaviate._core.definitions import (
     COMPUTED_SETTINGS,
     STOPWORDS,
     UNNAMED,
@@ -24,6 +23,7 @@ from weaviate.class_parts import (
     vectors_by_name,
     with_vectors,
 )
+from weaviate._core.marks import with_marks
 from weaviate.migration.migration_plan import SchemaChange
 from weaviate.migration.wanted_schema import WantedClass, fitted_to_type, has_path
 from weaviate.types import is_object

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.arguments import count_text
-from weaviate.class_parts import has_tenants, properties_by_name, section
+from weaviate._core.arguments import count_text
+from weaviate._core.definitions import has_tenants, properties_by_name, section
+from weaviate._server import schema_calls
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import schema_calls, shard_states
+from weaviate.migration import shard_states
 from weaviate.migration.evidence import Writes
 from weaviate.migration.object_access import ObjectAccess, fingerprint, read_pairs
 from weaviate.migration.value_conversion import ObjectConverter, convert_all

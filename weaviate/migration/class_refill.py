@@ -9,10 +9,11 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import has_tenants, reference_targets
+from weaviate._core.definitions import has_tenants, reference_targets
+from weaviate._server import schema_calls
 from weaviate.connect.flow import Together
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import schema_calls, shard_states
+from weaviate.migration import shard_states
 from weaviate.migration.checkpoints import REFILL_MARK
 from weaviate.migration.class_mirror import activate_tenants
 from weaviate.migration.evidence import Writes, unplanned_settings

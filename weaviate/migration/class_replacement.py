@@ -8,11 +8,12 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING, Literal, TypeAlias
 
-from weaviate.alias_mark import marked_alias, with_marks
-from weaviate.class_parts import has_tenants
+from weaviate._core.definitions import has_tenants
+from weaviate._core.marks import marked_alias, with_marks
+from weaviate._server import schema_calls
 from weaviate.connect.flow import Pause
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import schema_calls, shard_states
+from weaviate.migration import shard_states
 from weaviate.migration.checkpoints import FORMAT, REFILL_MARK, TakenOverError, has_shards, is_source_in_use
 from weaviate.migration.class_mirror import ClassMirror, activate_tenants
 from weaviate.migration.class_refill import ClassRefill

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.alias_mark import marks_of, with_marks
-from weaviate.class_parts import (
+from weaviate._core.definitions import (
     omit,
     properties_by_name,
     reference_targets,
@@ -14,8 +13,9 @@ from weaviate.class_parts import (
     with_vectors,
     without_properties,
 )
+from weaviate._core.marks import marks_of, with_marks
+from weaviate._server import schema_calls
 from weaviate.exceptions import MigrationError
-from weaviate.migration import schema_calls
 from weaviate.migration.class_comparison import NEW_VECTOR, compare_class
 from weaviate.migration.shard_states import compressions
 from weaviate.migration.wanted_schema import WantedClass

@@ -6,8 +6,8 @@ import math
 from dataclasses import replace
 from typing import TYPE_CHECKING, Literal, TypeAlias
 
-from weaviate.arguments import count_text
-from weaviate.class_parts import (
+from weaviate._core.arguments import count_text
+from weaviate._core.definitions import (
     has_tenants,
     module_of,
     module_settings,

@@ -5,16 +5,23 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import has_tenants, module_of, omit, omit_everywhere, properties_by_name, vectors_by_name
-from weaviate.migration import schema_calls
+from weaviate._core.definitions import (
+    has_tenants,
+    module_of,
+    omit,
+    omit_everywhere,
+    properties_by_name,
+    vectors_by_name,
+)
+from weaviate._server import schema_calls
 from weaviate.migration.class_comparison import mismatches
 from weaviate.migration.object_access import ObjectAccess, read_pairs
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
 
 if TYPE_CHECKING:
+    from weaviate._server.schema_calls import Catalog
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CopyOrder
-    from weaviate.migration.schema_calls import Catalog
     from weaviate.types import JsonObject
 
 _BATCH_MILLISECONDS = 1_000

@@ -7,11 +7,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import reference_targets
+from weaviate._core.definitions import reference_targets
+from weaviate._server import schema_calls
 from weaviate.connect import operations
 from weaviate.connect.operations import expect
 from weaviate.exceptions import MigrationError
-from weaviate.migration import evidence, schema_calls, shard_states
+from weaviate.migration import evidence, shard_states
 from weaviate.migration.checkpoints import (
     checkpoint_class,
     has_checkpoint_class,
@@ -23,12 +24,12 @@ from weaviate.migration.checkpoints import (
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from weaviate._server.schema_calls import Catalog
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper
     from weaviate.migration.class_mirror import ClassMirror
     from weaviate.migration.object_access import ObjectAccess
     from weaviate.migration.replicas import Replicas
-    from weaviate.migration.schema_calls import Catalog
     from weaviate.types import JsonObject
 
 

@@ -4,18 +4,19 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import properties_by_name
+from weaviate._core.definitions import properties_by_name
+from weaviate._server import schema_calls
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import MigrationError
-from weaviate.migration import gate, schema_calls
+from weaviate.migration import gate
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from weaviate._server.schema_calls import IndexName
     from weaviate.connect.flow import Flow
-    from weaviate.migration.schema_calls import IndexName
     from weaviate.types import JsonObject
 
 _FIRST_VERSION = (1, 39)

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Literal, TypeAlias
 
-from weaviate.arguments import count_text
+from weaviate._core.arguments import count_text
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable

@@ -9,10 +9,10 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import has_tenants, vectors_by_name
+from weaviate._core.definitions import has_tenants, vectors_by_name
+from weaviate._server import schema_calls
 from weaviate.connect.flow import Pause, Together
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration import schema_calls
 from weaviate.migration.checkpoints import REFILL_MARK
 from weaviate.migration.class_mirror import adopt_properties
 from weaviate.migration.evidence import read_all, stray_vectors
@@ -22,12 +22,12 @@ from weaviate.migration.outages import IncompleteError
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
 
 if TYPE_CHECKING:
+    from weaviate._server.schema_calls import Catalog
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
     from weaviate.migration.checkpoints import CheckpointKeeper
     from weaviate.migration.gate import Gate
     from weaviate.migration.replicas import Replicas
-    from weaviate.migration.schema_calls import Catalog
     from weaviate.types import JsonObject
 
 _ATTEMPTS = 50

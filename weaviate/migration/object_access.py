@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 import orjson
 
-from weaviate.arguments import reference_source, target_of
-from weaviate.class_parts import (
+from weaviate._core.arguments import reference_source, target_of
+from weaviate._core.definitions import (
     UNNAMED,
     module_of,
     omit,
@@ -17,10 +17,10 @@ from weaviate.class_parts import (
     section,
     vectors_by_name,
 )
+from weaviate._server.objects import next_objects
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object, expect
 from weaviate.connect.server_apis import ServerApis
-from weaviate.data.objects import next_objects
 from weaviate.data.uuid_ranges import uuid_number, uuid_text
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.migration.value_conversion import ObjectContent, ObjectConverter

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeVar
 
+from weaviate._server.schema_calls import is_in_process
 from weaviate.connect.flow import Pause, respond
 from weaviate.connect.operations import expect
 from weaviate.connect.startup import READY
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateConnectionError
 from weaviate.migration.migration_plan import LOG
-from weaviate.migration.schema_calls import is_in_process
 
 if TYPE_CHECKING:
     from collections.abc import Callable

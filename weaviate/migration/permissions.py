@@ -9,7 +9,7 @@ import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import has_tenants, section
+from weaviate._core.definitions import has_tenants, section
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object
 from weaviate.migration.checkpoints import checkpoint_class

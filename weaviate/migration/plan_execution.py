@@ -7,9 +7,11 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
 
-from weaviate.class_parts import has_tenants, reference_targets
+from weaviate._core.definitions import has_tenants, reference_targets
+from weaviate._core.terminal import progress_bar
+from weaviate._server import schema_calls
 from weaviate.exceptions import MigrationError, WeaviateBaseError
-from weaviate.migration import gate, schema_calls
+from weaviate.migration import gate
 from weaviate.migration.checkpoints import (
     Checkpoint,
     CheckpointKeeper,
@@ -25,15 +27,14 @@ from weaviate.migration.index_changes import change_indexes
 from weaviate.migration.migration_plan import LOG, PLAN_LOG
 from weaviate.migration.outages import SERVER_ERRORS, despite_outage
 from weaviate.migration.planning import read_plan, under_aliases
-from weaviate.progress import progress_bar
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
+    from weaviate._server.schema_calls import Catalog
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
     from weaviate.migration.migration_plan import ApplyOptions, ClassPlan, MigrationPlan
-    from weaviate.migration.schema_calls import Catalog
     from weaviate.migration.wanted_schema import WantedClass
 
 

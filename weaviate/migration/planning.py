@@ -7,12 +7,18 @@ from difflib import get_close_matches
 from itertools import count
 from typing import TYPE_CHECKING
 
-from weaviate.alias_mark import CHECKPOINT_MARK, is_later_version, marked_alias, split_version, under_alias
-from weaviate.class_parts import properties_by_name, reference_targets, section, vectors_by_name, without_properties
-from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, resolve_all
+from weaviate._core.definitions import (
+    properties_by_name,
+    reference_targets,
+    section,
+    vectors_by_name,
+    without_properties,
+)
+from weaviate._core.marks import CHECKPOINT_MARK, is_later_version, marked_alias, split_version, under_alias
+from weaviate._server import schema_calls
+from weaviate._server.aliases import FIRST_WITH_ALIASES, resolve_all
 from weaviate.data.object_reader import ObjectReader
 from weaviate.exceptions import MigrationError
-from weaviate.migration import schema_calls
 from weaviate.migration.checkpoints import (
     FORMAT,
     CopyOrder,
@@ -34,13 +40,13 @@ from weaviate.migration.wanted_schema import WantedClass, has_path
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
+    from weaviate._server.schema_calls import Catalog
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import Checkpoint
     from weaviate.migration.class_comparison import ClassDifference
     from weaviate.migration.copy_effects import Nodes
     from weaviate.migration.migration_plan import ApplyOptions
-    from weaviate.migration.schema_calls import Catalog
     from weaviate.types import JsonObject
 
 

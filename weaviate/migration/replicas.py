@@ -15,15 +15,15 @@ from bisect import bisect_left, bisect_right
 from collections import Counter
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import count_text, release_numbers
-from weaviate.class_parts import has_tenants, replication_factor, section
+from weaviate._core.arguments import count_text, release_numbers
+from weaviate._core.definitions import has_tenants, replication_factor, section
+from weaviate._server import schema_calls
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_object
 from weaviate.data.uuid_ranges import uuid_text
 from weaviate.exceptions import MigrationError
 from weaviate.gql.get import GetQuery
-from weaviate.migration import schema_calls
 from weaviate.migration.object_access import ObjectAccess
 from weaviate.migration.shard_states import read_replicas
 from weaviate.search.query_api import QueryApi

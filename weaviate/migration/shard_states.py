@@ -5,12 +5,12 @@ from __future__ import annotations
 import math
 from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate.class_parts import has_tenants, section, vectors_by_name
+from weaviate._core.definitions import has_tenants, section, vectors_by_name
+from weaviate._server import schema_calls
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_object
 from weaviate.exceptions import MigrationError
-from weaviate.migration import schema_calls
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence

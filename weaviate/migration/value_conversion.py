@@ -8,8 +8,8 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from weaviate.arguments import PRIMITIVE_TYPES, beacon_of, target_of
-from weaviate.class_parts import UNNAMED, properties_by_name, section
+from weaviate._core.arguments import PRIMITIVE_TYPES, beacon_of, target_of
+from weaviate._core.definitions import UNNAMED, properties_by_name, section
 from weaviate.types import is_list
 
 if TYPE_CHECKING:

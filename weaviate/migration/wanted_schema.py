@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Any
 
 import orjson
 
-from weaviate.alias_mark import marked_alias
-from weaviate.arguments import check_type, class_name_of, property_name_of
-from weaviate.class_parts import omit, properties_by_name, section
+from weaviate._core.arguments import check_type, class_name_of, property_name_of
+from weaviate._core.definitions import omit, properties_by_name, section
+from weaviate._core.marks import marked_alias
 from weaviate.types import is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:

@@ -6,7 +6,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, fields
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
-from weaviate.arguments import check_type, class_name_of, type_name
+from weaviate._core.arguments import check_type, class_name_of, type_name
 from weaviate.connect.operations import require_server
 
 if TYPE_CHECKING:

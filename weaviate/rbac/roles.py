@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, TypeVar
 
-from weaviate.arguments import check_type
+from weaviate._core.arguments import check_type
 from weaviate.connect import operations
 from weaviate.connect.operations import expect, require_server, typed_or_none, typed_result
 from weaviate.rbac.permissions import Permission, permission_bodies, read_permission

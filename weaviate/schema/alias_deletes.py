@@ -4,10 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.alias_mark import marked_alias
-from weaviate.class_parts import section
+from weaviate._core.definitions import section
+from weaviate._core.marks import marked_alias
+from weaviate._server.aliases import is_unknown_class, resolve
 from weaviate.connect import operations
-from weaviate.connect.alias_resolution import is_unknown_class, resolve
 from weaviate.connect.operations import decode_object, expect
 from weaviate.warnings import Warnings
 

@@ -7,25 +7,25 @@ from enum import Enum
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate.alias_mark import is_later_version, marks_of, with_marks
-from weaviate.arguments import check_type, class_name_of, is_at_least, release_numbers
-from weaviate.connect import operations
-from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, send_to_class, with_aliases
-from weaviate.connect.json_source import json_object
-from weaviate.connect.operations import decode_list, decode_object, expect, is_not_found
-from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
-from weaviate.schema.alias_deletes import delete_behind_alias, delete_own_alias, delete_tenants, update_class
-from weaviate.schema.definitions import (
+from weaviate._core.arguments import check_type, class_name_of, is_at_least, release_numbers
+from weaviate._core.definitions import (
     checked_class,
     is_contained,
     merged,
     missing_references,
     references_of,
-    warn_of_unknown_keys,
     without_references,
 )
+from weaviate._core.marks import is_later_version, marks_of, with_marks
+from weaviate._server.aliases import FIRST_WITH_ALIASES, send_to_class, with_aliases
+from weaviate.connect import operations
+from weaviate.connect.json_source import json_object
+from weaviate.connect.operations import decode_list, decode_object, expect, is_not_found
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
+from weaviate.schema.alias_deletes import delete_behind_alias, delete_own_alias, delete_tenants, update_class
 from weaviate.schema.properties.crud_properties import Property, add_property, check_data_types
 from weaviate.schema.types import CLASS_KEYS, PROPERTY_KEYS
+from weaviate.schema.unknown_keys import warn_of_unknown_keys
 from weaviate.types import resource
 
 if TYPE_CHECKING:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 import orjson
 
-from weaviate.advice import with_regeneration
+from weaviate._core.hints import with_regeneration
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError
 from weaviate.search.fields import select, select_from
 from weaviate.search.generative import generate_reader

@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING, Any
 
 from graphql import DirectiveNode, FieldNode, FragmentDefinitionNode, Visitor, visit
 
-from weaviate.class_parts import section
-from weaviate.connect.alias_resolution import resolve_all
+from weaviate._core.definitions import section
+from weaviate._server.aliases import resolve_all
 from weaviate.gql.document import argument_node, boolean_node, name_node
 from weaviate.gql.execute import QueryDocument
 from weaviate.types import is_list, is_object

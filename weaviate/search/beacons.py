@@ -5,8 +5,9 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import target_of
-from weaviate.class_parts import section
+from weaviate._core.arguments import target_of
+from weaviate._core.definitions import section
+from weaviate._server.objects import get_object
 from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException
 from weaviate.types import is_list
 
@@ -30,8 +31,6 @@ def foreign_object(query: Field) -> tuple[str, str] | None:
 
 def by_vector_of(query: Field, class_name: str, uuid: str) -> Flow[Field]:
     """Return the query with a search by the vector of an object in place of `nearObject`."""
-    from weaviate.data.objects import get_object
-
     arguments = dict(query.arguments)
     near = {key: value for key, value in arguments.pop("nearObject").items() if key not in {"beacon", "id"}}
     try:

@@ -24,7 +24,7 @@ from graphql.language import (
     VariableNode,
 )
 
-from weaviate.advice import with_regeneration
+from weaviate._core.hints import with_regeneration
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import json_value

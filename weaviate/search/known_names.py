@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from graphql.language import FieldNode, NamedTypeNode, Visitor, visit
 
-from weaviate.class_parts import reference_targets
+from weaviate._core.definitions import reference_targets
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object
 from weaviate.connect.startup import META

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeAlias
 
-from weaviate.class_parts import properties_by_name, reference_targets
+from weaviate._core.definitions import properties_by_name, reference_targets
 from weaviate.connect import operations
 from weaviate.connect.flow import concurrently
 from weaviate.connect.message_api import RefusedCall

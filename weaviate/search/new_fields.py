@@ -11,7 +11,7 @@ from operator import itemgetter
 from os.path import commonprefix
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import FLOAT32_MAX
+from weaviate._core.arguments import FLOAT32_MAX
 from weaviate.connect.floats import read_floats
 from weaviate.connect.message_tables import spells
 from weaviate.connect.protobuf import decode

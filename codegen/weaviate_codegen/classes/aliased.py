@@ -9,7 +9,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
 _PREFIX, _ALIAS = "schema-apply-", "schema-apply-alias:"
-"""The starts of the marks that `weaviate/alias_mark.py` describes."""
+"""The starts of the marks that `weaviate/_core/marks.py` describes."""
 
 
 def under_aliases(schema: Any, read_aliases: Callable[[], Any] | None) -> Any:

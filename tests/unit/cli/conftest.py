@@ -6,13 +6,15 @@ import threading
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import TypeAlias
+from typing import TYPE_CHECKING, TypeAlias
 
 import pytest
 
 from weaviate.cli.command_line import main
-from weaviate.connect.transport import Request, Response
 from weaviate.local.http_server import HttpServer
+
+if TYPE_CHECKING:
+    from weaviate.connect.transport import Request, Response
 
 
 @dataclass(frozen=True)

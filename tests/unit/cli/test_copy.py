@@ -4,18 +4,22 @@ from __future__ import annotations
 
 import json
 from dataclasses import replace
-from pathlib import Path
+from typing import TYPE_CHECKING
 
 import pytest
 
 import weaviate
 from tests import copied_library
 from tests.copied_library import UUIDS
-from weaviate.connect.transport import Request, Response
 from weaviate.local import HashingVectorizer
 from weaviate.local.server import Server
 
 from .conftest import Command, serving
+
+if TYPE_CHECKING:
+    from pathlib import Path
+
+    from weaviate.connect.transport import Request, Response
 
 
 @pytest.fixture

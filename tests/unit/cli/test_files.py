@@ -9,10 +9,8 @@ import signal
 import subprocess
 import sys
 import threading
-from collections.abc import Iterator
 from datetime import datetime
-from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import openpyxl
 import pytest
@@ -23,10 +21,15 @@ import weaviate
 from tests import copied_library, local_mode
 from tests.copied_library import UUIDS
 from tests.unit.support import press_ctrl_c, sends_signals
-from weaviate.connect.transport import Request, Response
 from weaviate.local.server import Server
 
 from .conftest import Command, serving
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+    from pathlib import Path
+
+    from weaviate.connect.transport import Request, Response
 
 ARTICLE = {
     "class": "Article",

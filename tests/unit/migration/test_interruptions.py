@@ -266,7 +266,7 @@ class OldServer(LocalTransport):
 
 @pytest.mark.parametrize("name", ["Article_migration", "Article_v2", "Article"])
 def test_a_class_that_a_crash_left_without_an_index_is_created_again(name, monkeypatch):
-    monkeypatch.setattr("weaviate.migration.schema_calls._INDEX_PAUSES", [0])
+    monkeypatch.setattr("weaviate._server.schema_calls._INDEX_PAUSES", [0])
     server = OldServer()
     client = weaviate.Client(":memory:", transport=server)
     client.data_object.create({"words": "1"}, "Article")

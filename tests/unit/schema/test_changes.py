@@ -7,8 +7,8 @@ import httpx
 import pytest
 
 from tests.unit.support import client_of
+from weaviate._core.definitions import merged
 from weaviate.exceptions import ResponseCannotBeDecodedException, UnexpectedStatusCodeException
-from weaviate.schema.definitions import merged
 
 STORED = {
     "class": "Article",

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 from weaviate_rest import definitions
 
-from weaviate.schema.definitions import checked_class, is_reference, references_of, without_references
+from weaviate._core.definitions import checked_class, is_reference, references_of, without_references
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import beacon_of, class_name_of
+from weaviate._core.arguments import beacon_of, class_name_of
 from weaviate.connect import operations
 from weaviate.data.object_origin import tenant_of
 from weaviate.data.objects import ReferenceSource, change_references, optional_class, reference_name, uuid_and_class

@@ -1,5 +1,6 @@
 """Consistency levels of classes with replicas."""
 
-from weaviate.data.replication.replication import ConsistencyLevel, consistency_value
+from weaviate._core.arguments import consistency_value
+from weaviate.data.replication.replication import ConsistencyLevel
 
 __all__ = ["ConsistencyLevel", "consistency_value"]

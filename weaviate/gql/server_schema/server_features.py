@@ -5,8 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from weaviate.arguments import parse_version_string
-from weaviate.class_parts import has_tenants, replication_factor, vectorizers
+from weaviate._core.arguments import parse_version_string
+from weaviate._core.definitions import has_tenants, replication_factor, vectorizers
 
 
 @dataclass(frozen=True, slots=True)

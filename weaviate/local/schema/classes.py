@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from weaviate.class_parts import replication_factor
+from weaviate._core.definitions import replication_factor
 from weaviate.local.errors import Refusal, invalid
 from weaviate.local.expiry import ttl_settings
 from weaviate.local.jsonvalues import check_unchanged, excerpt, mapping, objects

@@ -5,7 +5,7 @@ from __future__ import annotations
 import unicodedata
 from typing import TYPE_CHECKING, Any
 
-from weaviate.class_parts import STOPWORDS
+from weaviate._core.definitions import STOPWORDS
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, mapping, objects, sequence
 

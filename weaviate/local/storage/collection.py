@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from weaviate.class_parts import has_tenants
+from weaviate._core.definitions import has_tenants
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.modules import TEXT_VECTORIZERS

@@ -5,13 +5,13 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.arguments import class_name_of
+from weaviate._core.arguments import class_name_of
+from weaviate._server.aliases import send_to_class
 from weaviate.connect import operations
-from weaviate.connect.alias_resolution import send_to_class
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import SchemaValidationException
-from weaviate.schema.definitions import warn_of_unknown_keys
+from weaviate.schema.unknown_keys import warn_of_unknown_keys
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Mapping, Sequence

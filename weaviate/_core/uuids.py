@@ -1,4 +1,4 @@
-"""The uuids of imported objects."""
+"""Uuids: random ones, those derived from a value, and their checks."""
 
 from __future__ import annotations
 
@@ -8,13 +8,11 @@ from hashlib import sha1
 from typing import TYPE_CHECKING, Any
 from uuid import NAMESPACE_DNS, UUID
 
-from weaviate.arguments import get_valid_uuid
-from weaviate.connect.encoding import encode_json
+from weaviate._core.arguments import get_valid_uuid
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-    from weaviate.types import JsonObject
 
 _VARIANTS = dict(zip("0123456789abcdef", "89ab" * 4, strict=True))
 _VERSION_BITS = bytes(0x40 | byte & 0x0F for byte in range(256))
@@ -56,16 +54,6 @@ def derived_uuid(value: Any, namespace: str) -> str:
 
 def _formatted(text: str, version: str) -> str:
     return f"{text[:8]}-{text[8:12]}-{version}{text[13:16]}-{_VARIANTS[text[16]]}{text[17:20]}-{text[20:32]}"
-
-
-def content_uuid(properties: JsonObject, class_name: str, tenant: str | None) -> str:
-    """Return the same uuid for the same properties, class and tenant."""
-    try:
-        content = encode_json(sorted(properties.items()), "properties").decode()
-    except (TypeError, ValueError):
-        encode_json(properties, "properties")  # raises the same error with the name of the property
-        raise
-    return derived_uuid(content, f"{class_name}/{tenant or ''}/")
 
 
 def are_canonical(uuids: Sequence[str]) -> bool:

@@ -10,6 +10,8 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, overload
 
+from weaviate.types import ConsistencyLevel
+
 if TYPE_CHECKING:
     from types import UnionType
 
@@ -326,3 +328,8 @@ def is_at_least(version: str, minimum: tuple[int, int]) -> bool:
         return parse_version_string(version) >= minimum
     except ValueError:
         return True
+
+
+def consistency_value(level: ConsistencyLevel | str | None) -> str | None:
+    """Return the level for the query string."""
+    return None if level is None else ConsistencyLevel(level).value

@@ -6,8 +6,8 @@ from collections import deque
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
-from weaviate.arguments import check_type, class_name_of, get_valid_uuid, property_name_of
-from weaviate.class_parts import ABOUT, UNNAMED, properties_by_name, section
+from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, property_name_of
+from weaviate._core.definitions import ABOUT, UNNAMED, properties_by_name, section
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import decode_object, expect

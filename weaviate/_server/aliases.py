@@ -8,8 +8,8 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from weaviate.alias_mark import marked_alias, under_alias
-from weaviate.class_parts import reference_targets
+from weaviate._core.definitions import reference_targets
+from weaviate._core.marks import marked_alias, under_alias
 from weaviate.connect import operations
 from weaviate.connect.operations import object_or_none, unexpected_status
 

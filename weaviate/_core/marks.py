@@ -10,7 +10,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from weaviate.class_parts import section
+from weaviate._core.definitions import section
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping

@@ -6,10 +6,10 @@ import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal, TypeAlias
 
-from weaviate.arguments import release_numbers
-from weaviate.class_parts import creatable, has_tenants, section, without_named_vectors
+from weaviate._core.arguments import release_numbers
+from weaviate._core.definitions import creatable, has_tenants, section, without_named_vectors
+from weaviate._server.aliases import FIRST_WITH_ALIASES, send_to_class
 from weaviate.connect import operations
-from weaviate.connect.alias_resolution import FIRST_WITH_ALIASES, send_to_class
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_list, decode_object, expect, expect_success
 from weaviate.connect.startup import META

@@ -5,8 +5,8 @@ from __future__ import annotations
 from importlib import import_module
 from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, TypedDict
 
-from weaviate.arguments import check_count, check_type, count_text
-from weaviate.class_parts import UNNAMED, section
+from weaviate._core.arguments import check_count, check_type, count_text
+from weaviate._core.definitions import UNNAMED, section
 from weaviate.display.html_tables import value_html
 from weaviate.version import install_command
 

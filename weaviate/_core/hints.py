@@ -6,6 +6,10 @@ The advice is in the texts of exceptions and in the log. Answers and response bo
 from __future__ import annotations
 
 import re
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
 
 _ADVICE = (
     (r"Cannot query field .(id|vector|distance|certainty|score)\b", r"Use with_additional('\1')"),
@@ -69,3 +73,11 @@ def with_advice(message: str) -> str:
         if found := re.search(pattern, message):
             return f"{message}{'' if message.endswith(('.', '?')) else '.'} {found.expand(advice)}"
     return message
+
+
+def did_you_mean(word: str, known: Iterable[str]) -> str:
+    """Return ", did you mean 'title'?" with the most similar known word, or "" if none is similar."""
+    import difflib
+
+    close = difflib.get_close_matches(word, list(known), n=1)
+    return f", did you mean {close[0]!r}?" if close else ""

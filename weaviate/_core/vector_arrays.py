@@ -1,8 +1,10 @@
-"""Vectors as arrays of numpy, for `Config(vectors="numpy")`."""
+"""Vectors as arrays of numpy, for `Config(vectors="numpy")`, and as parts of a table."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
+
+import orjson
 
 from weaviate.types import is_list, is_object
 
@@ -41,3 +43,26 @@ def with_lists(value: Any) -> Any:
     if is_list(value):
         return value if value and isinstance(value[0], float) else [with_lists(item) for item in value]
     return value.tolist() if hasattr(value, "tolist") else value
+
+
+class ColumnVector:
+    """A vector of a table: 32-bit floats, all finite."""
+
+    __slots__ = ("_floats",)
+
+    def __init__(self, floats: memoryview) -> None:
+        self._floats = floats
+
+    def packed(self) -> bytes:
+        """Return the vector as messages have it."""
+        return self._floats.tobytes()
+
+    def json(self) -> bytes:
+        """Return the vector as the REST API has it."""
+        import numpy as np
+
+        return orjson.dumps(np.frombuffer(self._floats, "<f4"), option=orjson.OPT_SERIALIZE_NUMPY)
+
+    def tolist(self) -> list[float]:
+        """Return the numbers."""
+        return cast("list[float]", self._floats.tolist())

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate.arguments import SingleRow
-from weaviate.class_parts import section
+from weaviate._core.arguments import SingleRow
+from weaviate._core.definitions import section
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect
 

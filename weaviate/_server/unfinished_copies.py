@@ -11,10 +11,10 @@ from typing import TYPE_CHECKING
 
 import orjson
 
-from weaviate.alias_mark import CHECKPOINT_MARK, CHECKPOINT_UUID, copy_mark, marks_of
-from weaviate.class_parts import has_tenants
+from weaviate._core.definitions import has_tenants
+from weaviate._core.marks import CHECKPOINT_MARK, CHECKPOINT_UUID, copy_mark, marks_of
+from weaviate._server.aliases import resolve
 from weaviate.connect import operations
-from weaviate.connect.alias_resolution import resolve
 from weaviate.connect.operations import decode_object, expect, object_or_none, unexpected_status
 
 if TYPE_CHECKING:

@@ -10,17 +10,17 @@ from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from weaviate.arguments import count_text
+from weaviate._core.arguments import count_text
+from weaviate._core.terminal import progress_bar
 from weaviate.batch.delivery import extend_message
 from weaviate.batch.results import ImportResult
-from weaviate.batch.row_queue import LINKED_ROWS, RowQueue
 from weaviate.connect.flow import finish_in_thread
 from weaviate.exceptions import BatchError, WeaviateBaseError
 from weaviate.files.notes import Note
 from weaviate.files.object_source import ObjectSource
 from weaviate.files.row_import import RowImport
+from weaviate.files.row_queue import LINKED_ROWS, RowQueue
 from weaviate.files.table_sources import is_arrow
-from weaviate.progress import progress_bar
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable, Iterator

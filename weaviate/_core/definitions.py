@@ -1,0 +1,312 @@
+"""Class definitions: their parts, with vectors in one form whether they have a name or not, and their checks."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from functools import partial
+from typing import TYPE_CHECKING, Any, cast
+
+from weaviate._core.arguments import PRIMITIVE_TYPES, class_name_of, property_name_of
+from weaviate.exceptions import SchemaValidationException
+from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Sequence
+
+    from weaviate.types import JsonObject
+
+UNNAMED = ""
+"""The name of the vector that has none."""
+
+NAMED_VECTOR = "vectors."
+"""The start of columns with named vectors. Inside an import, the one without a name is `vectors.` alone."""
+
+ABOUT = "_additional"
+"""The key with the uuid and vectors in rows of a query, and with class, tenant and error in failed rows."""
+
+VECTOR_KEYS = ("vectorizer", "vectorIndexType", "vectorIndexConfig")
+
+_ENGLISH = (
+    "a an and are as at be but by for if in into is it no not of on or such that the their then there these they this"
+    " to was will with"
+)
+STOPWORDS: Mapping[str, frozenset[str]] = {"en": frozenset(_ENGLISH.split()), "none": frozenset()}
+"""The presets of `invertedIndexConfig.stopwords`."""
+
+COMPUTED_SETTINGS = frozenset(
+    {"actualCount", "actualVirtualCount", "desiredVirtualCount"}
+    | {"bucketGeneration", "searchableBlockmax", "trackDefaultQuantization", "usingBlockMaxWAND"}
+)
+"""Settings that the server chooses."""
+
+_PROPERTY = '{"name": "title", "dataType": ["text"]}'
+
+CHOSEN_BY_THE_SERVER = frozenset({"bucketGeneration", "searchableBlockmax", "shardingConfig", "usingBlockMaxWAND"})
+
+COMPRESSION = frozenset({"bq", "pq", "rq", "sq", "skipDefaultQuantization", "trackDefaultQuantization"})
+
+_ANY_INDEX = frozenset({"distance", "multivector"})
+"""The settings of a vector index that decide what it finds."""
+
+
+# Parts of a definition
+
+
+def section(definition: Mapping[str, Any], key: str) -> JsonObject:
+    """Return a nested dict, such as a group of settings. It is empty if the key is missing or null."""
+    return definition.get(key) or {}
+
+
+def omit(settings: JsonObject, *keys: str) -> JsonObject:
+    """Return a copy without these keys."""
+    return {key: value for key, value in settings.items() if key not in keys}
+
+
+def omit_everywhere(keys: Collection[str], value: Any) -> Any:
+    """Return a copy of a definition without these settings, at any depth."""
+    if is_object(value):
+        return {key: omit_everywhere(keys, item) for key, item in value.items() if key not in keys}
+    if is_list(value):
+        return [omit_everywhere(keys, item) for item in value]
+    return value
+
+
+def has_tenants(definition: Mapping[str, Any]) -> bool:
+    """Return True if the class has multi-tenancy."""
+    return bool(section(definition, "multiTenancyConfig").get("enabled"))
+
+
+def replication_factor(definition: Mapping[str, Any]) -> int:
+    """Return the number of copies of each object."""
+    return section(definition, "replicationConfig").get("factor") or 1
+
+
+def vectorizers(definition: Mapping[str, Any]) -> list[str]:
+    """Return the modules that make the vectors of a class."""
+    vectors: dict[str, JsonObject] = definition.get("vectorConfig") or {}
+    named: list[str] = [name for vector in vectors.values() for name in vector.get("vectorizer") or ()]
+    return [name for name in dict.fromkeys([definition.get("vectorizer") or "none", *named]) if name != "none"]
+
+
+def properties_by_name(definition: JsonObject) -> dict[str, JsonObject]:
+    """Return the properties of a class, or the nested ones of a property."""
+    items: list[JsonObject] = definition.get("properties") or definition.get("nestedProperties") or []
+    return {item["name"]: item for item in items}
+
+
+def reference_targets(definition: JsonObject) -> dict[str, list[str]]:
+    """Return the classes that each cross-reference of a class leads to."""
+    types = {name: item["dataType"] for name, item in properties_by_name(definition).items()}
+    return {name: targets for name, targets in types.items() if targets[0] not in PRIMITIVE_TYPES}
+
+
+def without_properties(definition: JsonObject, names: Collection[str]) -> JsonObject:
+    """Return a class without these properties."""
+    return {**definition, "properties": list(omit(properties_by_name(definition), *names).values())}
+
+
+def vectors_by_name(definition: JsonObject) -> dict[str, JsonObject]:
+    """Return the settings of all vectors in the form of `vectorConfig`."""
+    unnamed = {key: definition[key] for key in VECTOR_KEYS if definition.get(key)}
+    if module := unnamed.get("vectorizer"):
+        unnamed["vectorizer"] = {module: section(section(definition, "moduleConfig"), module)}
+    return ({UNNAMED: unnamed} if unnamed else {}) | section(definition, "vectorConfig")
+
+
+def with_vectors(definition: JsonObject, vectors: Mapping[str, JsonObject]) -> JsonObject:
+    """Return a class with these vectors. The reverse of `vectors_by_name`."""
+    result = omit(definition, "vectorConfig", *VECTOR_KEYS)
+    if UNNAMED in vectors:
+        unnamed = vectors[UNNAMED]
+        result |= {**unnamed, "vectorizer": module_of(unnamed)}
+        if module_settings(unnamed):
+            result["moduleConfig"] = section(result, "moduleConfig") | unnamed["vectorizer"]
+    if named := omit(dict(vectors), UNNAMED):
+        result["vectorConfig"] = named
+    return result
+
+
+def module_of(vector: JsonObject) -> str:
+    """Return the module that computes a vector, or "none"."""
+    return next(iter(section(vector, "vectorizer")), "none")
+
+
+def module_settings(vector: JsonObject) -> JsonObject:
+    """Return the settings of the module that computes a vector."""
+    return section(section(vector, "vectorizer"), module_of(vector))
+
+
+def without_named_vectors(definition: JsonObject) -> JsonObject:
+    """Return a class without its named vectors if it also has one without a name. Servers refuse to create both."""
+    has_both = definition.get("vectorConfig") and definition.get("vectorIndexType")
+    return omit(definition, "vectorConfig") if has_both else definition
+
+
+def creatable(definition: JsonObject) -> JsonObject:
+    """Return a definition that a server reported in the form that it takes for a new class."""
+    result: JsonObject = omit_everywhere(COMPUTED_SETTINGS, definition)
+    return omit(result, "shardingConfig") if has_tenants(result) else result
+
+
+# Definitions that users give
+
+
+def checked_class(definition: Mapping[str, Any]) -> JsonObject:
+    """Return a copy of a class definition with capitalized class names.
+
+    Only what this client relies on is checked, the server checks the rest. A class without properties gets an empty
+    list, because the server would return null for it later. Raises `KeyError` without "class" and `TypeError` if a part
+    has the wrong type.
+    """
+    if not isinstance(definition, Mapping):  # pyright: ignore[reportUnnecessaryIsInstance]
+        raise TypeError(f"a class definition must be a dict, {type(definition).__name__} was given")
+    if "class" not in definition:
+        hint = "; to create several classes, call schema.create" if "classes" in definition else ""
+        raise KeyError(f'a class definition needs its name under "class"{hint}')
+    copy = dict(definition)
+    copy["class"] = class_name_of(definition["class"], "class")
+    properties: object = copy.get("properties")
+    if properties is None:
+        properties = []
+    if not is_list_or_tuple(properties):
+        raise TypeError(
+            f"properties of class {copy['class']} must be a list, {type(properties).__name__} was given: "
+            f"use [{_PROPERTY}]"
+        )
+    copy["properties"] = [_checked_property(item, copy["class"]) for item in properties]
+    return copy
+
+
+def _checked_property(definition: object, class_name: str) -> JsonObject:
+    if not is_mapping(definition):
+        raise TypeError(
+            f"a property of class {class_name} must be a dict, {type(definition).__name__} was given: use {_PROPERTY}"
+        )
+    copy = dict(definition)
+    types: object = copy.get("dataType")
+    if isinstance(types, str):
+        types = [types]
+    if is_list_or_tuple(types):
+        if any(name in (str, int, float, bool) for name in types):
+            raise TypeError(f'dataType is {types}: use the names "text", "int", "number" and "boolean"')
+        copy["dataType"] = [name if name in PRIMITIVE_TYPES else class_name_of(name, "dataType") for name in types]
+    return copy
+
+
+def is_reference(definition: Mapping[str, Any]) -> bool:
+    """Return True if a property is a cross-reference: a data type of it is a class."""
+    return any(name not in PRIMITIVE_TYPES for name in definition.get("dataType") or ())
+
+
+def references_of(definition: JsonObject) -> list[JsonObject]:
+    """Return the cross-references of a class. They can be added once all classes exist."""
+    return [item for item in definition.get("properties") or () if is_reference(item)]
+
+
+def without_references(definition: JsonObject) -> JsonObject:
+    """Return the class without its cross-references."""
+    if not references_of(definition):
+        return definition
+    return {**definition, "properties": [item for item in definition["properties"] if not is_reference(item)]}
+
+
+def is_contained(wanted: Mapping[str, Any], schema: Mapping[str, Any]) -> bool:
+    """Return True if the server's schema has every class of `wanted`, with at least the same property names.
+
+    `wanted` is `{"classes": [...]}` or one class. Data types are not compared. Raises `SchemaValidationException` for a
+    class without "class", and `KeyError` for one without "properties".
+    """
+    classes = wanted.get("classes", [wanted])
+    stored = {item.get("class"): _property_names(item.get("properties")) for item in schema.get("classes") or ()}
+    return all(_is_class_contained(item, stored) for item in classes)
+
+
+def _is_class_contained(wanted: Mapping[str, Any], stored: Mapping[str, set[str]]) -> bool:
+    if "class" not in wanted:
+        raise SchemaValidationException('a class definition needs its name under "class"')
+    names = stored.get(class_name_of(wanted["class"], "class"))
+    return names is not None and {property_name_of(item["name"]) for item in wanted["properties"] or ()} <= names
+
+
+def _property_names(properties: list[JsonObject] | None) -> set[str]:
+    return {item["name"] for item in properties or () if "name" in item}
+
+
+def missing_references(classes: Sequence[JsonObject], schema: Mapping[str, Any]) -> list[JsonObject]:
+    """Return the classes whose cross-references the server's schema lacks, with these as their only properties.
+
+    The list is empty if anything else is missing.
+    """
+    if not is_contained({"classes": [without_references(definition) for definition in classes]}, schema):
+        return []
+    stored = {item["class"]: _property_names(item.get("properties")) for item in schema["classes"]}
+    unfinished: list[JsonObject] = []
+    for definition in classes:
+        names = stored[definition["class"]]
+        missing = [item for item in references_of(definition) if property_name_of(item["name"]) not in names]
+        if missing:
+            unfinished.append({**definition, "properties": missing})
+    return unfinished
+
+
+def merged(settings: Mapping[str, Any], changes: Mapping[str, Any]) -> JsonObject:
+    """Return `settings` with the changes applied. Nested dicts are merged, all other values are replaced."""
+    result = dict(settings)
+    for key, change in changes.items():
+        before: object = result.get(key)
+        if is_mapping(before) and is_mapping(change):
+            result[key] = merged(before, change)
+        else:
+            result[key] = change
+    return result
+
+
+# Definitions for another server, which may have fewer nodes, modules and indexes
+
+
+def portable(definition: JsonObject, nodes: int, modules: Collection[str]) -> JsonObject:
+    """Return a definition for a server with this number of nodes and these modules."""
+    copy = cast("JsonObject", omit_everywhere(CHOSEN_BY_THE_SERVER, definition))
+    factor = min(replication_factor(definition), nodes)
+    if factor > 1:
+        copy["replicationConfig"]["factor"] = factor
+    else:  # the server may have a higher minimum
+        copy.pop("replicationConfig", None)
+    missing = {name for name in vectorizers(definition) if name not in modules}
+    if copy.get("vectorizer") in missing:
+        copy["vectorizer"] = "none"
+    vectors: dict[str, JsonObject] = copy.get("vectorConfig") or {}
+    for vector in vectors.values():
+        if missing.intersection(vector["vectorizer"]):
+            vector["vectorizer"] = {"none": {}}
+    return copy
+
+
+def as_allowed(definition: JsonObject, refusal: JsonObject) -> JsonObject:
+    """Return a definition without the vector indexes, or without the compression, that a server does not allow.
+
+    `refusal` is the body of its error. The server then takes its default. Returns an equal one if that can't help.
+    """
+    if refusal.get("errorCode") != "CONFIG_NOT_ALLOWED":
+        return definition
+    is_index = refusal.get("restriction") == "vector_index_type"
+    change = partial(_with_allowed_index, refusal["allowed"]) if is_index else _without_compression
+    vectors: dict[str, JsonObject] = definition.get("vectorConfig") or {}
+    changed = change(definition)
+    return (
+        {**changed, "vectorConfig": {name: change(vector) for name, vector in vectors.items()}} if vectors else changed
+    )
+
+
+def _with_allowed_index(allowed: Collection[str], vector: JsonObject) -> JsonObject:
+    if vector.get("vectorIndexType") in {None, *allowed}:
+        return vector
+    settings: JsonObject = vector.get("vectorIndexConfig") or {}
+    copy = {key: value for key, value in vector.items() if key != "vectorIndexType"}
+    return {**copy, "vectorIndexConfig": {key: value for key, value in settings.items() if key in _ANY_INDEX}}
+
+
+def _without_compression(vector: JsonObject) -> JsonObject:
+    if "vectorIndexConfig" not in vector:
+        return vector
+    return {**vector, "vectorIndexConfig": omit_everywhere(COMPRESSION, vector["vectorIndexConfig"])}
