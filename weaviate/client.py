@@ -119,7 +119,6 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
             vectorizer=vectorizer,
             local_options={"generator": generator, "reranker": reranker, "production_schema": production_schema},
         )
-        self._is_local = path is not None or url == IN_MEMORY
         address = server.address()
         self._shown = f"path={path!r}" if path is not None else IN_MEMORY if url == IN_MEMORY else str(address)
         auth = ClientAuth.check(additional_headers, auth_client_secret, address)
@@ -128,9 +127,10 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         self._connection.trace_queries = self._config.trace_queries
         self._connection.apis.choice = self._config.query_api
         self._connection.apis.message_tables = message_tables(self._generated.messages)
+        self._connection.is_in_process = path is not None or url == IN_MEMORY
+        self._connection.has_user_transport = transport is not None
         # Tests with a transport of their own expect queries at /v1/graphql, and local mode gains nothing by messages.
-        self._connection.is_remote = transport is None and not self._is_local
-        self._connection.apis.prefers_messages = self._connection.is_remote
+        self._connection.apis.prefers_messages = transport is None and not self._connection.is_in_process
         self._connection.returns_arrays = self._config.vectors == "numpy"
 
     @abstractmethod
@@ -183,7 +183,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         from weaviate.search.query_api import QueryApi
 
         types = None if self._generated.query_types is None else self._generated.query_types.module
-        api = QueryApi(self._connection, is_local=self._is_local)
+        api = QueryApi(self._connection)
         return QuerySettings.of(self._config, types, api.execute, self._connection.apis)
 
     def __repr__(self) -> str:

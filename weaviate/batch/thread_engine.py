@@ -50,7 +50,8 @@ class ThreadEngine(Engine):
 
     def send_in_background(self) -> None:
         """Give even one worker a thread, unless that takes a callback, vectorizer or transport out of the user's."""
-        self._in_background = self.connection.is_remote and not self.settings.has_own_callback
+        runs_user_code = self.connection.is_in_process or self.connection.has_user_transport
+        self._in_background = not (runs_user_code or self.settings.has_own_callback)
 
     def wait_for_room(self) -> None:
         """Wait while the worker threads have too many items to send."""

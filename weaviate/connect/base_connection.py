@@ -78,7 +78,8 @@ class BaseConnection:
         self.tracing = True
         self.trace_queries = False
         self.returns_arrays = False
-        self.is_remote = False  # True for our own HTTP, where a request runs no code of the user or of local mode
+        self.is_in_process = False  # True for local mode inside this process, which no other program can reach
+        self.has_user_transport = True
         self.apis = ServerApis(clock)
         self._owns_transport = True
         self._origin: Self | None = None

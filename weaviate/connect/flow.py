@@ -75,13 +75,35 @@ class Concurrent:
     limit: int
 
 
-Flow: TypeAlias = "Generator[Operation[Any] | Request | Pause | Blocking | Concurrent, Response, T]"
+FlowStep: TypeAlias = "Operation[Any] | Request | Pause | Blocking | Concurrent"
+Flow: TypeAlias = "Generator[FlowStep, Response, T]"
 Steps: TypeAlias = "Generator[Send | Pause | Blocking | Together, Any, T]"
 
 
 def respond(request: Operation[Any] | Request) -> Flow[Response]:
     """Send a request, and return its response whatever the status."""
     return (yield request)
+
+
+def intercept(flow: Flow[T], handler: Callable[[FlowStep], Flow[Response]]) -> Flow[T]:
+    """Run a flow, with `handler(step)` in place of each step. The flow gets what the handler returns or raises.
+
+    A handler passes a step on by `return (yield step)`. It does not see the steps inside of a `Concurrent`.
+    """
+    try:
+        step = next(flow)
+        while True:
+            try:
+                response = yield from handler(step)
+            except Exception as error:  # noqa: BLE001 - raised again, unless the flow handles it
+                step = flow.throw(error)
+            else:
+                step = flow.send(response)
+    except StopIteration as stop:
+        result: T = stop.value
+        return result
+    finally:
+        flow.close()
 
 
 def concurrently(flows: Sequence[Flow[T]], limit: int) -> Flow[list[T]]:

@@ -11,15 +11,16 @@ from urllib.parse import urlsplit
 from opentelemetry import trace
 
 from weaviate.connect.encoding import encode_json
-from weaviate.connect.flow import Blocking, Concurrent, Pause
+from weaviate.connect.flow import Blocking, Concurrent, Pause, intercept
 from weaviate.connect.transport import Request
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.types import is_object
 from weaviate.version import __version__
 
 if TYPE_CHECKING:
-    from weaviate.connect.flow import Flow
+    from weaviate.connect.flow import Flow, FlowStep
     from weaviate.connect.operations import Operation
+    from weaviate.connect.transport import Response
 
 T = TypeVar("T")
 
@@ -29,52 +30,36 @@ _TRACER = trace.get_tracer("weaviate", __version__)
 def traced(flow: Flow[T], url: str, batch_size: int | None = None, *, with_queries: bool = False) -> Flow[T]:
     """Run a flow in a span that is named after its first request."""
     span: trace.Span = trace.INVALID_SPAN
-    try:
-        step = next(flow)
-        if not isinstance(step, (Pause, Blocking, Concurrent)):
+    status, queries = 0, list[str]()
+
+    def send(step: FlowStep) -> Flow[Response]:
+        nonlocal span, status
+        if isinstance(step, (Pause, Blocking, Concurrent)):
+            return (yield step)
+        if span is trace.INVALID_SPAN:
             span = _start(step, url, batch_size)
-        return (yield from _continue(flow, step, span, with_queries=with_queries))
-    except StopIteration as stop:  # it sends nothing
-        result: T = stop.value
-        return result
+        if with_queries and (query := _query_text(step)):
+            queries.append(query)
+            span.set_attribute("db.query.text", "; ".join(queries))
+        response = yield step
+        status = response.status_code
+        span.set_attribute("db.response.status_code", str(status))
+        return response
+
+    try:
+        result = yield from intercept(flow, send)
     except UnexpectedStatusCodeException as error:
         _fail(span, str(error.status_code))
         raise
     except BaseException as error:
         _fail(span, "cancelled" if isinstance(error, GeneratorExit) else type(error).__qualname__)
         raise
-    finally:
-        flow.close()
-        span.end()
-
-
-def _continue(
-    flow: Flow[T],
-    step: Operation[Any] | Request | Pause | Blocking | Concurrent,
-    span: trace.Span,
-    *,
-    with_queries: bool,
-) -> Flow[T]:
-    status, queries = 0, list[str]()
-    try:
-        while True:
-            if with_queries and (query := _query_text(step)):
-                queries.append(query)
-                span.set_attribute("db.query.text", "; ".join(queries))
-            try:
-                response = yield step
-            except Exception as error:  # noqa: BLE001 - raised again, unless the flow handles it
-                step = flow.throw(error)
-            else:
-                if not isinstance(step, (Pause, Blocking, Concurrent)):
-                    status = response.status_code
-                    span.set_attribute("db.response.status_code", str(status))
-                step = flow.send(response)
-    except StopIteration as stop:
+    else:
         if status >= 400 and status != 404:  # 404 is the answer to questions such as "does it exist?"
             _fail(span, str(status))
-        result: T = stop.value
         return result
+    finally:
+        span.end()
 
 
 def _start(step: Operation[Any] | Request, url: str, batch_size: int | None) -> trace.Span:
@@ -103,9 +88,9 @@ def _collection(operation: Operation[Any]) -> str | None:
     return next((str(name) for name in (*places, body.get("collection")) if name), None)
 
 
-def _query_text(step: Operation[Any] | Request | Pause | Blocking | Concurrent) -> str | None:
+def _query_text(step: Operation[Any] | Request) -> str | None:
     """Return a query as it is sent: GraphQL, or a search message as JSON."""
-    if isinstance(step, (Request, Pause, Blocking, Concurrent)):
+    if isinstance(step, Request):
         return None
     if step.path == "/graphql":
         return str(cast("dict[str, Any]", step.body)["query"])

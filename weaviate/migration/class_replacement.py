@@ -71,7 +71,7 @@ class ClassReplacement:
         self._mirror = ClassMirror(keeper, self._gate, bar)
         self._replicas = Replicas(connection, is_accepted="replicas" in options.accept)
         self._switch = NameSwitch(connection, keeper, self._gate, self._replicas, version)
-        self._watches = "writers" not in options.accept and not schema_calls.is_in_process(connection)
+        self._watches = "writers" not in options.accept and not connection.is_in_process
         self._condition: _Condition = "read-only" if keeper.state.is_read_only else "writable"
 
     def upgrade_checkpoint(self) -> Flow[None]:
@@ -118,7 +118,7 @@ class ClassReplacement:
 
     def freeze(self) -> Flow[None]:
         """Make the source read-only, and catch up until the gate opens."""
-        repairs, is_in_process = 0, schema_calls.is_in_process(self._connection)
+        repairs, is_in_process = 0, self._connection.is_in_process
         for number in range(_ROUNDS):
             yield from self._refuse_writes()
             if not is_in_process and (number or self._keeper.state.is_contended):

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeVar
 
-from weaviate._server.schema_calls import is_in_process
 from weaviate.connect.flow import Pause, respond
 from weaviate.connect.operations import expect
 from weaviate.connect.startup import READY
@@ -43,7 +42,7 @@ def despite_outage(connection: BaseConnection, goal: str, attempt: Callable[[], 
             return (yield from attempt())
         except SERVER_ERRORS as error:
             is_refusal = isinstance(error, UnexpectedStatusCodeException) and error.status_code in _REFUSALS
-            if is_refusal or is_in_process(connection) or (end is not None and connection.clock() >= end):
+            if is_refusal or connection.is_in_process or (end is not None and connection.clock() >= end):
                 raise
             if end is None:
                 end = connection.clock() + _WAIT_SECONDS

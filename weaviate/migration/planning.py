@@ -144,7 +144,7 @@ class _Planner:
             return plan
         tenants = yield from schema_calls.read_tenants(stored)
         plan = replace(plan, objects=(yield from _count(self._connection, stored)))
-        nodes: Nodes = "in process" if schema_calls.is_in_process(self._connection) else "one"
+        nodes: Nodes = "in process" if self._connection.is_in_process else "one"
         if (yield from schema_calls.may_have_several_nodes()):
             nodes = "several"
         return with_effects(plan, stored, tenants, self._options, nodes=nodes)

@@ -10,14 +10,15 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from graphql import GraphQLError, parse
 from graphql.language import FieldNode, OperationDefinitionNode, OperationType
 
+from weaviate.connect.flow import intercept
 from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
 from weaviate.connect.message_tables import INSTALLED
-from weaviate.exceptions import QueryValueError, WeaviateBaseError, WeaviateQueryError
+from weaviate.exceptions import QueryValueError, WeaviateQueryError
 from weaviate.gql.document import print_node
 from weaviate.search.answer_vectors import convert_vectors, vector_paths
 from weaviate.search.argument_types import check_arguments
@@ -34,7 +35,8 @@ if TYPE_CHECKING:
 
     from graphql.language import DocumentNode
 
-    from weaviate.connect.flow import Flow
+    from weaviate.connect.flow import Flow, FlowStep
+    from weaviate.connect.transport import Response
     from weaviate.search.answer_vectors import KeyPath
     from weaviate.search.fields import Field, Selection
     from weaviate.search.known_names import KnownNames
@@ -179,16 +181,11 @@ def _values(kind: str, arguments: JsonObject) -> JsonObject | None:
 
 def _after_failure(flow: Flow[JsonObject], error: Exception) -> Flow[JsonObject]:
     """Go on with a flow whose first request was sent already, and failed."""
-    next(flow)
-    try:
-        step = flow.throw(error)
-        while True:
-            try:
-                response: Any = yield step
-            except WeaviateBaseError as later:
-                step = flow.throw(later)
-            else:
-                step = flow.send(response)
-    except StopIteration as stop:
-        answer: JsonObject = stop.value
-        return answer
+    failures = [error]
+
+    def send(step: FlowStep) -> Flow[Response]:
+        if failures:
+            raise failures.pop()
+        return (yield step)
+
+    return intercept(flow, send)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from graphql import GraphQLError
 
-from weaviate.connect.flow import Blocking, Concurrent, Pause
+from weaviate.connect.flow import Blocking, Concurrent, Pause, intercept
 from weaviate.connect.message_api import (
     FIRST_WITH_MESSAGES,
     MESSAGE_PATH,
@@ -42,7 +42,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow
+    from weaviate.connect.flow import Flow, FlowStep
     from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Response
     from weaviate.gql.execute import QueryLike
@@ -65,36 +65,25 @@ class _Spending:
     has_paid = False
 
     def watch(self, flow: Flow[T]) -> Flow[T]:
-        try:
-            step = next(flow)
-            while True:
-                # Only generations run concurrently.
-                before = self.has_paid or isinstance(step, Concurrent)
-                self.has_paid = before or (
-                    not isinstance(step, (Blocking, Concurrent, Pause, Request)) and is_paid(step)
-                )
-                try:
-                    response = yield step
-                except WeaviateBaseError as error:
-                    step = flow.throw(error)
-                else:
-                    self.has_paid = before or (self.has_paid and may_have_run(response))
-                    step = flow.send(response)
-        except StopIteration as stop:
-            result: T = stop.value
-            return result
+        return intercept(flow, self._send)
+
+    def _send(self, step: FlowStep) -> Flow[Response]:
+        before = self.has_paid or isinstance(step, Concurrent)  # only generations run concurrently
+        self.has_paid = before or (not isinstance(step, (Blocking, Concurrent, Pause, Request)) and is_paid(step))
+        response = yield step
+        self.has_paid = before or (self.has_paid and may_have_run(response))
+        return response
 
 
 class QueryApi:
     """Sends the queries of one client, and reports to `ServerApis` what it sees.
 
-    With "auto", `FIRST_CHOICE` decides while the server has both APIs. `is_local` is True for local mode, which returns
-    all objects within a distance at once.
+    With "auto", `FIRST_CHOICE` decides while the server has both APIs.
     """
 
-    def __init__(self, connection: BaseConnection, *, is_local: bool = False) -> None:
+    def __init__(self, connection: BaseConnection) -> None:
         self._apis = connection.apis
-        self._is_local = is_local
+        self._is_in_process = connection.is_in_process  # then all objects within a distance come at once
         self._arrays = connection.returns_arrays
         self._names = known_names(connection.apis)
 
@@ -168,7 +157,7 @@ class QueryApi:
         return (yield from self._answer(query, operation_name, reason))
 
     def _post_whole(self, query: QueryLike, operation_name: str | None, text: str) -> Flow[JsonObject]:
-        if self._is_local or not may_take_several_requests(text):
+        if self._is_in_process or not may_take_several_requests(text):
             answer = yield from self._post(QueryText(text), operation_name)
         else:
             answer = yield from answer_whole(query, operation_name, self._post, self._apis.release)

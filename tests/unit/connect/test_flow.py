@@ -9,7 +9,7 @@ from weaviate_rest import Operation
 from tests.unit.support import UUID, Clock, ScriptedTransport, answer, connection_over
 from weaviate.config import Retry
 from weaviate.connect import operations
-from weaviate.connect.flow import Pause, drive, drive_async
+from weaviate.connect.flow import Pause, drive, drive_async, intercept, respond
 from weaviate.connect.repeatable import is_repeatable
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
@@ -257,3 +257,32 @@ def test_the_paths_of_the_table_are_those_of_the_generated_operations():
     ]
 
     assert all(is_repeatable(call) for call in built)
+
+
+def test_an_intercepted_flow_gets_what_the_handler_returns_or_raises():
+    def ask_twice():
+        try:
+            yield operation("GET", "/first")
+        except KeyError:
+            return (yield operation("GET", "/second")).status_code
+
+    def handler(step):
+        if step.path == "/first":
+            raise KeyError
+        yield step
+        return (yield step)
+
+    transport = ScriptedTransport([answer(503), answer(200)])
+
+    assert connection_over(transport).run(intercept(ask_twice(), handler)) == 200
+    assert [request.template for request in transport.requests] == ["/second", "/second"]
+
+
+def test_an_intercepted_flow_is_closed_with_its_caller():
+    inner = respond(operation("GET", "/meta"))
+    outer = intercept(inner, respond)
+    next(outer)
+
+    outer.close()
+
+    assert inner.gi_frame is None
