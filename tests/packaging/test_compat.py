@@ -23,6 +23,7 @@ OTHERS = {
     CONSUMER: ("1.0", ["weaviate-client>=3.26,<4"]),
     "attrs": ("99.0", []),
     "graphql-core": ("3.2.99", []),
+    "httptools": ("99.0", []),
     "httpx2": ("2.99", []),
     "orjson": ("99.0", []),
     "requests": ("2.99", []),

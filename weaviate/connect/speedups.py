@@ -1,4 +1,4 @@
-"""Direct connections whose responses are parsed in C, by httptools. The extra "speedups" installs it.
+"""Direct connections whose responses are parsed in C, by httptools, which is installed where it has wheels.
 
 They use the streams of the connections of httpcore2, and raise the same errors.
 """

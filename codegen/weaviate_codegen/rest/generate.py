@@ -15,6 +15,7 @@ from importlib import metadata
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
 
+from weaviate._core.arguments import release_numbers
 from weaviate.version import install_command
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import Files, format_folder, header, read_tree
@@ -24,7 +25,7 @@ from weaviate_codegen.rest.plain_json import plain_json_modules
 from weaviate_codegen.rest.summaries import summary
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Callable, Iterable, Mapping
 
     from openapi_python_client import Project
     from openapi_python_client.parser.errors import GeneratorError
@@ -36,6 +37,9 @@ if TYPE_CHECKING:
 Json = dict[str, Any]
 
 TOOLS = {"openapi-python-client": "0.29.1", "ruff": "0.17.5"}
+"""The versions that write `generated/`."""
+
+_OLDEST_RUFF = "0.8"  # projects have their own, and its versions differ only in the layout of the code
 _TEMPLATES = Path(__file__).parent / "templates"
 _UNUSED = ("client.py", "errors.py")
 # Classes that a generated module imports from elsewhere under the same name.
@@ -78,14 +82,21 @@ def generate(
 
 def check_tools() -> None:
     """Raise an error if a tool is missing or has another version than the templates need."""
-    for name, wanted in TOOLS.items():
-        try:
-            found = metadata.version(name)
-        except metadata.PackageNotFoundError:
-            found = None
-        if found != wanted:
-            state = "it is not installed" if found is None else f"{found} is installed"
-            raise CodegenError(f"{name} {wanted} is needed, but {state}: {install_command('codegen')}")
+    generator = "openapi-python-client"
+    _check_tool(generator, TOOLS[generator], lambda found: found == TOOLS[generator])
+    _check_tool(
+        "ruff", f"{_OLDEST_RUFF} or newer", lambda found: release_numbers(found) >= release_numbers(_OLDEST_RUFF)
+    )
+
+
+def _check_tool(name: str, wanted: str, fits: Callable[[str], bool]) -> None:
+    try:
+        found = metadata.version(name)
+    except metadata.PackageNotFoundError:
+        found = None
+    if found is None or not fits(found):
+        state = "it is not installed" if found is None else f"{found} is installed"
+        raise CodegenError(f"{name} {wanted} is needed, but {state}: {install_command('codegen')}")
 
 
 def _prepare(document: Mapping[str, Any], names: tuple[OperationName, ...]) -> Json:

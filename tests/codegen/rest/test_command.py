@@ -256,8 +256,8 @@ def test_neither_folder_nor_document(spec, capsys):
     assert "give --out, --document or both" in capsys.readouterr().err
 
 
-@pytest.mark.parametrize("name", ["openapi-python-client", "ruff"])
-def test_a_missing_tool_is_named_with_the_extra_that_holds_it(spec, out, capsys, monkeypatch, name):
+@pytest.mark.parametrize(("name", "wanted"), [("openapi-python-client", "0.29.1"), ("ruff", "0.8 or newer")])
+def test_a_missing_tool_is_named_with_the_extra_that_holds_it(spec, out, capsys, monkeypatch, name, wanted):
     def version(asked):
         if asked == name:
             raise metadata.PackageNotFoundError(name)
@@ -268,7 +268,7 @@ def test_a_missing_tool_is_named_with_the_extra_that_holds_it(spec, out, capsys,
     assert rest("--spec", spec(swagger()), "--out", out) == 1
 
     told = capsys.readouterr().err
-    assert f"{name} {generate.TOOLS[name]} is needed, but it is not installed" in told
+    assert f"{name} {wanted} is needed, but it is not installed" in told
     assert install_command("codegen") in told
 
 
@@ -278,6 +278,13 @@ def test_another_release_of_a_tool_is_refused(spec, out, capsys, monkeypatch):
     assert rest("--spec", spec(swagger()), "--out", out) == 1
 
     assert "openapi-python-client 0.29.1 is needed, but 9.9 is installed" in capsys.readouterr().err
+
+
+@pytest.mark.parametrize(("ruff", "status"), [("0.7.4", 1), ("0.12.3", 0)])
+def test_the_ruff_of_a_project_is_used_unless_it_is_too_old(spec, out, monkeypatch, ruff, status):
+    monkeypatch.setattr(metadata, "version", (generate.TOOLS | {"ruff": ruff}).get)
+
+    assert rest("--spec", spec(swagger()), "--out", out) == status
 
 
 def test_a_formatter_that_fails_stops_the_run(spec, out, capsys, monkeypatch):
