@@ -15,7 +15,6 @@ from importlib import metadata
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate._core.arguments import release_numbers
 from weaviate.version import install_command
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import Files, format_folder, header, read_tree
@@ -84,9 +83,7 @@ def check_tools() -> None:
     """Raise an error if a tool is missing or has another version than the templates need."""
     generator = "openapi-python-client"
     _check_tool(generator, TOOLS[generator], lambda found: found == TOOLS[generator])
-    _check_tool(
-        "ruff", f"{_OLDEST_RUFF} or newer", lambda found: release_numbers(found) >= release_numbers(_OLDEST_RUFF)
-    )
+    _check_tool("ruff", f"{_OLDEST_RUFF} or newer", lambda found: _minor(found) >= _minor(_OLDEST_RUFF))
 
 
 def _check_tool(name: str, wanted: str, fits: Callable[[str], bool]) -> None:
@@ -97,6 +94,10 @@ def _check_tool(name: str, wanted: str, fits: Callable[[str], bool]) -> None:
     if found is None or not fits(found):
         state = "it is not installed" if found is None else f"{found} is installed"
         raise CodegenError(f"{name} {wanted} is needed, but {state}: {install_command('codegen')}")
+
+
+def _minor(version: str) -> list[int]:
+    return [int(part) for part in version.split(".")[:2]]
 
 
 def _prepare(document: Mapping[str, Any], names: tuple[OperationName, ...]) -> Json:
