@@ -102,7 +102,7 @@ class Checkpoint:
     refilled_to: Sequence[str] = ("", "")
     """The tenant and the uuid of the last object that is back."""
     refilled_shards: Sequence[str] | None = None
-    """The shards of the refilled class, once it was compared with the copy."""
+    """The result of `evidence.identify` for the successor. Version 0.4.0 stored it only for a refill."""
     read_only_shards: Sequence[str] = ()
     """The shards or tenants of the source that were read-only before the migration."""
     compressed: Sequence[str] = ()
@@ -140,7 +140,7 @@ def is_source_in_use(checkpoint: Checkpoint, catalog: Catalog) -> Flow[bool]:
     if found.get("description") == REFILL_MARK or has_tenants(found) != has_tenants(order.definition):
         return False
     if has_tenants(found) and checkpoint.phase == "switch" and order.copy in catalog.classes:
-        return (yield from _is_older_than_copy(found, catalog.classes[order.copy]))
+        return (yield from is_older_than_copy(found, catalog.classes[order.copy]))
     return (yield from has_shards(found, checkpoint.shards))
 
 
@@ -150,7 +150,7 @@ def has_shards(definition: JsonObject, shards: Collection[str]) -> Flow[bool]:
     return set(found) == set(shards)
 
 
-def _is_older_than_copy(found: JsonObject, copy: JsonObject) -> Flow[bool]:
+def is_older_than_copy(found: JsonObject, copy: JsonObject) -> Flow[bool]:
     """Tell a source with tenants from a class that a program created in its place: it had a copied object first."""
     tenants, is_empty = (yield from schema_calls.read_tenants(found)), True
     for tenant in filter(None, (yield from schema_calls.active_tenants(copy))):

@@ -16,13 +16,13 @@ from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import shard_states
 from weaviate.migration.checkpoints import REFILL_MARK
 from weaviate.migration.class_mirror import activate_tenants
-from weaviate.migration.evidence import Writes, unplanned_settings
+from weaviate.migration.evidence import Writes, identify, identify_by, is_identified, unplanned_settings
 from weaviate.migration.object_access import ObjectAccess, fingerprint, read_pairs
 from weaviate.migration.outages import IncompleteError
 from weaviate.migration.replicas import ReplicaError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Collection, Mapping
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
@@ -32,6 +32,9 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _REQUESTS_AT_ONCE = 4
+
+_IDENTIFYING_PAGES = 10
+"""The objects of this number of pages identify a class with tenants, as long as one of them is not replaced."""
 
 
 class ClassRefill:
@@ -49,6 +52,7 @@ class ClassRefill:
         self._replicas = replicas
         self._earlier: dict[tuple[str | None, str], int | None] = {}
         """The fingerprints of the objects that were there before this run, which can't have replaced them."""
+        self._pages = 0
 
     def run(self, advance: Callable[[int], None]) -> Steps[None]:
         """Write all objects that are not back yet."""
@@ -62,7 +66,7 @@ class ClassRefill:
                 yield from self._fill_tenant(tenant, advance)
 
     def compare(self) -> Flow[None]:
-        """Compare the filled class with the copy on all replicas, and save the result for the gate."""
+        """Compare the filled class with the copy on all replicas, and note writes of others for the gate."""
         target, writes = (yield from self._read_target()), Writes()
         if self._keeper.state.phase == "refill" and (unplanned := unplanned_settings(self._order, target)):
             raise MigrationError(
@@ -80,10 +84,7 @@ class ClassRefill:
             yield from self._keeper.save(doubt=f"other programs wrote to it while it was filled ({writes})")
         if self._keeper.state.phase == "refill":
             yield from shard_states.wait_until_ready(target, self._keeper.state.compressed)
-        shards = {} if has_tenants(target) else (yield from schema_calls.read_shards(self._order.name))
         yield from self._read_target()
-        if self._keeper.state.refilled_shards is None:
-            yield from self._keeper.save(refilled_shards=sorted(shards))
 
     def _prepare(self) -> Flow[None]:
         """Give the new class its tenants and named vectors, and see what it has already."""
@@ -95,6 +96,8 @@ class ClassRefill:
         target = yield from self._read_target()
         with suppress(ReplicaError):  # the class is filled in any case, and `compare` reports this
             yield from self._replicas.repair(target)
+        if not has_tenants(target) and self._is_at_start:
+            yield from self._keeper.save(refilled_shards=(yield from identify(target)))
         if (yield from schema_calls.may_have_several_nodes()):
             return  # there, any earlier write is the sign of others that were lost
         for tenant in (yield from schema_calls.active_tenants(target)):
@@ -102,6 +105,11 @@ class ClassRefill:
             while page := (yield from access.page(after, vectors=False)):
                 self._earlier |= {(tenant, uuid): fingerprint(item) for uuid, item in page.items()}
                 after = max(page)
+
+    @property
+    def _is_at_start(self) -> bool:
+        """True if no object counts as back, so that whatever class has the name will get them all."""
+        return self._keeper.state.phase == "refill" and not any(self._keeper.state.refilled_to)
 
     def _read_target(self) -> Flow[JsonObject]:
         """Go back to the switch if someone deleted the half-filled class, as its objects would be missing."""
@@ -150,8 +158,15 @@ class ClassRefill:
         while page := (yield from self._steps(copy.page(after, vectors=True))):
             yield from self._fill_page({uuid: copy.content(item) for uuid, item in page.items()}, target)
             after = max(page)
-            yield from self._steps(self._keeper.save(refilled_to=(tenant or "", after)))
+            yield from self._steps(self._save_position(target, page))
             advance(len(page))
+
+    def _save_position(self, target: ObjectAccess, page: Collection[str]) -> Flow[None]:
+        identity, self._pages = self._keeper.state.refilled_shards, self._pages + 1
+        is_due = target.tenant is not None and self._pages <= _IDENTIFYING_PAGES
+        if is_due and (self._is_at_start or (yield from is_identified(self._target, identity))):
+            identity = identify_by((yield from target.read(page)).values()) or identity
+        yield from self._keeper.save(refilled_to=(target.tenant or "", max(page)), refilled_shards=identity)
 
     def _fill_page(self, objects: Mapping[str, ObjectContent], target: ObjectAccess) -> Steps[None]:
         present = yield from self._steps(target.read(objects))

@@ -160,7 +160,8 @@ class ClassReplacement:
         """Note the switch in the checkpoint, check that the gate is still open, and return the copy."""
         for _ in range(_ROUNDS):
             copy = yield from self._gate.check_classes()
-            yield from self._keeper.save(phase="switch", keeps_source=self._options.keep_old)
+            identity = None if self.order.refills else self._gate.copy_identity
+            yield from self._keeper.save(phase="switch", keeps_source=self._options.keep_old, refilled_shards=identity)
             if (yield from self._gate.is_still_open(self._mirror)):
                 return copy
             yield from self._keeper.save(phase="copy")
@@ -186,22 +187,21 @@ class ClassReplacement:
         order, catalog = self.order, (yield from schema_calls.read_catalog(self._version))
         has_old = order.source in catalog.classes and order.source not in {order.name, order.successor}
         is_wanted = self._keeper.state.keeps_source or self._options.keep_old
-        for name in (order.source, order.successor) if has_old else ():  # for the gate to compare them
-            yield from activate_tenants(catalog.classes[name], self._keeper)
-        is_kept = has_old and (is_wanted or not (yield from self._gate.delete_old_class()))
+        if has_old:  # for the gate to read them
+            yield from activate_tenants(catalog.classes[order.source], self._keeper)
+        if has_old or order.refills:
+            yield from activate_tenants(catalog.classes[order.successor], self._keeper)
+        why_kept = (yield from self._gate.delete_old_class()) if has_old and not is_wanted else None
+        is_kept = has_old and (is_wanted or why_kept is not None)
         if is_kept and (yield from has_shards(catalog.classes[order.source], self._keeper.state.shards)):
             yield from self._keep_old_class(catalog.classes[order.source])
+        objection = (yield from self._gate.delete_refilled_copy()) if order.refills else self._gate.doubt()
         yield from self._restore_statuses(catalog.classes[order.successor])
-        if order.refills:
-            yield from self._gate.delete_refilled_copy()
-        else:
-            self._gate.check_no_doubt()
+        if objection:
+            raise MigrationError(objection)
         yield from self._gate.delete_checkpoint()
-        if is_kept and not is_wanted:
-            raise MigrationError(
-                f"{order.name} has the new schema. The old class {order.source} is kept, because it may have been used "
-                "since the switch: delete it if you need none of its objects"
-            )
+        if why_kept:
+            raise MigrationError(why_kept)
         if is_kept:
             LOG.info("%s is kept. To go back, move the alias %s to it.", order.source, order.name)
 
@@ -339,7 +339,8 @@ class ClassReplacement:
 
     def _refill(self) -> Steps[None]:
         state, catalog = self._keeper.state, (yield from self._steps(schema_calls.read_catalog(self._version)))
-        if state.phase == "clean up" and (state.doubt or not self.order.is_copy(catalog.classes.get(self.order.copy))):
+        is_compared = state.doubt and self.order.name in catalog.classes
+        if state.phase == "clean up" and (is_compared or not self.order.is_copy(catalog.classes.get(self.order.copy))):
             return
         refill = ClassRefill(self._connection, self._keeper, self._gate.own_copy(catalog), self._replicas)
         with self._bar(f"{self.order.name}: refill") as advance:
@@ -373,5 +374,5 @@ class ClassReplacement:
             else:  # the objects of one old shard are spread over all new ones
                 shards = list((yield from schema_calls.read_shards(name)))
             yield from schema_calls.set_shards(name, shards, "READONLY")
-        yield from self._deactivate_tenants(name)
+        yield from schema_calls.set_tenants(successor, self._keeper.state.inactive_tenants, "COLD")
         yield from self._keeper.save(inactive_tenants=(), read_only_shards=())

@@ -14,11 +14,14 @@ from weaviate._core.definitions import (
     vectors_by_name,
 )
 from weaviate._server import schema_calls
+from weaviate.migration.checkpoints import has_shards
 from weaviate.migration.class_comparison import mismatches
 from weaviate.migration.object_access import ObjectAccess, read_pairs
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
 
 if TYPE_CHECKING:
+    from collections.abc import Collection, Sequence
+
     from weaviate._server.schema_calls import Catalog
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CopyOrder
@@ -26,6 +29,9 @@ if TYPE_CHECKING:
 
 _BATCH_MILLISECONDS = 1_000
 """Objects whose times are this close may be from one batch."""
+
+_FILLED_AT = "filled at "
+"""Checkpoints have this stored. No name of a shard has a space."""
 
 
 @dataclass
@@ -46,6 +52,38 @@ class Writes:
 
     def __str__(self) -> str:
         return f"objects: {self.added:,} added, {self.changed:,} changed, {self.deleted:,} deleted"
+
+
+def identify(definition: JsonObject) -> Flow[list[str]]:
+    """Return what tells a class from any later one with its name and definition. A mark can't: it is in the definition.
+
+    That is its shards, whose names are random. With tenants, it is a time at which the class had objects, if any.
+    """
+    if not has_tenants(definition):
+        return sorted((yield from schema_calls.read_shards(definition["class"])))
+    for tenant in reversed((yield from schema_calls.active_tenants(definition))):  # the last one was filled last
+        if page := (yield from ObjectAccess(definition, tenant).page("", vectors=False)):
+            return identify_by(page.values())
+    return []
+
+
+def identify_by(objects: Collection[JsonObject]) -> list[str]:
+    """Return what `identify` does for a class with tenants that has these objects."""
+    return [f"{_FILLED_AT}{max(item['creationTimeUnix'] for item in objects)}"] if objects else []
+
+
+def is_identified(definition: JsonObject, identity: Sequence[str] | None) -> Flow[bool]:
+    """Return True if `identify` saw this very class. No later one can have objects that are as old."""
+    if not identity or has_tenants(definition) != identity[0].startswith(_FILLED_AT):
+        return False
+    if not has_tenants(definition):
+        return (yield from has_shards(definition, identity))
+    filled_at = int(identity[0].removeprefix(_FILLED_AT))
+    for tenant in (yield from schema_calls.active_tenants(definition)):
+        page = yield from ObjectAccess(definition, tenant).page("", vectors=False)
+        if any(item["creationTimeUnix"] <= filled_at for item in page.values()):
+            return True
+    return False
 
 
 def changed_since_plan(order: CopyOrder, source: JsonObject) -> str:
@@ -78,6 +116,13 @@ def read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
 def is_in(old: JsonObject, new: JsonObject, order: CopyOrder) -> Flow[bool]:
     """Return True if every object of a source is in its successor as the order converts it."""
     return (yield from _is_contained(ObjectConverter(old, new, order.kept_vectors, order.renames, order.drops)))
+
+
+def is_refilled(copy: JsonObject, refilled: JsonObject) -> Flow[bool]:
+    """Return True if every object of a copy is in the refilled class as it is."""
+    return (
+        yield from _is_contained(ObjectConverter(copy, refilled, {name: name for name in vectors_by_name(copy)}, {}))
+    )
 
 
 def is_late_copy(order: CopyOrder, catalog: Catalog) -> Flow[bool]:
@@ -127,6 +172,8 @@ def is_unmarked_copy(order: CopyOrder, catalog: Catalog, *, is_switched: bool) -
 
 
 def _is_contained(converter: ObjectConverter) -> Flow[bool]:
+    if has_tenants(converter.old) != has_tenants(converter.new):
+        return False
     tenants = yield from schema_calls.read_tenants(converter.old)
     if set(tenants.values()) - {"HOT"} or tenants.keys() - set((yield from schema_calls.active_tenants(converter.new))):
         return False

@@ -1,13 +1,14 @@
 """The gate: every delete of a migration is in this file, behind the checks that allow it.
 
-A check that fails raises `MigrationError`, and nothing is deleted.
+A check that fails raises `MigrationError` or returns its reason, and nothing is deleted. A class with objects is
+deleted only after a proof, in the same run, that its successor is the class that was filled, or has all of its objects.
 """
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate._core.definitions import reference_targets
+from weaviate._core.definitions import has_tenants, reference_targets
 from weaviate._server import schema_calls
 from weaviate.connect import operations
 from weaviate.connect.operations import expect
@@ -17,6 +18,7 @@ from weaviate.migration.checkpoints import (
     checkpoint_class,
     has_checkpoint_class,
     has_shards,
+    is_older_than_copy,
     is_source_in_use,
     read_checkpoint,
 )
@@ -43,6 +45,8 @@ class Gate:
         self._accept = accept
         self._is_open = False
         self._is_alone = False
+        self.copy_identity: list[str] = []
+        """What identifies the copy that `prove` has compared."""
 
     # Before the switch.
 
@@ -84,6 +88,7 @@ class Gate:
         if was_read_only:
             yield from replicas.check(self._order.source_definition)
         yield from replicas.repair(copy)
+        self.copy_identity = yield from evidence.identify(copy)
         changes = yield from mirror.catch_up("compare")
         yield from self.check_writers(mirror)
         if not self._order.refills:
@@ -93,7 +98,9 @@ class Gate:
 
     def is_still_open(self, mirror: ClassMirror) -> Flow[bool]:
         """Repeat the quick checks. A node that restarts forgets that a shard is read-only."""
-        yield from self.check_classes()
+        copy = yield from self.check_classes()
+        if self._is_open and self.copy_identity:  # a class whose tenants are empty has none
+            self._is_open = yield from evidence.is_identified(copy, self.copy_identity)
         self._is_open = self._is_open and (self._is_alone or (yield from mirror.is_source_read_only(self._version)))
         return self._is_open
 
@@ -134,42 +141,59 @@ class Gate:
         if (yield from evidence.read_all(stray)) == rescued:
             yield from _delete_class(self._order.name)
 
-    def delete_old_class(self) -> Flow[bool]:
-        """Delete the class that an alias led to. Return False, and keep it, if it may have been written since."""
+    def delete_old_class(self) -> Flow[str | None]:
+        """Delete the class that an alias led to, or return why it is kept."""
         order, state, catalog = self._order, self._keeper.state, (yield from self._catalog())
         old, new = catalog.classes[order.source], catalog.classes.get(order.successor)
+        used = (
+            f"{order.name} has the new schema. The old class {order.source} is kept, because it may have been used "
+            "since the switch: delete it if you need none of its objects"
+        )
         is_same = yield from has_shards(old, state.shards)
         if not is_same or new is None or catalog.resolve(order.name) != order.successor:
-            return False
-        is_untouched = yield from shard_states.is_read_only(old, self._version)
-        if not is_untouched and not (yield from evidence.is_in(old, new, order)):
-            return False
-        yield from _delete_class(order.source)
-        return True
+            return used
+        is_filled = yield from evidence.is_identified(new, state.refilled_shards)
+        is_untouched = is_filled and (yield from shard_states.is_read_only(old, self._version))
+        if is_untouched and has_tenants(old):
+            is_untouched = yield from is_older_than_copy(old, new)
+        if is_untouched or (yield from evidence.is_in(old, new, order)):
+            yield from _delete_class(order.source)
+            return None
+        replaced = (
+            f"The old class {order.source} is kept, because {order.successor} may not be the class that was filled "
+            f"from it. Move the alias {order.name} back, or delete {order.source} if you need none of its objects"
+        )
+        return used if is_filled else replaced
 
-    def check_no_doubt(self) -> None:
-        """Check that no writes showed while the class was missing or incomplete."""
-        if self._keeper.state.doubt and "writers" not in self._accept:
-            order = self._order
-            kept = f" {order.copy} is kept until then, with the objects from before." if order.refills else ""
-            raise MigrationError(
-                f"{order.name} has the new schema and takes writes, but {self._keeper.state.doubt}. Writes and deletes "
-                f"of that time may be lost: repeat them, then apply the schema again with --accept writers.{kept}"
-            )
+    def doubt(self) -> str | None:
+        """Return an objection if writes showed while the class was missing or incomplete."""
+        order, doubt = self._order, self._keeper.state.doubt
+        if not doubt or "writers" in self._accept:
+            return None
+        kept = f" {order.copy} is kept until then, with the objects from before." if order.refills else ""
+        return (
+            f"{order.name} has the new schema and takes writes, but {doubt}. Writes and deletes of that time may be "
+            f"lost: repeat them, then apply the schema again with --accept writers.{kept}"
+        )
 
-    def delete_refilled_copy(self) -> Flow[None]:
-        """Delete the copy after a refill, whose comparison with it is in the checkpoint."""
+    def delete_refilled_copy(self) -> Flow[str | None]:
+        """Delete the copy after a refill, or return why it is kept."""
         order, state, catalog = self._order, self._keeper.state, (yield from self._catalog())
         if not order.is_copy(catalog.classes.get(order.copy)):
-            return
-        self.check_no_doubt()
+            return None
         found = catalog.classes.get(order.name)
-        if found is None or state.refilled_shards is None or not (yield from has_shards(found, state.refilled_shards)):
-            raise MigrationError(
-                f"{order.name} is not the class that was filled from {order.copy}. Delete {order.copy} if you don't "
-                "need its objects, then apply the schema again"
+        if found is None or not (
+            (yield from evidence.is_identified(found, state.refilled_shards))
+            or (yield from evidence.is_refilled(catalog.classes[order.copy], found))
+        ):
+            return (
+                f"{order.name} is not the class that was filled from {order.copy}, as far as can be proved. Delete "
+                f"{order.name} to have it filled again, or {order.copy} if you don't need its objects, then apply "
+                "the schema again"
             )
-        yield from _delete_class(order.copy)
+        if not (doubt := self.doubt()):
+            yield from _delete_class(order.copy)
+        return doubt
 
     # What holds no data of the user.
 

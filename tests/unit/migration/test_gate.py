@@ -102,16 +102,79 @@ def test_after_writes_during_a_refill_the_copy_stays_until_they_are_accepted(kin
     assert scene.is_tidy()
 
 
-def test_the_copy_stays_if_the_refilled_class_was_replaced():
-    scene = Scene("refill")
-    crash_at(scene, "DELETE /v1/schema/Article_v2")
-    scene.client.schema.delete_class("Article")
-    scene.client.schema.create_class(WANTED)
+def create_again(scene, name):
+    """Empty a class as programs do: its definition has the marks, and an import brings the same uuid."""
+    definition = scene.client.schema.get(name)
+    scene.client.schema.delete_class(name)
+    scene.client.schema.create_class({key: value for key, value in definition.items() if key != "shardingConfig"})
+    if scene.tenant:
+        scene.client.schema.add_class_tenants(name, [Tenant(scene.tenant), Tenant("z")])
+    scene.client.data_object.create({"words": 1}, name, ONE, [1.0], tenant=scene.tenant)
+
+
+def uuids(scene, name):
+    return [item["id"] for item in scene.client.data_object.iterate(name, tenant=scene.tenant)]
+
+
+@pytest.mark.parametrize("tenant", [None, "a"])
+@pytest.mark.parametrize("moment", ["during the refill", "during the clean-up", "between two runs"])
+def test_the_copy_stays_if_the_refilled_class_was_replaced_and_fills_the_next_one(tenant, moment):
+    scene = Scene("refill", tenant)
+    if moment == "between two runs":
+        crash_at(scene, "DELETE /v1/schema/Article_v2")
+        create_again(scene, "Article")
+    part = {"during the refill": f'\\"{TWO}', "during the clean-up": "clean up"}.get(moment, "never")
 
     with pytest.raises(MigrationError, match="not the class that was filled"):
-        scene.apply(accept=["writers"])
+        scene.apply(after=once(part, lambda: create_again(scene, "Article")), accept=["writers"])
 
-    assert "Article_v2" in classes(scene)
+    assert uuids(scene, "Article_v2") == [ONE, TWO]
+    scene.client.schema.delete_class("Article")
+    with pytest.raises(MigrationError, match="Article was deleted"):
+        scene.apply()
+    scene.apply(accept=["writers"])
+    assert scene.objects() == CONVERTED
+    assert scene.is_tidy()
+
+
+@pytest.mark.parametrize("tenant", [None, "a"])
+@pytest.mark.parametrize("by", ["its definition", "auto-schema"])
+def test_the_old_class_stays_if_the_class_behind_the_alias_was_replaced(tenant, by):
+    scene = Scene("moved alias", tenant)
+    crash_at(scene, "DELETE /v1/schema/Article_v2")
+    if by == "auto-schema":
+        scene.client.schema.delete_class("Article_v3")
+        scene.client.data_object.create({"words": 3}, "Article_v3")
+    else:
+        create_again(scene, "Article_v3")
+
+    with pytest.raises(MigrationError, match="Article_v2 is kept, because Article_v3 may not be the class"):
+        scene.apply(accept=["writers", "replicas", "ttl"])
+
+    assert uuids(scene, "Article_v2") == [ONE, TWO]
+
+
+@each_way
+@pytest.mark.parametrize("tenant", [None, "a"])
+def test_a_copy_that_is_replaced_after_its_comparison_is_filled_again(way, tenant):
+    scene = Scene(way, tenant)
+
+    scene.apply(after=once(BEFORE_SWITCH, lambda: create_again(scene, classes(scene)[-1])), accept=["writers"])
+
+    assert scene.objects() == CONVERTED
+
+
+@pytest.mark.parametrize("way", ["moved alias", "refill"])
+def test_a_class_with_tenants_is_recognized_after_programs_have_used_it(way):
+    scene = Scene(way, "a")
+    crash_at(scene, "DELETE /v1/schema/Article_v2")
+    scene.client.data_object.delete(ONE, "Article", tenant="a")
+    scene.client.schema.update_class_tenants("Article", [Tenant("a", "COLD")])
+
+    scene.apply(accept=["writers"])
+
+    assert scene.is_tidy()
+    assert scene.tenants() == {"a": "COLD", "z": "COLD"}
 
 
 def test_deletes_may_be_lost_if_auto_schema_took_the_name():
