@@ -7,6 +7,7 @@ import queue
 import socket
 import sys
 import threading
+import time
 from contextlib import closing, suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
@@ -29,11 +30,12 @@ class Echo(BaseHTTPRequestHandler):
     """Responds with the request. A request for /v1/slow, or with the header x-slow, waits for the test."""
 
     def do_GET(self):
-        size = len(self.rfile.read(int(self.headers.get("content-length", 0))))
+        content = self.rfile.read(int(self.headers.get("content-length", 0)))
         if self.path == "/v1/slow" or (self.command == "POST" and self.headers["x-slow"]):
             self.server.waiting.put((self.connection, release := threading.Event()))
             release.wait(60)
-        body = json.dumps({"target": self.path, "headers": dict(self.headers), "size": size}).encode()
+        seen = {"target": self.path, "headers": dict(self.headers), "size": len(content)}
+        body = json.dumps(seen | {"start": content[:100].decode("latin-1")}).encode()
         with suppress(OSError):
             self.send_response(200 if self.headers["authorization"] == "Bearer key" else 401)
             self.send_header("set-cookie", "a=1; Expires=Wed, 21 Oct 2026 07:28:00 GMT")
@@ -42,7 +44,7 @@ class Echo(BaseHTTPRequestHandler):
             self.end_headers()
             self.wfile.write(body)
 
-    do_POST = do_GET
+    do_POST = do_DELETE = do_GET
 
     def log_message(self, *_):
         pass
@@ -83,6 +85,15 @@ def test_a_request_arrives_as_it_was_sent(port):
     assert (response.status, seen["target"], seen["size"]) == (200, target, 100_000)
     assert seen["headers"]["x-user"].encode("latin-1").decode() == "Jürgen"
     assert "content-type" not in seen["headers"]
+
+
+def test_a_deletion_by_a_filter_gets_the_time_unless_it_has_one(port):
+    bodies = '{"match": {}}', '{"deletionTimeUnixMilli": 5}'
+
+    without, given = (json.loads(send(port, "DELETE", "/v1/batch/objects?tenant=a", b)[1]["start"]) for b in bodies)
+
+    assert without == {"match": {}, "deletionTimeUnixMilli": pytest.approx(time.time() * 1000, abs=60_000)}
+    assert given == {"deletionTimeUnixMilli": 5}
 
 
 def test_each_cookie_comes_back(port):

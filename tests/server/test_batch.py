@@ -225,6 +225,29 @@ def test_delete_objects(client, articles, where, deleted):
     assert repr(where) == given
 
 
+@pytest.mark.since("1.39")
+@pytest.mark.not_for(*IN_PROCESS, reason="two clients share a server")
+@pytest.mark.parametrize("output", ["minimal", "verbose"])
+def test_a_deletion_has_the_same_response_by_both_apis(connect, articles, output):
+    either = {"path": ["number"], "operator": "ContainsAny", "valueInt": [1, 2]}
+    where = {
+        "operator": "Or",
+        "operands": [either, {"path": ["id"], "operator": "Equal", "valueText": generate_uuid5(0)}],
+    }
+    responses = []
+    for api in ("graphql", "search"):
+        client = connect(additional_config=weaviate.Config(query_api=api))
+        rows = [{"id": generate_uuid5(number), "number": number} for number in range(4)]
+        client.batch.import_objects(rows, articles)
+
+        responses.append(client.batch.delete_objects(articles, where, output=output))
+
+        assert responses[-1].pop("deletionTimeUnixMilli") > 0
+        (responses[-1]["results"]["objects"] or []).sort(key=str)
+        assert len(client.data_object.get(class_name=articles)["objects"]) == 1
+    assert responses[0] == responses[1]
+
+
 def test_deleting_from_a_class_that_is_not_there(client):
     with pytest.raises(UnexpectedStatusCodeException):
         client.batch.delete_objects("Nowhere", {"path": ["n"], "operator": "Equal", "valueInt": 1})

@@ -2,20 +2,26 @@
 
 from __future__ import annotations
 
+import time
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type, class_name_of
+from weaviate._core.definitions import section
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
+from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, call
 from weaviate.connect.operations import decode_list, decode_object, expect
-from weaviate.exceptions import WeaviateConnectionError
+from weaviate.data.uuid_ranges import uuid_text
+from weaviate.exceptions import QueryTypeError, QueryValueError, WeaviateConnectionError
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
 
     from weaviate.classes.expressions import Condition
     from weaviate.connect.flow import Flow
+    from weaviate.connect.retry import Outcome
+    from weaviate.connect.server_apis import ServerApis
     from weaviate.gql.argument_checker import Where
     from weaviate.types import AnyDict, ClassName, JsonObject
 
@@ -32,6 +38,7 @@ class Shard:
 
 
 def delete_objects(
+    apis: ServerApis,
     class_name: ClassName,
     where: Where | AnyDict | Condition[Any],
     *,
@@ -49,40 +56,130 @@ def delete_objects(
     check_type(dry_run, bool, "dry_run")
     if output not in ("minimal", "verbose"):
         raise ValueError(f'output must be "minimal" or "verbose", {output!r} was given')
-    body: JsonObject = {
-        "match": {"class": class_name_of(class_name), "where": rest_where(where)},
-        "output": output,
-        "dryRun": dry_run,
-    }
-    delete = _delete_all if repeat and not dry_run else _delete
-    return delete(body, tenant, consistency_level)
+    deletion = _Deletion(apis, class_name_of(class_name), rest_where(where), output, tenant, consistency_level)
+    if dry_run:
+        return deletion.by_rest(dry_run=True)
+    return deletion.repeated() if repeat else deletion.once()
 
 
-def _delete(body: JsonObject, tenant: str | None, consistency_level: str | None) -> Flow[JsonObject]:
-    response = yield operations.batch_objects_delete.build(
-        body=body, consistency_level=consistency_level, tenant=tenant
-    )
-    return decode_object(expect(response, "Delete in batch", 200), "Delete in batch")
+@dataclass(frozen=True)
+class _Deletion:
+    """A deletion by a filter. All methods return the response of the REST API.
+
+    A replica that missed a deletion brings its objects back unless the deletion has a later time than they have. The
+    message takes the server's clock. The REST API takes the time from the request, or else the year 1:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/batch_delete.go#L68-L97
+    """
+
+    apis: ServerApis
+    class_name: str
+    where: JsonObject
+    output: str
+    tenant: str | None
+    consistency_level: str | None
+
+    def by_rest(self, *, dry_run: bool = False) -> Flow[JsonObject]:
+        """Delete by the client's clock."""
+        match = {"class": self.class_name, "where": self.where}
+        body: JsonObject = {"match": match, "output": self.output, "dryRun": dry_run}
+        response = yield operations.batch_objects_delete.build(
+            body=body if dry_run else body | _now(), consistency_level=self.consistency_level, tenant=self.tenant
+        )
+        return decode_object(expect(response, "Delete in batch", 200), "Delete in batch")
+
+    def once(self) -> Flow[JsonObject]:
+        """Delete as many objects as the server does at once, by its clock if it has messages."""
+        if not self.apis.has_messages:
+            return (yield from self.by_rest())
+        # Messages take filters that the REST API refuses, have no statuses for errors, and lack `match` and `limit`.
+        preview = yield from self.by_rest(dry_run=True)
+        failure: Outcome | None = None
+        try:
+            reply = yield from call("BatchDelete", self._message())
+        except (RefusedCall, QueryTypeError, QueryValueError):
+            pass  # servers also refuse to reply if a shard has failed, after they have deleted in the others
+        except MessagesUnavailableError as error:
+            failure = error.response
+        except WeaviateConnectionError as error:
+            if not self.apis.needs_fallback(error):
+                raise
+            failure = error
+        else:
+            return preview | _now() | {"dryRun": False, "results": section(preview, "results") | self._results(reply)}
+        answer = yield from self.by_rest()
+        if failure is not None:
+            self.apis.saw_fallback_work(failure)
+        return _with_vanished(answer, preview)
+
+    def repeated(self) -> Flow[JsonObject]:
+        """Delete until no object matches, or until none of them can be deleted. Returns the totals."""
+        deleted: list[JsonObject] = []
+        number = 0
+        while True:
+            answer = yield from self.once()
+            if not 0 < _count(answer, "successful") < _count(answer, "matches"):
+                return _with_deleted(answer, number, deleted)
+            number += _count(answer, "successful")
+            deleted += [item for item in _objects(answer) if item.get("status") == "SUCCESS"]
+
+    def _message(self) -> JsonObject:
+        from weaviate.search.fields import translated
+        from weaviate.search.filters import filter_message
+
+        return {
+            "collection": self.class_name,
+            "filters": translated("where", _without_array_keys(self.where), filter_message),
+            "verbose": True,  # the minimal output has the objects that failed
+            "tenant": self.tenant,
+            "consistencyLevel": self.consistency_level and f"CONSISTENCY_LEVEL_{self.consistency_level}",
+        }
+
+    def _results(self, reply: JsonObject) -> JsonObject:
+        shown = [item for item in reply["objects"] if self.output == "verbose" or not item["successful"]]
+        counts = {key: reply[key] for key in ("failed", "matches", "successful")}
+        return counts | {"objects": [_rest_result(item) for item in shown] or None}
 
 
-def _delete_all(body: JsonObject, tenant: str | None, consistency_level: str | None) -> Flow[JsonObject]:
-    """Repeat a deletion until no object matches, or until none of them can be deleted. Returns the totals."""
-    deleted: list[Any] = []
-    successful = 0
-    while True:
-        answer = yield from _delete(body, tenant, consistency_level)
-        results: JsonObject = answer.get("results") or {}
-        objects: list[Any] = results.get("objects") or []
-        now: int = results.get("successful") or 0
-        left: int = max(0, (results.get("matches") or 0) - now)
-        successful += now
-        if now and left:
-            deleted += [item for item in objects if item.get("status") == "SUCCESS"]
-            continue
-        totals = {**results, "matches": successful + left, "successful": successful}
-        if deleted:
-            totals["objects"] = deleted + objects
-        return {**answer, "results": totals}
+def _without_array_keys(where: JsonObject) -> JsonObject:
+    """Return a filter of the REST API as queries have it: with lists in `valueText`, not in `valueTextArray`."""
+    if "operands" in where:
+        return where | {"operands": [_without_array_keys(operand) for operand in where["operands"]]}
+    return {key.removesuffix("Array"): value for key, value in where.items()}
+
+
+def _now() -> JsonObject:
+    return {"deletionTimeUnixMilli": time.time_ns() // 10**6}
+
+
+def _rest_result(item: JsonObject) -> JsonObject:
+    uuid = uuid_text(int.from_bytes(item["uuid"]))
+    if item["successful"]:
+        return {"id": uuid, "status": "SUCCESS"}
+    return {"errors": {"error": [{"message": item["error"]}]}, "id": uuid, "status": "FAILED"}
+
+
+def _count(answer: JsonObject, key: str) -> int:
+    return section(answer, "results").get(key) or 0
+
+
+def _objects(answer: JsonObject) -> list[JsonObject]:
+    return section(answer, "results").get("objects") or []
+
+
+def _with_deleted(answer: JsonObject, number: int, objects: list[JsonObject]) -> JsonObject:
+    """Return a response that also counts and lists what earlier requests have deleted."""
+    totals: JsonObject = {key: _count(answer, key) + number for key in ("matches", "successful")}
+    if objects:
+        totals["objects"] = objects + _objects(answer)
+    return answer | {"results": section(answer, "results") | totals}
+
+
+def _with_vanished(answer: JsonObject, preview: JsonObject) -> JsonObject:
+    """Return a response with the objects that no longer matched, because a message without a reply deleted them."""
+    number = max(0, _count(preview, "matches") - _count(answer, "matches"))
+    listed = {None, *(item.get("id") for item in _objects(answer))}
+    vanished = [item | {"status": "SUCCESS"} for item in _objects(preview) if item.get("id") not in listed]
+    return _with_deleted(answer, number, vanished[:number])
 
 
 def wait_until_indexed(shards: Sequence[Shard], how_many_failures: int) -> Flow[None]:

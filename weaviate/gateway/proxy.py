@@ -128,7 +128,7 @@ class Gateway:
 
     def answer(self, request: Request) -> Steps[Response]:
         """Answer a request. The status is 502 or 504 if the server doesn't respond."""
-        request = _for_the_server(request)
+        request = _with_deletion_time(_for_the_server(request))
         steps = self._answer_queries(request) if _is_query(request) else self._pass_on(request)
         return self._with_errors(request, steps)
 
@@ -257,6 +257,19 @@ def _for_the_server(request: Request) -> Request:
             headers[name] = value
     path, is_read = target.partition("?")[0], request.method in {"GET", "HEAD"}
     return Request(request.method, target, tuple(headers.items()), request.content or None, path, is_read)
+
+
+def _with_deletion_time(request: Request) -> Request:
+    """Give a deletion by a filter the time that v3 clients leave out. Without it, replicas bring objects back."""
+    if request.method != "DELETE" or request.template.rstrip("/") != "/v1/batch/objects":
+        return request
+    try:
+        body = orjson.loads(request.content or b"")
+    except orjson.JSONDecodeError:
+        return request  # the server has its own error for this
+    if not is_object(body) or body.get("deletionTimeUnixMilli") is not None:
+        return request
+    return replace(request, content=orjson.dumps(body | {"deletionTimeUnixMilli": time.time_ns() // 10**6}))
 
 
 def takes_long(request: Request) -> bool:

@@ -267,7 +267,7 @@ def delete_objects(server: Server, request: LocalRequest) -> LocalResponse:
     }
     shown_match = {"class": collection.name, "where": show_filter(where)}
     answer = {"match": shown_match, "output": output, "dryRun": dry_run, "results": results}
-    return LocalResponse(200, {"deletionTimeUnixMilli": ZERO_TIME, **answer})
+    return LocalResponse(200, {"deletionTimeUnixMilli": body.get("deletionTimeUnixMilli", ZERO_TIME), **answer})
 
 
 def _check_operators(where: Mapping[str, Any]) -> None:

@@ -2,14 +2,17 @@
 
 import inspect
 import json
+import time
 import typing
 
 import numpy as np
 import pytest
 
+from tests.unit.search.support import reply_with
 from tests.unit.support import Clock, ScriptedTransport, answer, connection_over
 from weaviate import Shard
 from weaviate.batch import Batch
+from weaviate.connect.protobuf import decode
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, WeaviateQueryError
 
 WHERE = {"path": ["n"], "operator": "Equal", "valueInt": 1}
@@ -101,6 +104,54 @@ def test_deleting_all_repeats_until_nothing_can_be_deleted():
     assert len(server.requests) == 4
     assert (deleted["matches"], deleted["successful"], deleted["failed"]) == (5, 4, 1)
     assert [item["status"] for item in deleted["objects"]] == ["SUCCESS"] * 4 + ["FAILED"]
+
+
+def test_a_deletion_by_the_rest_api_has_the_time_so_that_replicas_do_not_undo_it():
+    batch, server = batch_with(answer(200, {}))
+    before = int(time.time() * 1000)
+
+    batch.delete_objects("A", WHERE)
+
+    assert before <= json.loads(server.requests[0].content)["deletionTimeUnixMilli"] <= time.time() * 1000
+
+
+IDS = [f"00000000-0000-0000-0000-00000000000{number}" for number in range(3)]
+
+
+def found(*objects, **counts):
+    results = {"limit": 10, "matches": len(objects), "successful": 0, "failed": 0, "objects": objects, **counts}
+    return answer(200, {"match": {"class": "A"}, "results": results})
+
+
+def batch_with_messages(*answers):
+    transport = ScriptedTransport([found(*({"id": uuid, "status": "DRYRUN"} for uuid in IDS)), *answers])
+    connection = connection_over(transport)
+    connection.server_version = "1.39.0"
+    return Batch(connection, use_messages=True), transport
+
+
+def test_a_server_with_messages_deletes_by_its_own_clock():
+    objects = [{"uuid": bytes(16), "error": "broken"}, {"uuid": bytes(15) + b"\1", "successful": True}]
+    reply = {"matches": 2, "successful": 1, "failed": 1, "objects": objects}
+    batch, server = batch_with_messages(reply_with("BatchDeleteReply", reply))
+
+    deleted = batch.configure(consistency_level="ALL").delete_objects("A", WHERE, tenant="anna")
+
+    failed = {"id": IDS[0], "status": "FAILED", "errors": {"error": [{"message": "broken"}]}}
+    assert deleted["results"] == {"limit": 10, "matches": 2, "successful": 1, "failed": 1, "objects": [failed]}
+    assert (json.loads(server.requests[-2].content)["dryRun"], deleted["dryRun"]) == (True, False)
+    message = decode("BatchDeleteRequest", server.requests[-1].content)
+    assert (message["tenant"], message["consistencyLevel"]) == ("anna", "CONSISTENCY_LEVEL_ALL")
+
+
+@pytest.mark.parametrize("no_reply", [answer(500, {"code": "unknown", "message": "batch delete reply"}), answer(502)])
+def test_what_a_message_without_a_reply_has_deleted_is_counted(no_reply):
+    batch, _ = batch_with_messages(no_reply, found({"id": IDS[2], "status": "FAILED"}, failed=1))
+
+    results = batch.delete_objects("A", WHERE, "verbose")["results"]
+
+    assert (results["matches"], results["successful"], results["failed"]) == (3, 2, 1)
+    assert [item["status"] for item in results["objects"]] == ["SUCCESS", "SUCCESS", "FAILED"]
 
 
 def test_a_refused_deletion_raises():
