@@ -9,22 +9,28 @@ from graphlib import CycleError, TopologicalSorter
 from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterable, Iterator
     from pathlib import Path
 
 GENERATED = ("weaviate_rest", "weaviate_graphql", "weaviate_messages")
 PACKAGES = ("weaviate", *GENERATED, "weaviate_codegen")
+FLAT_PACKAGES = ("collections", "concurrent", "email", "http", "importlib", "os", "urllib")
+"""Packages of the standard library that import none of their modules, or are loaded before any thread starts."""
 
 
 @dataclass(frozen=True)
 class Module:
     """One source file: its path from the folder of its package on, and the dotted names that it imports.
 
-    `loads` leaves out what is under `if TYPE_CHECKING`.
+    `loads` leaves out what is under `if TYPE_CHECKING`, which is `declares`. `loads_at_once` also leaves out functions.
+    `enters_sideways` has the modules of other projects that it imports before their package.
     """
 
     path: str
     loads: frozenset[str]
+    declares: frozenset[str]
+    loads_at_once: frozenset[str]
+    enters_sideways: frozenset[str]
 
     @property
     def name(self) -> str:
@@ -56,18 +62,67 @@ def import_circle(modules: list[Module]) -> list[str]:
     return []
 
 
+def unsafe_in_threads(modules: list[Module]) -> list[str]:
+    """Return a line for each import that can fail beside another thread's. `weaviate/_core/imports.py` says why."""
+    wrong = [f"{each.path} imports {name} before its package" for each in modules for name in each.enters_sideways]
+    names = {module.name for module in modules}
+    packages = [module for module in modules if module.path.endswith("/__init__.py")]
+    homes = {
+        f"{package.name}.{name.rpartition('.')[2]}": name.rpartition(".")[0]
+        for package in packages
+        for name in package.declares
+    }
+    # A thread that loads a module holds its lock, and waits for those of its package and of what it imports.
+    waits_for = {
+        module.name: {module.name.rpartition(".")[0]}
+        | {name if name in names else homes.get(name, name.rpartition(".")[0]) for name in module.loads_at_once}
+        for module in modules
+    }
+    try:
+        TopologicalSorter(waits_for).prepare()
+    except CycleError as error:
+        wrong.append(f"these wait for each other: {', '.join(sorted(set(error.args[1])))}")
+    return sorted(wrong)
+
+
 @cache
 def _module(path: str, source: bytes) -> Module:
     tree = ast.parse(source)
     folder = path.split("/")[:-1]
+    every = frozenset(_imports(ast.walk(tree), folder))
     for node in ast.walk(tree):
         if isinstance(node, ast.If) and ast.unparse(node.test) in {"TYPE_CHECKING", "typing.TYPE_CHECKING"}:
             node.body.clear()
-    return Module(path, frozenset(_imports(tree, folder)))
+    loads, at_once = frozenset(_imports(ast.walk(tree), folder)), frozenset(_imports(_in_order(tree), folder))
+    return Module(path, loads, every - loads, at_once, frozenset(_sideways(tree, {*PACKAGES, *FLAT_PACKAGES})))
 
 
-def _imports(tree: ast.Module, folder: list[str]) -> Iterator[str]:
-    for node in ast.walk(tree):
+def _in_order(scope: ast.AST) -> Iterator[ast.AST]:
+    """Yield the nodes of a module or function as they are written, without the insides of its functions."""
+    for node in ast.iter_child_nodes(scope):
+        yield node
+        if not isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
+            yield from _in_order(node)
+
+
+def _sideways(scope: ast.AST, loaded: set[str]) -> Iterator[str]:
+    for node in _in_order(scope):
+        match node:
+            case ast.FunctionDef() | ast.AsyncFunctionDef():
+                yield from _sideways(node, set(loaded))
+            case (
+                ast.alias(name=name)
+                | ast.ImportFrom(module=str(name), level=0)
+                | ast.Call(func=ast.Name(id="import_module"), args=[ast.Constant(value=str(name))])
+            ):
+                if "." not in name:
+                    loaded.add(name)
+                elif name.partition(".")[0] not in loaded:
+                    yield name
+
+
+def _imports(nodes: Iterable[ast.AST], folder: list[str]) -> Iterator[str]:
+    for node in nodes:
         if isinstance(node, ast.Import):
             yield from (alias.name for alias in node.names)
         elif isinstance(node, ast.ImportFrom):

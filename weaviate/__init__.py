@@ -12,9 +12,6 @@ from __future__ import annotations
 import sys
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.imports import lazy_name
-from weaviate.version import V4_NAME, __version__
-
 if TYPE_CHECKING:
     from weaviate import async_client as async_client
     from weaviate import auth as auth
@@ -35,6 +32,7 @@ if TYPE_CHECKING:
     from weaviate import schema as schema
     from weaviate import types as types
     from weaviate import util as util
+    from weaviate import version as version
     from weaviate import warnings as warnings
     from weaviate.async_client import AsyncClient
     from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
@@ -54,6 +52,7 @@ if TYPE_CHECKING:
     )
     from weaviate.gql.get import AdditionalProperties, LinkTo
     from weaviate.schema.crud_schema import Tenant, TenantActivityStatus
+    from weaviate.version import __version__
 
 __all__ = [
     "AdditionalProperties",
@@ -94,6 +93,7 @@ _MODULES = {
     "exceptions": tuple(name for name in __all__ if name.endswith(("Error", "Exception"))),
     "gql.get": ("AdditionalProperties", "LinkTo"),
     "schema": ("Tenant", "TenantActivityStatus"),
+    "version": ("__version__",),
     **dict.fromkeys(("backup", "classification", "cluster", "connect", "contextionary"), ()),
     **dict.fromkeys(("local", "rbac", "types", "util", "warnings"), ()),
 }
@@ -107,6 +107,9 @@ _V4_NAMES = ("connect_to_", "use_async_with_", "WeaviateClient", "WeaviateAsyncC
 
 
 def __getattr__(name: str) -> Any:
+    from weaviate._core.imports import lazy_name
+    from weaviate.version import V4_NAME
+
     if name.startswith(_V4_NAMES):
         if sys._getframe(1).f_code.co_name == "_handle_fromlist":  # pyright: ignore[reportPrivateUsage]
             # `from weaviate import ...` would replace an AttributeError by one of its own, without our text.

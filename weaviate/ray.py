@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import check_type, class_name_of
+from weaviate._core.imports import optional_package
 from weaviate._core.uuids import CONTENT, random_uuid
 from weaviate.batch.results import ImportResult
 from weaviate.data.uuid_ranges import END, divided, uuid_number, uuid_text
@@ -23,6 +24,7 @@ from weaviate.files.tally import CompactCounter
 from weaviate.version import install_command
 
 try:
+    import ray
     from ray.data import Datasink, Datasource
     from ray.data.block import BlockMetadata
     from ray.data.datasource import ReadTask
@@ -80,11 +82,11 @@ class _TaskCounter:
         self._calls = 0
 
     def share_inferred(self, properties: set[str]) -> set[str]:
-        return set(import_module("ray").get(self._actor.share_inferred.remote(properties)))
+        return set(ray.get(self._actor.share_inferred.remote(properties)))
 
     def add(self, uuids: Sequence[str], step: int = 1) -> list[int]:
         self._calls += step > 0  # failures may differ when the task is repeated
-        repeats = import_module("ray").get(self._actor.add.remote(self._task, self._calls, uuids, step))
+        repeats = ray.get(self._actor.add.remote(self._task, self._calls, uuids, step))
         return [repeats.get(place, 0) for place in range(len(uuids))]
 
 
@@ -143,7 +145,6 @@ class WeaviateDatasink(Datasink[ImportResult]):
                 raise ValueError(
                     f"{argument}={column!r} is not a column of the dataset, which has {', '.join(columns)}"
                 )
-        ray = import_module("ray")
         if self._counts is None and ray.is_initialized():
             # Tasks find it by name, because Ray may have copied this sink before. It stays on the driver's node,
             # which outlives those of the workers.
@@ -153,7 +154,6 @@ class WeaviateDatasink(Datasink[ImportResult]):
             self._counts = actor.remote()
 
     def _counter(self, task: int) -> UuidCounter:
-        ray = import_module("ray")
         if ray.is_initialized():
             with suppress(ValueError):  # no actor without `on_write_start`, which a subclass may replace
                 return _TaskCounter(ray.get_actor(self._counts_name), task)
@@ -161,7 +161,7 @@ class WeaviateDatasink(Datasink[ImportResult]):
 
     def _end_counts(self) -> None:
         if self._counts is not None:
-            import_module("ray").kill(self._counts)
+            ray.kill(self._counts)
             self._counts, self._counts_name = None, f"weaviate-import-{random_uuid()}"
 
     def on_write_failed(self, error: Exception) -> None:
@@ -207,16 +207,16 @@ class WeaviateDatasink(Datasink[ImportResult]):
 
     def _save(self, tables: Sequence[ArrowTable], name: str) -> None:
         """Write a file of failed rows. If a task is repeated, it replaces its file."""
-        fs, parquet = import_module("pyarrow.fs"), import_module("pyarrow.parquet")
+        fs, parquet = optional_package("pyarrow.fs"), optional_package("pyarrow.parquet")
         filesystem, folder = fs.FileSystem.from_uri(self._failed_rows)
         filesystem.create_dir(folder, recursive=True)
-        table = import_module("pyarrow").concat_tables(tables, promote_options="default")
+        table = optional_package("pyarrow").concat_tables(tables, promote_options="default")
         parquet.write_table(table, f"{folder}/{name}", filesystem=filesystem)
 
     def on_write_complete(self, write_result: WriteResult[ImportResult]) -> None:
         """Report the rows that were not stored."""
         if self._counts is not None:  # raises if the actor has died: later tasks then missed ids of the others
-            import_module("ray").get(self._counts.add.remote(-1, 0, [], 0))
+            ray.get(self._counts.add.remote(-1, 0, [], 0))
         self._end_counts()
         self.result = result = _combined(write_result.write_returns)
         if not result.failed:
@@ -379,7 +379,7 @@ def _reader(
 
 def _with_tensors(schema: Any) -> Any:
     """Return the columns with vectors as tensors, which Ray turns into arrays with two dimensions."""
-    pa = import_module("pyarrow")
+    pa = optional_package("pyarrow")
     for number, field in enumerate(schema):
         if pa.types.is_fixed_size_list(field.type):
             tensor = pa.fixed_shape_tensor(field.type.value_type, [field.type.list_size])

@@ -6,7 +6,7 @@ import uuid as uuid_lib
 from collections.abc import Iterator, Mapping, Sequence
 from enum import Enum
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, ClassVar, Protocol, TypeAlias, TypeGuard, TypeVar
+from typing import Any, ClassVar, Protocol, TypeAlias, TypeGuard, TypeVar, cast
 
 T_co = TypeVar("T_co", covariant=True)
 
@@ -64,11 +64,15 @@ def is_list_or_tuple(value: object) -> TypeGuard[Sequence[Any]]:
 
 
 class resource(cached_property[T_co]):  # noqa: N801 - a decorator
-    """A `cached_property` that Jupyter can complete: its overloads make jedi offer the names of the descriptor too."""
+    """A `cached_property` that gives all threads the same value. From Python 3.12 on, each could get its own.
 
-    if TYPE_CHECKING:
+    It has no overloads, which would make Jupyter offer the names of the descriptor too.
+    """
 
-        def __get__(self, instance: object, owner: type | None = None) -> T_co: ...  # type: ignore[override]
+    def __get__(self, instance: object, owner: type | None = None) -> T_co:  # type: ignore[override]
+        if instance is None:
+            return cast("T_co", self)
+        return cast("T_co", vars(instance).setdefault(self.attrname or "", self.func(instance)))
 
 
 class SequenceNotStr(Protocol[T_co]):

@@ -34,6 +34,24 @@ def test_a_circle_through_a_lazy_import_is_noticed(tmp_path):
     assert set(circle) == {"weaviate.a", "weaviate.b"}
 
 
+def test_threads_can_import_at_the_same_moment():
+    modules = [module for module in architecture.read(source_folders()) if "weaviate_codegen/" not in module.path]
+
+    assert architecture.unsafe_in_threads(modules) == []
+
+
+def test_imports_that_can_fail_in_threads_are_noticed(tmp_path):
+    (tmp_path / "__init__.py").write_text("from weaviate.a import f")
+    (tmp_path / "a.py").write_text("def e():\n    import graphql\ndef f():\n    from graphql.language import parse")
+    (tmp_path / "b.py").write_text("import graphql\nimport graphql.type\nimport_module('pyarrow.fs')")
+
+    assert architecture.unsafe_in_threads(architecture.read({"weaviate": tmp_path})) == [
+        "these wait for each other: weaviate, weaviate.a",
+        "weaviate/a.py imports graphql.language before its package",
+        "weaviate/b.py imports pyarrow.fs before its package",
+    ]
+
+
 WRONG_IMPORTS = {
     "weaviate/data/a.py": ("import weaviate_rest.models", "weaviate.data.a -> weaviate_rest.models"),
     "weaviate/data/b.py": ("import weaviate_codegen", "weaviate.data.b -> weaviate_codegen"),

@@ -7,10 +7,14 @@ import json
 import subprocess
 import sys
 import textwrap
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
 
 import pytest
 
 import weaviate
+from tests import first_calls
 
 HEAVY = (
     "httpcore2",
@@ -125,18 +129,50 @@ def test_names_of_the_v4_client_are_no_attributes():
     assert not hasattr(weaviate, "connect_to_local")
 
 
-@pytest.mark.parametrize("name", ["weaviate", "weaviate.embedded", "weaviate.gql", "weaviate.local"])
+LAZY_PACKAGES = [
+    ".".join(file.relative_to(Path(weaviate.__file__).parents[1]).parts[:-1])
+    for file in sorted(Path(weaviate.__file__).parent.rglob("__init__.py"))
+    if "lazy_name" in file.read_text("utf-8")
+]
+
+
+@pytest.mark.parametrize("name", LAZY_PACKAGES)
 def test_programs_get_the_names_that_type_checkers_see(name):
     package = importlib.import_module(name)
 
     seen = seen_by_type_checkers(package)
 
     assert {name: package.__getattr__(name) for name in seen} == seen
-    assert {name for name, value in seen.items() if not inspect.ismodule(value)} <= set(package.__all__)
+    assert set(package.__all__) <= {*seen, *vars(package)}
+    assert set(package.__all__) <= set(dir(package))
 
 
 def test_type_checkers_see_every_name():
-    assert set(dir(weaviate)) == {*seen_by_type_checkers(weaviate), "__version__"}
+    assert set(dir(weaviate)) == set(seen_by_type_checkers(weaviate))
+
+
+def test_the_modules_of_a_package_are_its_attributes():
+    assert loaded("import weaviate; weaviate.schema.properties.Property, weaviate.batch.crud_batch.Batch")
+
+
+@pytest.mark.tools
+@pytest.mark.slow
+def test_threads_share_the_package_from_the_first_call():
+    assert first_calls.failed_starts(range(3)) == {}
+
+
+def test_threads_get_the_same_batch_at_its_first_use(monkeypatch):
+    client, together, create = weaviate.Client(":memory:"), threading.Barrier(2), weaviate.batch.Batch.__init__
+
+    def create_together(*arguments):
+        together.wait(10)
+        create(*arguments)
+
+    monkeypatch.setattr(weaviate.batch.Batch, "__init__", create_together)
+    with ThreadPoolExecutor(2) as threads:
+        first, second = threads.map(getattr, [client] * 2, ["batch"] * 2)
+
+    assert first is second is client.batch
 
 
 def seen_by_type_checkers(package):

@@ -41,9 +41,11 @@ _ADDITIONAL: dict[str, tuple[str, JsonObject]] = {
 
 def core_schema(kind: type) -> Any:
     """Return pydantic's description of a typed class."""
-    from pydantic_core.core_schema import is_instance_schema, plain_serializer_function_ser_schema
+    from pydantic_core import core_schema
 
-    return is_instance_schema(kind, serialization=plain_serializer_function_ser_schema(to_json, when_used="json"))
+    return core_schema.is_instance_schema(
+        kind, serialization=core_schema.plain_serializer_function_ser_schema(to_json, when_used="json")
+    )
 
 
 def to_json(record: Any) -> JsonObject:

@@ -10,7 +10,6 @@ from codecs import BOM_UTF8
 from collections import Counter
 from contextlib import ExitStack
 from functools import partial
-from importlib import import_module
 from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any
 
@@ -154,7 +153,7 @@ class FileExport:
         """Write an Excel file. Its texts are never formulas."""
         book = optional_package("openpyxl").Workbook(write_only=True)
         sheet = book.create_sheet("Objects")
-        new_cell = partial(import_module("openpyxl.cell").WriteOnlyCell, sheet)
+        new_cell = partial(optional_package("openpyxl.cell").WriteOnlyCell, sheet)
         try:
             sheet.append(list(self._columns))
             for number, values in enumerate(self._cells(), 2):
@@ -167,8 +166,7 @@ class FileExport:
         book.save(file)
 
     def _write_parquet(self, file: IO[bytes]) -> None:
-        optional_package("pyarrow")
-        parquet: Any = import_module("pyarrow.parquet")
+        parquet = optional_package("pyarrow.parquet")
         metadata = {METADATA_KEY: self.schema()}
         dates = [item for item in properties_by_name(self._definition).values() if _has_dates(item)]
         writer: Any = None

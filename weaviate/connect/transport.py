@@ -240,7 +240,8 @@ def connection_error(message: str, name: RequestsName, sent: bool = True) -> Wea
     """
     exceptions = sys.modules.get("requests.exceptions")
     base = WeaviateConnectionError if name == "ConnectionError" else WeaviateTimeoutError
-    error = (base if exceptions is None else _with_requests_class(name, exceptions))(message)
+    is_loaded = exceptions is not None and hasattr(exceptions, name)  # another thread may be importing it
+    error = (_with_requests_class(name, exceptions) if is_loaded else base)(message)
     error.sent = sent
     return error
 

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from importlib import import_module
 from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, TypedDict
 
 from weaviate._core.arguments import check_count, check_type, count_text
 from weaviate._core.definitions import UNNAMED, section
+from weaviate._core.imports import optional_package
 from weaviate.display.html_tables import value_html
 from weaviate.version import install_command
 
@@ -41,8 +41,8 @@ class VectorMap:
         self, reader: ObjectReader, color: str | None, vector: str | None, limit: int, reducer: Reducer | None
     ) -> None:
         try:
-            self._numpy: Any = import_module("numpy")
-            self._plotly: Any = import_module("plotly.graph_objects")
+            self._numpy = optional_package("numpy")
+            self._plotly = optional_package("plotly.graph_objects")
         except ImportError as error:
             raise ImportError(f"plot needs the packages plotly and numpy: {install_command('plot')}") from error
         check_count(check_type(limit, int, "limit"), "limit", 1)

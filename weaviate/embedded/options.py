@@ -60,3 +60,6 @@ def release_tag(version: str) -> str | None:
     if version == LATEST or (url.scheme in {"http", "https"} and url.path.endswith((".tar.gz", ".zip"))):
         return None
     raise WeaviateEmbeddedInvalidVersion(version)
+
+
+parse_version = release_tag  # the name in v3

@@ -81,9 +81,9 @@ class AsyncGraphQLBridge:
 
 
 def _transport(connection: Connection, settings: QuerySettings) -> Transport:
-    from gql.transport import Transport
+    from gql import transport
 
-    class ConnectionTransport(Transport):
+    class ConnectionTransport(transport.Transport):
         def execute(self, request: GraphQLRequest, *_args: Any, **_kwargs: Any) -> ExecutionResult:
             return connection.run(_execute(request, settings))
 
@@ -91,9 +91,9 @@ def _transport(connection: Connection, settings: QuerySettings) -> Transport:
 
 
 def _async_transport(connection: AsyncConnection, settings: QuerySettings) -> AsyncTransport:
-    from gql.transport import AsyncTransport
+    from gql import transport
 
-    class ConnectionTransport(AsyncTransport):
+    class ConnectionTransport(transport.AsyncTransport):
         async def connect(self) -> None:
             pass
 

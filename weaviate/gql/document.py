@@ -11,7 +11,7 @@ from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 import orjson
-from graphql.language import (
+from graphql import (
     ArgumentNode,
     BooleanValueNode,
     DocumentNode,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeAlias, Unpack
 
-from graphql.utilities import value_from_ast_untyped
+from graphql import value_from_ast_untyped
 
 from weaviate._core.arguments import get_valid_uuid
 from weaviate.exceptions import QueryAttributeError

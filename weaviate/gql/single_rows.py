@@ -7,8 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from graphql.language import ListValueNode, ObjectValueNode
-from graphql.utilities import value_from_ast_untyped
+from graphql import ListValueNode, ObjectValueNode, value_from_ast_untyped
 
 from weaviate.gql.document import VectorValueNode, list_node, object_node
 

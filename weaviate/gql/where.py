@@ -9,7 +9,7 @@ from __future__ import annotations
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any, cast
 
-from graphql.utilities import value_from_ast_untyped
+from graphql import value_from_ast_untyped
 
 from weaviate._core.far_dates import DATE_KEYS, warn_of_far_dates
 from weaviate.exceptions import QueryKeyError, QueryValueError

@@ -3,11 +3,9 @@
 It behaves like the server version `meta.VERSION`. Modules are imported when a request first needs them.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
-from weaviate._core.imports import lazy_name
+from weaviate._core.imports import lazy_names
 
 if TYPE_CHECKING:
     from weaviate.local.embedding_model import ModelVectorizer
@@ -17,6 +15,17 @@ if TYPE_CHECKING:
     from weaviate.local.serving import RunningServer, serve
     from weaviate.local.stand_ins import echo_generator, word_reranker
     from weaviate.local.vectorizer import HashingVectorizer
+else:
+    __getattr__, __dir__ = lazy_names(
+        __name__,
+        embedding_model=["ModelVectorizer"],
+        errors=["ProductionWarning"],
+        file_copy=["copy_file"],
+        server=["LocalTransport"],
+        serving=["RunningServer", "serve"],
+        stand_ins=["echo_generator", "word_reranker"],
+        vectorizer=["HashingVectorizer"],
+    )
 
 __all__ = [
     "HashingVectorizer",
@@ -29,17 +38,3 @@ __all__ = [
     "serve",
     "word_reranker",
 ]
-
-_MODULES = {
-    "embedding_model": ("ModelVectorizer",),
-    "errors": ("ProductionWarning",),
-    "file_copy": ("copy_file",),
-    "server": ("LocalTransport",),
-    "serving": ("RunningServer", "serve"),
-    "stand_ins": ("echo_generator", "word_reranker"),
-    "vectorizer": ("HashingVectorizer",),
-}
-
-
-def __getattr__(name: str) -> object:
-    return lazy_name(__name__, _MODULES, name)

@@ -4,6 +4,13 @@
 Every delete is in `gate`.
 """
 
-from weaviate.migration.migration_plan import ClassPlan, MigrationPlan, SchemaChange
+from typing import TYPE_CHECKING
+
+from weaviate._core.imports import lazy_names
+
+if TYPE_CHECKING:
+    from weaviate.migration.migration_plan import ClassPlan, MigrationPlan, SchemaChange
+else:
+    __getattr__, __dir__ = lazy_names(__name__, migration_plan=["ClassPlan", "MigrationPlan", "SchemaChange"])
 
 __all__ = ["ClassPlan", "MigrationPlan", "SchemaChange"]

@@ -1,5 +1,12 @@
 """Create, read, change and delete classes."""
 
-from weaviate.schema.crud_schema import Schema, Tenant, TenantActivityStatus
+from typing import TYPE_CHECKING
+
+from weaviate._core.imports import lazy_names
+
+if TYPE_CHECKING:
+    from weaviate.schema.crud_schema import Schema, Tenant, TenantActivityStatus
+else:
+    __getattr__, __dir__ = lazy_names(__name__, crud_schema=["Schema", "Tenant", "TenantActivityStatus"])
 
 __all__ = ["Schema", "Tenant", "TenantActivityStatus"]

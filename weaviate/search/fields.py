@@ -6,7 +6,7 @@ from collections import Counter
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Self, TypeVar, cast
 
-from graphql.language import (
+from graphql import (
     BooleanValueNode,
     DocumentNode,
     EnumValueNode,

@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from graphql.language import FieldNode, NamedTypeNode, Visitor, visit
+from graphql import FieldNode, NamedTypeNode, Visitor, visit
 
 from weaviate._core.definitions import reference_targets
 from weaviate.connect import operations

@@ -1,6 +1,13 @@
 """Consistency levels of classes with replicas."""
 
+from typing import TYPE_CHECKING
+
 from weaviate._core.arguments import consistency_value
-from weaviate.data.replication.replication import ConsistencyLevel
+from weaviate._core.imports import lazy_names
+
+if TYPE_CHECKING:
+    from weaviate.data.replication.replication import ConsistencyLevel
+else:
+    __getattr__, __dir__ = lazy_names(__name__, replication=["ConsistencyLevel"])
 
 __all__ = ["ConsistencyLevel", "consistency_value"]
