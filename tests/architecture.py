@@ -11,9 +11,11 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
     from pathlib import Path
+    from types import UnionType
 
 GENERATED = ("weaviate_rest", "weaviate_graphql", "weaviate_messages")
 PACKAGES = ("weaviate", *GENERATED, "weaviate_codegen")
+FUNCTION = ast.FunctionDef | ast.AsyncFunctionDef
 FLAT_PACKAGES = ("collections", "concurrent", "email", "http", "importlib", "os", "urllib")
 """Packages of the standard library that import none of their modules, or are loaded before any thread starts."""
 
@@ -89,27 +91,29 @@ def unsafe_in_threads(modules: list[Module]) -> list[str]:
 def _module(path: str, source: bytes) -> Module:
     tree = ast.parse(source)
     folder = path.split("/")[:-1]
-    every = frozenset(_imports(ast.walk(tree), folder))
-    for node in ast.walk(tree):
+    every = frozenset(_imports(_nodes(tree, ast.expr), folder))
+    for node in _nodes(tree, ast.expr):
         if isinstance(node, ast.If) and ast.unparse(node.test) in {"TYPE_CHECKING", "typing.TYPE_CHECKING"}:
             node.body.clear()
-    loads, at_once = frozenset(_imports(ast.walk(tree), folder)), frozenset(_imports(_in_order(tree), folder))
-    return Module(path, loads, every - loads, at_once, frozenset(_sideways(tree, {*PACKAGES, *FLAT_PACKAGES})))
+    loads = frozenset(_imports(_nodes(tree, ast.expr), folder))
+    at_once = frozenset(_imports(_nodes(tree, ast.expr | FUNCTION), folder))
+    closed = FUNCTION if b"import_module" in source else FUNCTION | ast.expr
+    return Module(path, loads, every - loads, at_once, frozenset(_sideways(tree, closed, {*PACKAGES, *FLAT_PACKAGES})))
 
 
-def _in_order(scope: ast.AST) -> Iterator[ast.AST]:
-    """Yield the nodes of a module or function as they are written, without the insides of its functions."""
+def _nodes(scope: ast.AST, closed: type | UnionType) -> Iterator[ast.AST]:
+    """Yield nodes in the order in which they are written, without those inside of the `closed` kinds."""
     for node in ast.iter_child_nodes(scope):
         yield node
-        if not isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
-            yield from _in_order(node)
+        if not isinstance(node, closed):
+            yield from _nodes(node, closed)
 
 
-def _sideways(scope: ast.AST, loaded: set[str]) -> Iterator[str]:
-    for node in _in_order(scope):
+def _sideways(scope: ast.AST, closed: UnionType, loaded: set[str]) -> Iterator[str]:
+    for node in _nodes(scope, closed):
         match node:
             case ast.FunctionDef() | ast.AsyncFunctionDef():
-                yield from _sideways(node, set(loaded))
+                yield from _sideways(node, closed, set(loaded))
             case (
                 ast.alias(name=name)
                 | ast.ImportFrom(module=str(name), level=0)
