@@ -8,6 +8,7 @@ import pytest
 
 import weaviate
 from tests import copied_library
+from tests.servers import NEWEST
 from weaviate.cli.command_line import main
 
 if TYPE_CHECKING:
@@ -69,7 +70,7 @@ def test_a_target_that_allows_one_vector_index(
     server: ServerFactory, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     """As some clusters of Weaviate Cloud do."""
-    target, source = server("1.39", {"ALLOWED_VECTOR_INDEX_TYPES": "hfresh"}).url, str(tmp_path / "source.db")
+    target, source = server(NEWEST, {"ALLOWED_VECTOR_INDEX_TYPES": "hfresh"}).url, str(tmp_path / "source.db")
     with weaviate.Client(path=source) as client:
         client.schema.create_class({"class": "Article", "vectorIndexConfig": {"distance": "l2-squared"}})
         client.schema.update_config("Article", {"vectorConfig": {"two": {"vectorizer": {"none": {}}}}})

@@ -4,7 +4,16 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate._core.definitions import CHOSEN_BY_THE_SERVER, COMPRESSION, as_allowed, omit_everywhere, portable
+from weaviate._core.definitions import (
+    CHOSEN_BY_THE_SERVER,
+    COMPRESSION,
+    as_allowed,
+    omit_everywhere,
+    portable,
+    section,
+    vectors_by_name,
+    with_vectors,
+)
 from weaviate.migration.class_comparison import mismatches
 
 if TYPE_CHECKING:
@@ -24,5 +33,16 @@ def names_of_hashes(definition: JsonObject) -> list[str]:
 
 def differences(wanted: JsonObject, existing: JsonObject) -> list[str]:
     """Return what is different at the target, without the settings that its version of the server does not have."""
-    found = mismatches(omit_everywhere(_NOT_COMPARED, wanted), omit_everywhere(_NOT_COMPARED, existing))
+    stored = vectors_by_name(existing)
+    vectors = {name: _comparable(vector, stored.get(name, vector)) for name, vector in vectors_by_name(wanted).items()}
+    found = mismatches(*(omit_everywhere(_NOT_COMPARED, each) for each in (with_vectors(wanted, vectors), existing)))
     return [each.text for each in found if each.kind != "unset"]
+
+
+def _comparable(vector: JsonObject, stored: JsonObject) -> JsonObject:
+    """Return a vector without the settings that another type of index lacks, or has with other defaults."""
+    if vector.get("vectorIndexType") == stored.get("vectorIndexType"):
+        return vector
+    index = section(vector, "vectorIndexConfig")
+    multivector = {"enabled": section(index, "multivector").get("enabled")}
+    return vector | {"vectorIndexConfig": {"distance": index.get("distance"), "multivector": multivector}}

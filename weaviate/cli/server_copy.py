@@ -10,11 +10,15 @@ from typing import TYPE_CHECKING, NamedTuple
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import (
     has_tenants,
+    omit,
+    properties_by_name,
     reference_targets,
     references_of,
     replication_factor,
+    section,
     vectorizers,
     without_named_vectors,
+    without_properties,
     without_references,
 )
 from weaviate._core.marks import is_later_version, marked_alias, split_version
@@ -24,6 +28,7 @@ from weaviate.cli.class_definitions import as_allowed, differences, names_of_has
 from weaviate.cli.connection_options import UsageError, connection_of
 from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, Written
 from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.migration.object_access import ObjectAccess
 from weaviate.schema.crud_schema import Tenant, TenantActivityStatus
 from weaviate.types import is_object
 
@@ -76,34 +81,46 @@ class ServerCopy:
         is_replicated = any(replication_factor(item) > 1 for item in definitions)
         nodes = len(self._target.cluster.get_nodes_status()) if is_replicated else 1
         modules: JsonObject = self._target.get_meta().get("modules") or {}
-        missing: list[JsonObject] = []
+        unfinished: list[JsonObject] = []
         for definition in definitions:
             _check_references(definition, names)
             wanted = portable(definition, nodes, modules)
-            if wanted["class"] not in existing:
-                missing.append(wanted)
+            stored = existing.get(wanted["class"])
+            if stored is None or self._is_unfinished(wanted, stored):
+                unfinished.append(wanted)
             elif not any_definition:
-                _check_same(wanted, existing[wanted["class"]])
+                _check_same(wanted, stored)
             for module in vectorizers(definition):
                 if module not in modules:
                     text = f"the target has no {module}, so new objects there need to bring their vectors"
                     self._report.say(f"{wanted['class']}: {text}")
-        self._create(missing)
+        self._create(unfinished, existing)
         self._create_aliases({name for name, item in classes.items() if item["class"] == name})
         return classes
 
-    def _create(self, definitions: Sequence[JsonObject]) -> None:
-        """Create classes. References, and named vectors beside one without a name, can only be added afterwards."""
+    def _is_unfinished(self, wanted: JsonObject, stored: JsonObject) -> bool:
+        """Return True if a class is as an interrupted `_create` leaves it. Tenants and objects come after that."""
+        references, vectors = _to_add(wanted, stored)
+        begun = without_properties(without_named_vectors(wanted) if vectors else wanted, references)
+        if not (references or vectors) or differences(begun, stored):
+            return False
+        if has_tenants(stored):
+            return not self._target.schema.get_class_tenants(stored["class"])
+        return not connection_of(self._target).run(ObjectAccess(stored, None).page("", vectors=False))
+
+    def _create(self, definitions: Sequence[JsonObject], existing: Mapping[str, JsonObject]) -> None:
+        """Create classes, or finish those that exist."""
         schema = self._target.schema
         for definition in definitions:
-            self._send(schema.create_class, without_references(without_named_vectors(definition)))
+            if definition["class"] not in existing:
+                self._send(schema.create_class, without_references(without_named_vectors(definition)))
         for definition in definitions:
             name: str = definition["class"]
-            for reference in references_of(definition):
+            references, vectors = _to_add(definition, existing.get(name, {}))
+            for reference in references.values():
                 schema.property.create(name, reference)
-            if without_named_vectors(definition).keys() != definition.keys():
-                named = {"class": name, "vectorConfig": definition["vectorConfig"]}
-                self._send(partial(schema.update_config, name), named)
+            if vectors:
+                self._send(partial(schema.update_config, name), {"class": name, "vectorConfig": vectors})
 
     def _send(self, send: Callable[[JsonObject], None], definition: JsonObject) -> None:
         """Send a definition. If the target does not allow an index or a compression, it gets to choose its own."""
@@ -219,6 +236,13 @@ class ServerCopy:
             yield ObjectCopy(source, target, self._report, part.written)
 
 
+def _to_add(wanted: JsonObject, stored: JsonObject) -> tuple[JsonObject, JsonObject]:
+    """Return by name what a class lacks and no new class takes: references, and vectors beside one without a name."""
+    references = omit({item["name"]: item for item in references_of(wanted)}, *properties_by_name(stored))
+    is_later = not any(section(each, "vectorConfig") for each in (without_named_vectors(wanted), stored))
+    return references, section(wanted, "vectorConfig") if is_later else {}
+
+
 def _check_references(definition: JsonObject, names: Collection[str]) -> None:
     """Raise `UsageError` if the class refers to others than `names`."""
     name = definition["class"]
@@ -247,5 +271,14 @@ def _check_same(wanted: JsonObject, existing: JsonObject) -> None:
 
 
 def _activate(stack: ExitStack, client: Client, name: str, tenant: str) -> None:
-    stack.callback(client.schema.update_class_tenants, name, [Tenant(tenant, TenantActivityStatus.COLD)])
+    stack.callback(_deactivate, client, name, tenant)
     client.schema.update_class_tenants(name, [Tenant(tenant)])
+
+
+def _deactivate(client: Client, name: str, tenant: str) -> None:
+    deactivate = partial(client.schema.update_class_tenants, name, [Tenant(tenant, TenantActivityStatus.COLD)])
+    try:
+        deactivate()
+    except KeyboardInterrupt:  # the next run would not know that the tenant was inactive
+        deactivate()
+        raise

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import _thread
 import json
 from dataclasses import replace
+from itertools import count
 from typing import TYPE_CHECKING
 
 import pytest
@@ -91,6 +93,65 @@ def test_an_interrupted_copy_goes_on(command: Command, tmp_path: Path) -> None:
     assert done.err.startswith("copied 1,666 objects in ")
     with weaviate.Client(path=target) as client:
         assert [item["properties"]["number"] for item in client.data_object.iterate("Article")] == list(range(2500))
+
+
+@pytest.mark.slow
+def test_a_copy_goes_on_after_ctrl_c_at_any_request(command: Command, monkeypatch: pytest.MonkeyPatch) -> None:
+    servers, requests, stop_at = {"source": Server()}, count(1), 0
+
+    class Interrupting:
+        def __init__(self, name: str) -> None:
+            self.name = name
+
+        def send(self, request: Request, _deadline: object) -> Response:
+            if next(requests) == stop_at:
+                _thread.interrupt_main()  # batches are sent by other threads
+            return servers[self.name].respond(request)
+
+        def close(self) -> None:
+            pass
+
+    def connect(name: str, *_: object, **__: object) -> weaviate.Client:
+        return weaviate.Client(":memory:", transport=Interrupting(name))
+
+    monkeypatch.setattr("weaviate.cli.command_line.connect", connect)
+    source = connect("source")
+    copied_library.create(source)
+    source.schema.update_config("CopiedAuthor", {"vectorConfig": {"two": {"vectorizer": {"none": {}}}}})
+    expected = copied_library.contents(source)
+
+    for number in count(1):
+        servers["target"], requests, stop_at = Server(), count(1), number
+        if command("copy", "--from", "source", "--to", "target").status == 0:
+            break
+        stop_at = 0
+
+        again = command("copy", "--from", "source", "--to", "target")
+
+        assert (again.status, again.out) == (0, "Copy checked, 5 objects: all are equal at the target.\n"), number
+        assert copied_library.contents(connect("target")) == expected, number
+    assert number > 50
+
+
+def test_a_class_with_objects_gets_no_reference_that_it_lacks(command: Command, library: Path, target: Path) -> None:
+    command("copy", "--from", library, "--to", target)
+    with weaviate.Client(path=library) as client:
+        client.schema.property.create("CopiedAuthor", {"name": "knows", "dataType": ["CopiedAuthor"]})
+
+    again = command("copy", "--from", library, "--to", target)
+
+    assert (again.status, "knows is missing" in again.err) == (2, True)
+
+
+@pytest.mark.parametrize(("index", "status"), [({"vectorCacheMaxObjects": 5}, 0), ({"distance": "dot"}, 2)])
+def test_of_another_type_of_index_only_counts_what_it_finds(
+    command: Command, tmp_path: Path, target: Path, index: dict[str, object], status: int
+) -> None:
+    with weaviate.Client(path=tmp_path / "source.db") as old, weaviate.Client(path=target) as new:
+        old.schema.create_class({"class": "Article", "vectorIndexType": "hnsw", "vectorIndexConfig": index})
+        new.schema.create_class({"class": "Article", "vectorIndexType": "flat"})
+
+    assert command("copy", "--from", tmp_path / "source.db", "--to", target).status == status
 
 
 def test_one_class(command: Command, library: Path, target: Path) -> None:
