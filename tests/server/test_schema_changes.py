@@ -9,6 +9,7 @@ import pytest
 
 import weaviate
 from tests.local_mode import BACK_ENDS, IN_PROCESS
+from tests.servers import NEWEST
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 
@@ -258,11 +259,22 @@ def test_what_the_plan_does_not_name_stays(client, name, back_end):
     assert [shard["status"] for shard in client.schema.get_class_shards(name)] == ["READONLY"]
 
 
+def test_a_plan_has_a_copy_where_the_server_builds_no_indexes_in_place(server):
+    wanted = {"class": "NotInPlace", "properties": [{"name": "url", "dataType": ["text"], "tokenization": "field"}]}
+    with weaviate.Client(server(NEWEST).url) as client:
+        client.schema.create_class({"class": "NotInPlace", "properties": typed(url="text")})
+
+        (plan,) = client.schema.diff(wanted).classes
+
+        client.schema.delete_class("NotInPlace")
+    assert (plan.changes[0].takes, "RUNTIME_REINDEX_ENABLED=true" in str(plan)) == ("copy", True)
+
+
 def test_indexes_of_properties_change_in_place(server):
     old = [{"name": "url", "dataType": ["text"], "indexSearchable": False}, *typed(title="text", words="int")]
     new = [{"tokenization": "field", "indexSearchable": True}, {"indexFilterable": False}, {"indexRangeFilters": True}]
     wanted = {"class": "InPlace", "properties": [item | change for item, change in zip(old, new, strict=True)]}
-    with weaviate.Client(server("1.39").url) as client:
+    with weaviate.Client(server(NEWEST, {"RUNTIME_REINDEX_ENABLED": "true"}).url) as client:
         client.schema.create_class({"class": "InPlace", "properties": old})
         for url in ("docs/intro", "docs/intro/more"):
             client.data_object.create({"url": url, "title": "Tides", "words": 1}, "InPlace")

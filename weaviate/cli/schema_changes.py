@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate.cli.connection_options import UsageError, connect
 from weaviate.cli.run_report import printable
 from weaviate.exceptions import MigrationError
-from weaviate.migration.migration_plan import HARMS, LOG, PLAN_LOG, backup_path
+from weaviate.migration.migration_plan import HARMS, LOG, PLAN_LOG, backup_path, check_unasked
 
 if TYPE_CHECKING:
     from argparse import ArgumentParser, Namespace
@@ -65,7 +65,7 @@ def add_diff_options(parser: ArgumentParser) -> None:
 def add_apply_options(parser: ArgumentParser) -> None:
     """Add the arguments of `apply`."""
     add_diff_options(parser)
-    parser.add_argument("--yes", action="store_true", help="don't ask; accepts no harm")
+    parser.add_argument("--yes", action="store_true", help="don't ask; accepts no harm, and nothing beyond the plan")
     parser.add_argument("--no-switch", action="store_true", help="copy and check; the same command without it finishes")
     parser.add_argument("--backup", metavar="FILE", help="first save the classes that are copied to this .jsonl file")
 
@@ -143,6 +143,8 @@ def _confirm(args: Namespace, confirmed: list[object], plan: MigrationPlan) -> b
     content = [(each.changes, each.order) for each in plan.classes]
     if content in confirmed:
         return True
+    if args.yes:
+        check_unasked(plan)
     _say(str(plan))
     if args.yes:
         return True

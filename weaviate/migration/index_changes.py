@@ -1,4 +1,7 @@
-"""Change the tokenization and the indexes of properties in place, which servers can from 1.39 on."""
+"""Change the tokenization and the indexes of properties in place.
+
+Weaviate 1.39.0 can do that. Later servers delete indexes in place, but build them only with RUNTIME_REINDEX_ENABLED.
+"""
 
 from __future__ import annotations
 
@@ -13,7 +16,7 @@ from weaviate.exceptions import MigrationError
 from weaviate.migration import gate
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Iterator, Mapping
 
     from weaviate._server.schema_calls import IndexName
     from weaviate.connect.flow import Flow
@@ -28,32 +31,56 @@ _FLAGS: Mapping[IndexName, str] = {
 _REFUSALS = (400, 403, 404, 405, 422, 501)
 _POLL_SECONDS = 0.25
 
+_NO_PROPERTY = "_additional"
+"""A reserved name, which no property can have. Servers check their setting before they look for the property."""
+
 _IDLE_POLLS = 240
 """The number of polls for a change that the server has accepted, while it shows no work on it."""
 
 
-def can_change_in_place(definition: JsonObject, version: tuple[int, ...]) -> Flow[bool]:
-    """Return True if the server offers to rebuild the indexes of a class, and all its tenants are active."""
+def can_change_in_place(
+    stored: JsonObject, wanted: JsonObject, version: tuple[int, ...]
+) -> Flow[tuple[bool, tuple[str, ...]]]:
+    """Return whether the server gives a class the wanted indexes in place, and notes for the plan. Changes nothing."""
+    name = stored["class"]
     if version < _FIRST_VERSION:
-        return False
-    response = yield operations.schema_objects_indexes_get.build(definition["class"])
-    if expect(response, f"Get the indexes of class {definition['class']}", 200, *_REFUSALS).status_code != 200:
-        return False
-    return set((yield from schema_calls.read_tenants(definition)).values()) <= {"HOT"}
+        return False, ()
+    response = yield operations.schema_objects_indexes_get.build(name)
+    if expect(response, f"Get the indexes of class {name}", 200, *_REFUSALS).status_code != 200:
+        return False, ()
+    if set((yield from schema_calls.read_tenants(stored)).values()) - {"HOT"}:
+        return False, ()
+    if not any(_builds(old, new) for old, new in _properties(stored, wanted)):
+        return True, ()
+    response = yield operations.schema_objects_index_upsert.build(name, _NO_PROPERTY, "filterable", body={})
+    status = expect(response, f"Ask if the indexes of class {name} can be built in place", *_REFUSALS).status_code
+    notes = {
+        400: "With RUNTIME_REINDEX_ENABLED=true, the server would build the indexes in place, without a copy.",
+        403: f"You may not update {name}, so the server does not tell if it builds indexes in place. Without "
+        "RUNTIME_REINDEX_ENABLED=true, servers after 1.39.0 need a copy.",
+    }
+    return status in {403, 404}, (notes[status],) if status in notes else ()
 
 
-def change_indexes(stored: JsonObject, wanted: JsonObject) -> Flow[bool]:
-    """Give the properties of a class the wanted indexes. Return False if the server refuses that."""
-    name, properties = stored["class"], properties_by_name(wanted)
-    for key, old in properties_by_name(stored).items():
-        new = old | {setting: value for setting, value in properties.get(key, {}).items() if value is not None}
+def change_indexes(stored: JsonObject, wanted: JsonObject) -> Flow[str | None]:
+    """Give the properties of a class the wanted indexes. Return the first one that the server refuses to change."""
+    name = stored["class"]
+    for old, new in _properties(stored, wanted):
+        key = old["name"]
         for index, body, result in _builds(old, new):
-            if not (yield from _build(name, key, index, body, result)):
-                return False
+            if refused := (yield from _build(name, key, index, body, result)):
+                return refused
         for index, flag in _FLAGS.items():
             if old.get(flag) and not new.get(flag) and not (yield from gate.delete_index(name, key, index)):
-                return False
-    return True
+                return f"the {index} index of {name}.{key}"
+    return None
+
+
+def _properties(stored: JsonObject, wanted: JsonObject) -> Iterator[tuple[JsonObject, JsonObject]]:
+    """Yield each stored property as it is, and as it should be."""
+    properties = properties_by_name(wanted)
+    for key, old in properties_by_name(stored).items():
+        yield old, old | {setting: value for setting, value in properties.get(key, {}).items() if value is not None}
 
 
 def _builds(old: JsonObject, new: JsonObject) -> list[tuple[IndexName, JsonObject, JsonObject]]:
@@ -70,12 +97,12 @@ def _builds(old: JsonObject, new: JsonObject) -> list[tuple[IndexName, JsonObjec
     return builds
 
 
-def _build(name: str, key: str, index: IndexName, body: JsonObject, result: JsonObject) -> Flow[bool]:
+def _build(name: str, key: str, index: IndexName, body: JsonObject, result: JsonObject) -> Flow[str | None]:
     """Build an index, or join the task of an interrupted run, and wait until queries use it."""
     title = f"the {index} index of {name}.{key}"
     response = yield operations.schema_objects_index_upsert.build(name, key, index, body=body)
     if response.status_code in _REFUSALS:
-        return False
+        return f"{title} ({response.status_code} {response.text.strip()})"
     task, idle_polls = decode_object(response, f"Build {title}").get("taskId"), 0
     while idle_polls < _IDLE_POLLS:
         report = decode_object((yield operations.schema_objects_indexes_get.build(name)), f"Get {title}")
@@ -86,7 +113,7 @@ def _build(name: str, key: str, index: IndexName, body: JsonObject, result: Json
         if statuses <= {"ready"}:
             stored = properties_by_name((yield from schema_calls.read_class(name)))[key]
             if stored | result == stored:
-                return True
+                return None
             idle_polls += 1
         yield Pause(_POLL_SECONDS)
     raise MigrationError(

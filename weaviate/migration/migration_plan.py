@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Literal, TypeAlias
 
 from weaviate._core.arguments import count_text
+from weaviate.exceptions import MigrationError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable
@@ -92,6 +93,8 @@ class ClassPlan:
     """True if the copy of an interrupted run is used."""
     is_switched: bool = field(default=False, repr=False, compare=False)
     """True if that run has taken the old class out of use."""
+    refused_index: str = field(default="", repr=False, compare=False)
+    """The index that an earlier plan of this run would have changed in place, without this copy."""
 
     def __bool__(self) -> bool:
         return bool(self.obstacles) or any(change.takes != "nothing" for change in self.changes)
@@ -122,6 +125,16 @@ class MigrationPlan:
 
     def __str__(self) -> str:
         return "\n".join([*map(str, self.classes), *([] if self else ["Nothing to change."])])
+
+
+def check_unasked(plan: MigrationPlan) -> None:
+    """Raise `MigrationError` if a plan does more than the one that it replaces, and nobody is asked."""
+    for each in plan.classes:
+        if each.refused_index:
+            raise MigrationError(
+                f"the server refuses to change {each.refused_index} in place. A copy of {each.name} would do, but "
+                "the plan had none: to confirm one, apply the schema again without --yes, or with confirm= in Python"
+            )
 
 
 def _wrapped(label: str, text: str) -> str:

@@ -24,7 +24,7 @@ from weaviate.migration.class_mirror import try_conversion
 from weaviate.migration.class_replacement import ClassReplacement
 from weaviate.migration.class_settings import change_by_calls, check_settings, create_without_references
 from weaviate.migration.index_changes import change_indexes
-from weaviate.migration.migration_plan import LOG, PLAN_LOG
+from weaviate.migration.migration_plan import LOG, PLAN_LOG, check_unasked
 from weaviate.migration.outages import SERVER_ERRORS, despite_outage
 from weaviate.migration.planning import read_plan, under_aliases
 
@@ -47,7 +47,9 @@ def apply_schema(
     plan = yield from _read_plan(connection, classes, options, catalog)
     if plan.obstacles:
         raise MigrationError(f"nothing was changed. {'. '.join(plan.obstacles)}")
-    if plan and options.confirm is not None and not options.confirm(plan):
+    if options.confirm is None:
+        check_unasked(plan)
+    elif plan and not options.confirm(plan):
         raise MigrationError("the plan was not confirmed, so it was not applied")
     for each in plan.classes:
         for text in each.effects:
@@ -127,11 +129,8 @@ class _Execution:
         for order in filter(None, (plan.order for plan in copied)):
             yield from steps(try_conversion(order))
         if self._options.switch and (refused := (yield from steps(self._change_indexes(plans)))):
-            LOG.warning("The server does not change the indexes of %s in place, so it takes a copy.", refused)
             yield from self._stop()
-            return [
-                replace(each, may_reindex=each.may_reindex and each.name != refused) for each in self._wanted.values()
-            ]
+            return list((self._wanted | {refused.name: refused}).values())
         yield from steps(self._create_classes(plans))
         yield from self._replace(copied)
         if self._options.switch:
@@ -193,16 +192,12 @@ class _Execution:
         bar = partial(progress_bar, total=plan.objects, wanted=self._options.progress)
         return ClassReplacement(self._connection, keeper, self._version, self._options, bar)
 
-    def _change_indexes(self, plans: Sequence[ClassPlan]) -> Flow[str | None]:
+    def _change_indexes(self, plans: Sequence[ClassPlan]) -> Flow[WantedClass | None]:
         """Change indexes in place. Return the first class for which the server refuses that."""
         for plan in plans:
-            stored = self._catalog.classes.get(plan.stored_as)
-            if (
-                plan.order is None
-                and stored
-                and not (yield from change_indexes(stored, self._wanted[plan.name].definition))
-            ):
-                return plan.name
+            stored, wanted = self._catalog.classes.get(plan.stored_as), self._wanted[plan.name]
+            if plan.order is None and stored and (index := (yield from change_indexes(stored, wanted.definition))):
+                return replace(wanted, refused_index=index)
         return None
 
     def _create_classes(self, plans: Sequence[ClassPlan]) -> Flow[None]:

@@ -165,10 +165,16 @@ class _Planner:
             plan = replace(plan, changes=(*plan.changes, SchemaChange(text, "copy")))
         elif not difference.taking("copy"):
             return plan
-        elif wanted.may_reindex and (checkpoint is None or checkpoint.order.request != wanted.digest):
+        elif wanted.refused_index:
+            text = f"The server has refused to change {wanted.refused_index} in place."
+            plan = replace(plan, effects=(*plan.effects, text), refused_index=wanted.refused_index)
+        elif checkpoint is None or checkpoint.order.request != wanted.digest:
             in_place = compare_class(wanted, stored, catalog.version, in_place=True)
-            if not in_place.taking("copy") and (yield from can_change_in_place(stored, catalog.version)):
-                return replace(plan, changes=in_place.changes)
+            if not in_place.taking("copy"):
+                is_possible, notes = yield from can_change_in_place(stored, wanted.definition, catalog.version)
+                plan = replace(plan, effects=(*plan.effects, *notes))
+                if is_possible:
+                    return replace(plan, changes=in_place.changes)
         earlier = checkpoint.order.copy if checkpoint and checkpoint.order.request == wanted.digest else None
         return (yield from self._with_order(plan, wanted, difference, earlier))
 
@@ -315,7 +321,7 @@ def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Catalog
     if order.copy not in catalog.classes and (checkpoint.phase != "clean up" or order.successor not in catalog.classes):
         text = f"{order.copy} was deleted, so its migration can't be finished: delete {checkpoint_class(name)} too"
         return ClassPlan(name, catalog.resolve(name), (), obstacles=(text,))
-    later = "" if order.request == wanted.digest else ", then compare again"
+    later = "" if order.request == wanted.digest else ", then make the wanted changes, by another copy if needed"
     change = SchemaChange(f"finish the interrupted switch to the objects of {order.copy}{later}", "copy")
     return ClassPlan(
         name, catalog.resolve(name), (change,), order=order, interrupted=checkpoint, is_continued=True, is_switched=True

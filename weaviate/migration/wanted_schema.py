@@ -28,8 +28,8 @@ class WantedClass:
     renames: Mapping[str, str]
     drops: frozenset[str] = frozenset()
     may_be_alias: bool = True
-    may_reindex: bool = True
-    """False once the server has refused to change an index in place."""
+    refused_index: str = ""
+    """The index that the server has refused to change in place, against the plan."""
 
     @property
     def name(self) -> str:

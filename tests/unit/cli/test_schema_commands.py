@@ -9,7 +9,11 @@ import pytest
 from weaviate_codegen.cli import main as generate
 
 import weaviate
+from tests.unit.support import answer
 from weaviate.local import serve
+from weaviate.local.server import Server
+
+from .conftest import serving
 
 LIBRARY = Path(__file__).parents[3] / "examples" / "typed_library"
 ARGUMENTS = ("wanted.json", "--url", "a.db", "--rename", "Article.count=words", "--drop", "Article.title")
@@ -49,6 +53,24 @@ def test_apply_asks(command, monkeypatch, answer, status):
 
     assert command("schema", "apply", *ARGUMENTS).status == status
     assert ("words" in objects("a.db")[0][0]) == (status == 0)
+
+
+def test_yes_does_not_confirm_a_copy_that_the_plan_did_not_have(command):
+    server = Server("a.db")
+
+    def respond(request):
+        if "/index/" in request.target:
+            return answer(400 if "/title/" in request.target else 404, {})
+        return answer(200, {}) if request.target.endswith("/indexes") else server.respond(request)
+
+    title = {"name": "title", "dataType": ["text"], "tokenization": "field"}
+    Path("wanted.json").write_text(json.dumps({"class": "Article", "properties": [title]}))
+    with serving(respond) as url, weaviate.Client(url) as client:
+        finished = command("schema", "apply", "wanted.json", "--url", url, "--yes")
+
+        assert client.schema.get("Article")["class"] == "Article"
+    server.close()
+    assert (finished.status, "copy" in finished.out, "without --yes" in finished.err) == (1, False, True)
 
 
 @pytest.mark.parametrize("arguments", [["missing.json"], ["a.db"], ["wanted.json", "--rename", "Article.title"]])

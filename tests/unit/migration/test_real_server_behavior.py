@@ -179,15 +179,52 @@ def test_the_default_compression_of_the_server_does_not_reach_an_older_class(way
 
 
 class RefusedIndex(Remote):
+    """A server that refuses to build the index of `words`. For a property that it lacks, it has this status."""
+
+    def __init__(self, status=404):
+        super().__init__()
+        self.status = status
+
     def respond(self, line, body, send):
-        return answer(200, {}) if line.endswith("/indexes") else answer(400) if "/index/" in line else send()
+        if line.startswith("PUT") and "/index/" in line:
+            return answer(400 if "/words/" in line else self.status, {"error": [{"message": "refused"}]})
+        return answer(200, {}) if line.endswith("/indexes") else send()
+
+    def plan(self, wanted):
+        plans = []
+        with pytest.raises(MigrationError, match="not confirmed"):
+            self.apply(wanted, confirm=plans.append)
+        return plans[0].classes[0]
+
+
+TOKENIZED = {"class": "Article", "properties": [OLD["properties"][0] | {"tokenization": "field"}]}
+
+
+@pytest.mark.parametrize(
+    ("status", "takes", "names_setting"), [(404, "call", False), (400, "copy", True), (403, "call", True)]
+)
+def test_a_plan_finds_out_if_the_server_builds_indexes_in_place(status, takes, names_setting):
+    scene = RefusedIndex(status)
+
+    plan = scene.plan(TOKENIZED)
+
+    assert (plan.changes[0].takes, "RUNTIME_REINDEX_ENABLED=true" in str(plan)) == (takes, names_setting)
+    assert not any("/words/" in line for line in scene.lines)
+
+
+def test_an_index_is_deleted_in_place_where_none_can_be_built():
+    wanted = {"class": "Article", "properties": [OLD["properties"][0] | {"indexFilterable": False}]}
+
+    assert RefusedIndex(400).plan(wanted).changes[0].takes == "call"
 
 
 def test_a_copy_in_place_of_a_refused_change_of_an_index_is_confirmed_anew():
     scene, plans = RefusedIndex(), []
-    wanted = {"class": "Article", "properties": [OLD["properties"][0] | {"tokenization": "field"}]}
 
-    scene.apply(wanted, confirm=lambda plan: not plans.append(plan))
+    with pytest.raises(MigrationError, match=r"searchable index of Article.words \(400 .*refused.*confirm="):
+        scene.apply(TOKENIZED)
+    assert classes(scene) == ["Article"]
+    scene.apply(TOKENIZED, confirm=lambda plan: not plans.append(plan))
 
     assert [plan.classes[0].changes[0].takes for plan in plans] == ["call", "copy"]
     assert scene.client.schema.get("Article")["properties"][0]["tokenization"] == "field"
