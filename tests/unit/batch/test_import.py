@@ -205,7 +205,7 @@ def test_progress_counts_the_rows(batch, capsys):
 
 
 def test_progress_needs_rich(monkeypatch, batch):
-    monkeypatch.setitem(sys.modules, "rich.console", None)
+    monkeypatch.setitem(sys.modules, "rich", None)
     monkeypatch.setattr(sys, "stderr", Terminal())
 
     assert batch.import_objects([{"n": 1}], "Book").stored == 1
