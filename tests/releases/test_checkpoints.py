@@ -1,4 +1,4 @@
-"""A migration that the code of version 0.3.0 began is finished, wherever that was interrupted."""
+"""A migration that the code of version 0.3.0 or 0.4.0 began is finished, wherever that was interrupted."""
 
 import io
 import os
@@ -15,15 +15,16 @@ from tests.unit.migration.test_interruptions import CONVERTED, ONE, THREE, TWO, 
 
 pytestmark = pytest.mark.tools
 
-COMMIT = "ea5e825"
+COMMITS = {"0.3.0": "ea5e825", "0.4.0": "265f0a5"}
 PROGRAM = """
+import sys
 from itertools import count
 from tests.unit.migration import test_interruptions as old
 
-assert old.weaviate.__version__ == "0.3.0"
+assert old.weaviate.__version__ == sys.argv[1]
 transport = old.LocalTransport
 for way, tenant in [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("alias to class", "")]:
-    for number in count(1):
+    for number in count(1, int(sys.argv[2])):
         old.LocalTransport = lambda: transport(f"{way},{tenant},{number:02}.db")
         scene = old.Scene(way, tenant or None)
         old.crash_from(scene, number)
@@ -34,21 +35,29 @@ for way, tenant in [("new alias", ""), ("moved alias", "a"), ("refill", "a"), ("
 """
 
 
-@pytest.fixture(scope="module")
-def interrupted(tmp_path_factory):
-    """A folder with a local file for each write of each kind of migration."""
-    folder = tmp_path_factory.mktemp("checkpoints")
-    command = ["git", "archive", "--format=zip", COMMIT, "weaviate", "generated", "tests/unit/migration"]
+def interrupt(folder, version, step):
+    """Write a local file for every write, or every few, of each kind of migration."""
+    command = ["git", "archive", "--format=zip", COMMITS[version], "weaviate", "generated", "tests/unit/migration"]
     archive = subprocess.run(command, cwd=Path(__file__).parents[2], capture_output=True, check=False)
     if archive.returncode:
-        pytest.skip("this clone lacks the commit of version 0.3.0")
+        pytest.skip(f"this clone lacks the commit of version {version}")
     zipfile.ZipFile(io.BytesIO(archive.stdout)).extractall(folder)
     if not hasattr(os, "register_at_fork"):
         pytest.skip("version 0.3.0 can't open files on Windows")
-    subprocess.run(
-        [sys.executable, "-c", PROGRAM], cwd=folder, env=os.environ | {"PYTHONPATH": "generated"}, check=True
-    )
+    program = [sys.executable, "-c", PROGRAM, version, str(step)]
+    subprocess.run(program, cwd=folder, env=os.environ | {"PYTHONPATH": "generated"}, check=True)
     return folder
+
+
+@pytest.fixture(scope="module")
+def interrupted(tmp_path_factory):
+    """The files of version 0.3.0, whose checkpoints have format 1."""
+    return interrupt(tmp_path_factory.mktemp("checkpoints"), "0.3.0", 1)
+
+
+@pytest.fixture(scope="module")
+def in_format_2(tmp_path_factory):
+    return interrupt(tmp_path_factory.mktemp("checkpoints"), "0.4.0", 3)
 
 
 def opened(file, folder):
@@ -60,9 +69,10 @@ def objects(client, name="Article", tenant=None):
     return {item["id"]: (item["properties"], item.get("vector")) for item in items}
 
 
-def test_every_checkpoint_continues(interrupted, tmp_path):
-    files = sorted(interrupted.glob("*.db"))
-    assert len(files) > 50
+@pytest.mark.parametrize(("fixture", "least"), [("interrupted", 50), ("in_format_2", 25)])
+def test_every_checkpoint_continues(fixture, least, request, tmp_path):
+    files = sorted(request.getfixturevalue(fixture).glob("*.db"))
+    assert len(files) > least
     for file in files:
         way, tenant, _ = file.stem.split(",")
         name = {"new alias": "Article_v2", "moved alias": "Article_v3"}.get(way, "Article")
