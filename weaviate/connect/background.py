@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import threading
 from contextvars import copy_context
-from queue import SimpleQueue
+from queue import Empty, SimpleQueue
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 if TYPE_CHECKING:
@@ -47,9 +47,9 @@ class BackgroundThreads(Generic[K]):
         except RuntimeError:  # the interpreter is shutting down and starts no threads
             run()
 
-    def wait(self) -> Outcome[K]:
-        """Wait for one of the flows, and return its key, its result and its error."""
-        outcome = self._finished.get()
+    def wait(self, seconds: float | None = None) -> Outcome[K]:
+        """Wait for one of the flows, and return its key, its result and its error. Raises `Empty` after `seconds`."""
+        outcome = self._finished.get(timeout=seconds)
         self._running.discard(outcome[0])
         return outcome
 
@@ -101,6 +101,29 @@ class BackgroundTasks(Generic[K]):
         for task in self._tasks:
             task.cancel()
         self._tasks.clear()
+
+
+def run_in_thread(run: Callable[[Work], object], flow: Work, seconds: float | None) -> object:
+    """Return the result of a flow, or None after `seconds`. The flow goes on then, and after an interruption."""
+    threads = BackgroundThreads[None](run)
+    threads.start(None, flow)
+    try:
+        _, result, error = threads.wait(seconds)
+    except Empty:
+        return None
+    if error is not None:
+        raise error
+    return result
+
+
+async def run_in_task(run: Callable[[Work], Coroutine[Any, Any, object]], flow: Work, seconds: float | None) -> object:
+    """`run_in_thread` for asyncio. The flow goes on if the caller is canceled."""
+    import asyncio
+
+    task = asyncio.create_task(run(flow))
+    task.add_done_callback(_retrieve)
+    await asyncio.wait([task], timeout=seconds)
+    return task.result() if task.done() else None
 
 
 def _retrieve(task: asyncio.Task[Any]) -> None:

@@ -17,7 +17,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
 
-from weaviate.connect.background import BackgroundTasks, BackgroundThreads
+from weaviate.connect.background import BackgroundTasks, BackgroundThreads, run_in_task, run_in_thread
 
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Generator, Sequence
@@ -68,6 +68,14 @@ class Together:
 
 
 @dataclass(frozen=True, slots=True)
+class Detached:
+    """Run steps in a thread or task of their own, and wait at most `seconds`. They finish if the caller is canceled."""
+
+    steps: Steps[None]
+    seconds: float | None
+
+
+@dataclass(frozen=True, slots=True)
 class Concurrent:
     """`Together` for flows. See `concurrently`."""
 
@@ -77,7 +85,7 @@ class Concurrent:
 
 FlowStep: TypeAlias = "Operation[Any] | Request | Pause | Blocking | Concurrent"
 Flow: TypeAlias = "Generator[FlowStep, Response, T]"
-Steps: TypeAlias = "Generator[Send | Pause | Blocking | Together, Any, T]"
+Steps: TypeAlias = "Generator[Send | Pause | Blocking | Together | Detached, Any, T]"
 
 
 def respond(request: Operation[Any] | Request) -> Flow[Response]:
@@ -130,6 +138,8 @@ def drive(steps: Steps[T], sleep: Callable[[float], object] = time.sleep) -> T:
                     result = sleep(step.seconds)
                 elif isinstance(step, Blocking):
                     result = step.function()
+                elif isinstance(step, Detached):
+                    result = run_in_thread(partial(drive, sleep=sleep), step.steps, step.seconds)
                 else:
                     result = _drive_together(step, sleep)
             except BaseException as error:  # noqa: BLE001 - raised again, unless the steps handle it
@@ -159,6 +169,8 @@ async def drive_async(steps: Steps[T], sleep: Callable[[float], Awaitable[object
                     result = await sleep(step.seconds)
                 elif isinstance(step, Blocking):
                     result = await finish_in_thread(step.function)
+                elif isinstance(step, Detached):
+                    result = await run_in_task(partial(drive_async, sleep=sleep), step.steps, step.seconds)
                 else:
                     result = await _drive_together_async(step, sleep)
             except BaseException as error:  # noqa: BLE001 - raised again, unless the steps handle it

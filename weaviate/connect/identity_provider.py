@@ -112,14 +112,12 @@ class IdentityProvider:
     transports: TransportFactory
     clock: Callable[[], float] = time.monotonic
 
-    def get(self, endpoint: Endpoint, deadline: Deadline | None = None) -> Steps[dict[str, Any]]:
+    def get(self, endpoint: Endpoint) -> Steps[dict[str, Any]]:
         """Return the JSON object at a URL."""
         request = Request("GET", endpoint.target, (_ACCEPT,), template=endpoint.path)
-        return _document((yield from self._send(endpoint, request, deadline)), endpoint)
+        return _document((yield from self._send(endpoint, request)), endpoint)
 
-    def post(
-        self, endpoint: Endpoint, form: Form, deadline: Deadline | None = None, *, basic: bool = False
-    ) -> Steps[dict[str, Any]]:
+    def post(self, endpoint: Endpoint, form: Form, *, basic: bool = False) -> Steps[dict[str, Any]]:
         """Post a form and return the JSON object of the response. Raises `GrantRefusedError` if it is rejected.
 
         `basic` moves the client's id and secret from the form to a header.
@@ -130,18 +128,16 @@ class IdentityProvider:
             login = (("authorization", _basic_authorization(dict(form))),)
             sent = tuple(item for item in form if item[0] not in {"client_id", "client_secret"})
         request = Request("POST", endpoint.target, (_ACCEPT, _FORM, *login), _encode_form(sent), endpoint.path)
-        response = yield from self._send(endpoint, request, deadline)
+        response = yield from self._send(endpoint, request)
         if response.status_code in {400, 401, 403}:
             reason = _reason(response, form)
             kind = ClientRefusedError if _error_code(response) == "invalid_client" else GrantRefusedError
             raise kind(f"login failed: {endpoint} responded with status {response.status_code}{reason}")
         return _document(response, endpoint)
 
-    def _send(self, endpoint: Endpoint, request: Request, deadline: Deadline | None) -> Steps[Response]:
+    def _send(self, endpoint: Endpoint, request: Request) -> Steps[Response]:
         started = self.clock()
-        left = None if deadline is None else deadline.remaining()
-        end = started + (_TOTAL_TIMEOUT if left is None else min(left, _TOTAL_TIMEOUT))
-        limits = Deadline(_READ_TIMEOUT, _READ_TIMEOUT, end, self.clock)
+        limits = Deadline(_READ_TIMEOUT, _READ_TIMEOUT, started + _TOTAL_TIMEOUT, self.clock)
         response: Response | None
         try:
             response = yield Send(self.transports(endpoint.origin), request, limits)

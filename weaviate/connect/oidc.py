@@ -5,13 +5,14 @@ from __future__ import annotations
 import math
 import os
 import time
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Self
 
 from weaviate._core.arguments import check_type
 from weaviate.auth import AuthBearerToken, AuthClientCredentials, AuthClientPassword
 from weaviate.connect.authentication import bearer
-from weaviate.connect.flow import Pause
+from weaviate.connect.flow import Detached, Pause
 from weaviate.connect.identity_provider import ClientRefusedError, Endpoint, GrantRefusedError, IdentityProvider
 from weaviate.connect.retry import backoff
 from weaviate.exceptions import (
@@ -78,7 +79,7 @@ def log_in(
         if isinstance(credentials, AuthClientCredentials):
             issuer, token = yield from _log_in_client(issuer, metadata.get("token_endpoint_auth_methods_supported"))
         else:
-            token = yield from issuer.log_in(None)
+            token = yield from issuer.log_in()
         if isinstance(credentials, AuthClientPassword) and token.refresh_token is None:
             Warnings.auth_no_refresh_token(_seconds(token.lifetime))
     return Login(issuer, token, clock=clock)
@@ -93,12 +94,12 @@ def _log_in_client(issuer: TokenIssuer, methods: Any) -> Steps[tuple[TokenIssuer
     in_form, in_header = "client_secret_post" in named, "client_secret_basic" in named
     if in_form or not in_header:
         try:
-            return issuer, (yield from issuer.log_in(None))
+            return issuer, (yield from issuer.log_in())
         except ClientRefusedError:
             if in_form and not in_header:
                 raise
     issuer = replace(issuer, uses_basic=True)
-    return issuer, (yield from issuer.log_in(None))
+    return issuer, (yield from issuer.log_in())
 
 
 def _seconds(lifetime: float | None) -> str:
@@ -144,9 +145,9 @@ def _credentials_form(
 class Login:
     """The access token of a login. It is refreshed on demand, by one thread or task at a time.
 
-    Others use the current token until it expires. After a failed refresh there is a pause of 1 to 60 seconds before the
-    next one, and the first failure gives the warning Con001. A pickled login keeps its token until the server refuses
-    it.
+    Others use the current token until it expires. A refresh outlives the request that starts it, because the provider
+    may have replaced the refresh token already. After a failed one there is a pause of 1 to 60 seconds before the next,
+    and the first failure gives the warning Con001. A pickled login keeps its token until the server refuses it.
     """
 
     def __init__(
@@ -163,34 +164,21 @@ class Login:
         if not token.is_due(now):
             return token.header
         expired = token.is_expired(now)
-        mine = yield from self._take_turn(deadline, wait=expired)
-        if mine:
-            try:
-                yield from self._refresh(token, deadline)
-            finally:
-                self._end_turn()
+        yield from self._refresh(token, deadline, wait=expired)
         token = self._token
         if not expired or not token.is_expired(self._clock()):
             return token.header
-        if mine and self._failure is not None:
+        if self._failure is not None:
             raise type(self._failure)(str(self._failure))
         raise WeaviateTimeoutError("the access token has expired, and its refresh timed out")
 
     def renew(self, refused: str, deadline: Deadline) -> Steps[bool]:
         """Get a new token after status 401. Return False if there is no other than `refused`."""
-        if self._issuer is None or not (yield from self._take_turn(deadline, wait=True)):
-            return False
-        try:
-            token, now = self._token, self._clock()
-            if token.header == refused:
-                if now - token.issued_at > 2 * _LONGEST_WAIT:
-                    self._refusals.reset()
-                if self._refusals.allows(now):
-                    yield from self._refresh(token, deadline)
-                    if self._token is not token:
-                        self._refusals.add(now)
-        finally:
-            self._end_turn()
+        token = self._token
+        if token.header == refused:
+            if self._clock() - token.issued_at > 2 * _LONGEST_WAIT:
+                self._refusals.reset()
+            yield from self._refresh(token, deadline, wait=True, is_refused=True)
         return self._token.header != refused
 
     def __getstate__(self) -> dict[str, Any]:
@@ -205,34 +193,45 @@ class Login:
         self._failures = _Backoff()
         self._failure: AuthenticationFailedException | WeaviateConnectionError | None = None
         self._refusals = _Backoff(free=_FREE_REFUSALS)
-        self._turns: dict[int, object] = {}
+        self._unreported: list[Exception] = []
+        self._turns: dict[int, object] = {}  # by process: a forked child lacks the thread that has the turn
 
-    def _take_turn(self, deadline: Deadline, *, wait: bool) -> Steps[bool]:
-        """Become the only one who refreshes the token in this process. Works for threads, tasks and after a fork."""
-        me = object()
-        while self._turns.setdefault(os.getpid(), me) is not me:
+    def _refresh(self, token: Token, deadline: Deadline, *, wait: bool, is_refused: bool = False) -> Steps[None]:
+        """Have `token` replaced. With `wait`, also wait for the refresh of another request, until the deadline."""
+        while self._issuer is not None and self._may_replace(token, is_refused=is_refused):
+            if os.getpid() not in self._turns:
+                yield Detached(self._replace(self._issuer, token, is_refused=is_refused), deadline.remaining())
+            elif wait:
+                yield Pause(0.01)
             if not wait or deadline.remaining() == 0:
-                return False
-            yield Pause(0.01)
-        return True
+                break
+        with suppress(IndexError):  # here, the warning gets the line of the program
+            Warnings.token_refresh_failed(self._unreported.pop())
 
-    def _end_turn(self) -> None:
-        self._turns.pop(os.getpid(), None)
+    def _may_replace(self, token: Token, *, is_refused: bool) -> bool:
+        """Return False if `token` was replaced, or during a pause."""
+        now = self._clock()
+        return self._token is token and self._failures.allows(now) and (not is_refused or self._refusals.allows(now))
 
-    def _refresh(self, token: Token, deadline: Deadline) -> Steps[None]:
-        """Replace `token`, unless another thread did, or failed a moment ago."""
-        if self._issuer is None or self._token is not token or not self._failures.allows(self._clock()):
+    def _replace(self, issuer: TokenIssuer, token: Token, *, is_refused: bool) -> Steps[None]:
+        """Ask for a new token, unless another thread or task of this process does."""
+        me, now = object(), self._clock()
+        if self._turns.setdefault(os.getpid(), me) is not me:
             return
         try:
-            self._token = yield from self._issuer.renew(token, deadline)
+            if self._may_replace(token, is_refused=is_refused):
+                renewed = yield from issuer.renew(token)
+                if is_refused:
+                    self._refusals.add(now)
+                self._token, self._failure = renewed, None
+                self._failures.reset()
         except (AuthenticationFailedException, WeaviateConnectionError) as error:
             self._failure = type(error)(str(error))  # without its traceback, whose frames hold the credentials
+            if not self._failures.count:
+                self._unreported.append(self._failure)
             self._failures.add(self._clock())
-        else:
-            self._failure = None
-            self._failures.reset()
-        if self._failure is not None and self._failures.count == 1:
-            Warnings.token_refresh_failed(self._failure)
+        finally:
+            self._turns.pop(os.getpid(), None)
 
 
 class _Backoff:
@@ -324,25 +323,25 @@ class TokenIssuer:
     refresh_fields: Form | None = field(repr=False)
     uses_basic: bool = False
 
-    def log_in(self, deadline: Deadline | None) -> Steps[Token]:
+    def log_in(self) -> Steps[Token]:
         """Get a token by the credentials."""
         if self.login_form is None:
             raise AuthenticationFailedException("the access token has expired: pass a new AuthBearerToken")
-        return (yield from self._request(self.login_form, None, deadline))
+        return (yield from self._request(self.login_form, None))
 
-    def renew(self, token: Token, deadline: Deadline) -> Steps[Token]:
+    def renew(self, token: Token) -> Steps[Token]:
         """Get a token by the refresh token, or by the credentials if there is none or it is refused."""
         if self.refresh_fields is None or token.refresh_token is None:
-            return (yield from self.log_in(deadline))
+            return (yield from self.log_in())
         form = (("grant_type", "refresh_token"), ("refresh_token", token.refresh_token), *self.refresh_fields)
         try:
-            return (yield from self._request(form, token.refresh_token, deadline))
+            return (yield from self._request(form, token.refresh_token))
         except GrantRefusedError:
             if self.login_form is None:
                 raise
-        return (yield from self.log_in(deadline))
+        return (yield from self.log_in())
 
-    def _request(self, form: Form, refresh_token: str | None, deadline: Deadline | None) -> Steps[Token]:
+    def _request(self, form: Form, refresh_token: str | None) -> Steps[Token]:
         now = self.provider.clock()
-        answer = yield from self.provider.post(self.endpoint, form, deadline, basic=self.uses_basic)
+        answer = yield from self.provider.post(self.endpoint, form, basic=self.uses_basic)
         return Token.read(answer, refresh_token, now)

@@ -24,7 +24,6 @@ from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, Au
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import drive
 from weaviate.connect.identity_provider import MAX_RESPONSE_BYTES, Endpoint, GrantRefusedError, IdentityProvider
-from weaviate.connect.transport import Deadline
 from weaviate.exceptions import (
     AuthenticationFailedException,
     MissingScopeException,
@@ -642,12 +641,12 @@ ENDPOINT = Endpoint.parse(TOKEN_ENDPOINT, "token endpoint", ServerUrl.parse(PROV
 FORM = (("grant_type", "password"), ("username", "ann"), ("password", "canary"), ("client_id", "wv"))
 
 
-def posted(*script, clock=None, deadline=None):
+def posted(*script, clock=None):
     """The transport of an exchange, and its answer or what was raised instead."""
     transport = ScriptedTransport(script)
     provider = IdentityProvider(lambda _: transport, clock or Clock())
     try:
-        return transport, drive(provider.post(ENDPOINT, FORM, deadline))
+        return transport, drive(provider.post(ENDPOINT, FORM))
     except (AuthenticationFailedException, WeaviateConnectionError) as error:
         return transport, error
 
@@ -660,14 +659,6 @@ class TestTime:
 
         (deadline,) = transport.deadlines
         assert (deadline.connect, deadline.read, deadline.at, deadline.clock) == (5, 5, 110, clock)
-
-    @pytest.mark.parametrize(("left", "end"), [(3, 103), (60, 110)])
-    def test_it_ends_with_the_call_that_needs_the_token(self, left, end):
-        calls_clock = Clock(now=5)
-
-        transport, _ = posted(answer(200, {}), clock=Clock(now=100), deadline=Deadline(at=5 + left, clock=calls_clock))
-
-        assert transport.deadlines[0].at == end
 
 
 @pytest.mark.parametrize("code", [400, 401, 403])

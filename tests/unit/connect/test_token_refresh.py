@@ -1,5 +1,6 @@
 """Access tokens are refreshed in time, after status 401, once for all threads, and after failures with pauses."""
 
+import asyncio
 import io
 import logging
 import os
@@ -11,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 import httpx
 import pytest
 
+import weaviate
 from tests.unit.connect.login_world import TOKEN_ENDPOINT, WEAVIATE, Login, World, failing, status
 from tests.unit.support import Clock, ScriptedTransport, answer, connection_over
 from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
@@ -503,6 +505,20 @@ class TestThreads:
 
         assert renewing.result() == "Bearer access-2"
 
+    def test_a_refresh_outlives_the_timeout_of_its_call(self):
+        world, hold, _, release = self.held_world()
+        clock = Clock()
+        login = world.log_in(BEARER, clock)
+        world.answers[POST] = hold
+        clock.sleep(300)
+
+        with pytest.raises(WeaviateTimeoutError, match="refresh timed out"):
+            login.header(Deadline(at=clock.now, clock=clock))
+        release.set()
+
+        assert login.header() == "Bearer access-1"
+        assert len(world.forms) == 1
+
     def test_a_failure_is_met_by_all_and_asked_for_once(self):
         world, clock = World(expires_in=300), Clock()
         login = world.log_in(APPLICATION, clock)
@@ -516,6 +532,33 @@ class TestThreads:
         assert all(isinstance(error, AuthenticationFailedException) for error in errors)
         assert len(world.forms) == 2
         assert len(caught) == 1
+
+
+def test_a_refresh_finishes_when_its_request_is_canceled():
+    world = World()
+
+    async def main():
+        asked, release = asyncio.Event(), asyncio.Event()
+
+        async def handle(request):
+            response = world(request)  # from now on, the provider refuses the old refresh token
+            if request.method == "POST":
+                asked.set()
+                await release.wait()
+            return response
+
+        async with weaviate.AsyncClient(WEAVIATE, BEARER, transport=httpx.MockTransport(handle)) as client:
+            world.accepted = "Bearer access-1"
+            request = asyncio.create_task(client.get_meta())
+            await asked.wait()
+            request.cancel()
+            with pytest.raises(asyncio.CancelledError):
+                await request
+            release.set()
+            return await client.get_meta()
+
+    assert asyncio.run(main())["version"] == "1.39.0"
+    assert len(world.forms) == 1
 
 
 @pytest.mark.skipif(not hasattr(os, "fork"), reason="there is no fork here")
