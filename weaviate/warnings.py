@@ -104,8 +104,8 @@ class Warnings:
     )
     filter_replaced = _Warning(
         UserWarning,
-        "with_where was called again on this query: the new filter replaces the earlier one. To apply both, pass "
-        '{{"operator": "And", "operands": [first, second]}}, or first & second for filters of typed classes.',
+        "with_where was called again on this query: the new filter replaces the earlier one. To apply both, add the "
+        "second with and_where.",
     )
     results_cut_off = _Warning(
         UserWarning,

@@ -261,6 +261,29 @@ def test_a_filter_is_negated(client, library):
     assert sorted(row.rank for row in query.do()) == [0, 2]
 
 
+def test_filters_add_up_and_an_empty_list_matches_nothing(client, library):
+    category = library.Category
+    for rank, name in enumerate("aab"):
+        client.data_object.create(category(name=name, rank=rank))
+    no_id, no_rank = category.additional.id.contains_any([]), category.rank.contains_any([])
+    named = {"path": ["name"], "operator": "Equal", "valueText": "a"}
+
+    def ranks(first, second=None):
+        return [each.rank for each in client.query.get(category).with_where(first).and_where(second).do()]
+
+    counted = client.query.aggregate(category).with_meta_count().and_where(named).and_where(category.rank > 0)
+    assert ranks(category.rank > 0, named) == [1]
+    assert counted.do()[0].count == 1
+    assert ranks(no_id) == ranks(named, no_rank) == []
+    assert ranks(no_rank | (category.name == "b")) == [2]
+    assert client.data_object.export(category, where=no_id).to_dicts() == []
+    assert client.batch.delete_objects(category, no_id)["results"]["matches"] == 0
+    for everything in ~no_id, category.rank.contains_none([]), category.name.contains_all([]):
+        with pytest.raises(ValueError, match="has an empty list"):
+            client.batch.delete_objects(category, everything)
+    assert len(ranks(None)) == 3
+
+
 def test_an_update_stores_what_was_assigned_and_what_was_changed_in_place(client, library):
     Article, Author, Details = library.Article, library.Author, library.ArticleDetails
     ada, bob = Author(name="Ada"), Author(name="Bob")

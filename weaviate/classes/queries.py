@@ -55,6 +55,10 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
         """Filter the objects: `(Article.word_count > 1000) & Article.title.like("*sea*")`."""
         return super().with_where(content.content if isinstance(content, Condition) else content)
 
+    def and_where(self, content: Condition[A] | Where | AnyDict | None) -> Self:
+        """Add a filter: objects must match it and the earlier ones. It can be the first. None adds nothing."""
+        return super().and_where(content.content if isinstance(content, Condition) else content)
+
     def with_near_object(self, content: Neighbor, **options: Unpack[SearchOptions[VectorName]]) -> Self:
         """Search near an object, which is given itself, or by `Author.ref(uuid)`, a uuid, a beacon or v3's dict."""
         return super().with_near_object(_near_object(content, self._class_name), **options)

@@ -16,7 +16,7 @@ from weaviate.gql.document import argument_node, checked_name, print_node, print
 from weaviate.gql.execute import default_settings, run_query
 from weaviate.gql.selection import AdditionalSelection
 from weaviate.gql.single_rows import fitted_searches
-from weaviate.gql.where import where_node
+from weaviate.gql.where import both_filters, where_node
 from weaviate.types import is_list, is_list_or_tuple
 from weaviate.warnings import Warnings
 
@@ -148,8 +148,8 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         """Return only objects that match a filter.
 
         `{"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 1000}`, or
-        `{"operator": "And", "operands": [...]}` to combine filters. A second call replaces the filter, with a warning.
-        None changes nothing.
+        `{"operator": "And", "operands": [...]}` to combine filters. A second call replaces the filter, with a warning:
+        `and_where` adds to it. None changes nothing.
         """
         if content is None:
             return self
@@ -157,6 +157,14 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         self._arguments["where"] = where_node(content, self._settings.checker)
         if earlier is not None and earlier != self._arguments["where"]:
             Warnings.filter_replaced()
+        return self._check_filter()
+
+    def and_where(self, content: Where | AnyDict | None) -> Self:
+        """Add a filter: objects must match it and the earlier ones. It can be the first. None adds nothing."""
+        if content is None:
+            return self
+        earlier, added = self._arguments.get("where"), where_node(content, self._settings.checker)
+        self._arguments["where"] = added if earlier is None else both_filters(earlier, added)
         return self._check_filter()
 
     def with_near_vector(

@@ -9,7 +9,7 @@ from __future__ import annotations
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any, cast
 
-from graphql import value_from_ast_untyped
+from graphql import ListValueNode, value_from_ast_untyped
 
 from weaviate._core.far_dates import DATE_KEYS, warn_of_far_dates
 from weaviate.exceptions import QueryKeyError, QueryValueError
@@ -21,12 +21,12 @@ from weaviate.gql.argument_checker import (
     unknown_key,
     wrong_type,
 )
-from weaviate.gql.document import checked_name, list_node, object_node
+from weaviate.gql.document import checked_name, enum_node, list_node, object_node
 from weaviate.types import is_list_or_tuple, is_mapping
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Mapping, Sequence
 
     from graphql.language import EnumValueNode, ObjectValueNode, ValueNode
 
@@ -44,12 +44,22 @@ VALUE_KEYS["valueGeoRange"] = "valueGeoRange"
 _NOT_TEXTS = frozenset({"valueInt", "valueNumber", "valueBoolean", "valueGeoRange"})
 _KEYS = dict.fromkeys(("path", "operator", "operands", *VALUE_KEYS))
 
+_NO_OBJECT = {
+    "operator": "And",
+    "operands": [
+        {"path": ["id"], "operator": "Equal", "valueText": f"00000000-0000-0000-0000-00000000000{n}"} for n in (0, 1)
+    ],
+}
+"""No object has two ids. This stands for `ContainsAny` with an empty list, which servers take for stop words."""
 
-def where_node(content: Any, checker: ArgumentChecker, path: str = "where") -> ObjectValueNode:
+
+def where_node(
+    content: Any, checker: ArgumentChecker, path: str = "where", *, negated: bool = False
+) -> ObjectValueNode:
     """Check a filter, or a `Condition` of a typed class, and return its node. `path` names the filter in errors."""
     given: Mapping[Any, Any] = checked_mapping(getattr(content, "content", content), path)
     if given.keys() <= _KEYS.keys():
-        return object_node(_entries(given, checker, path))
+        return object_node(_entries(given, checker, path, negated=negated))
     types = checker.tables.INPUTS["Where"]  # those of a newer server may have more keys
     unknown = [key for key in given if key not in _KEYS and key not in types] if checker.strict else []
     known = {key: value for key, value in given.items() if key not in unknown}
@@ -59,7 +69,7 @@ def where_node(content: Any, checker: ArgumentChecker, path: str = "where") -> O
         if key not in _KEYS and value is not None and not str(key).startswith("value")
     ]
     try:
-        entries = _entries(known, checker, path)
+        entries = _entries(known, checker, path, negated=negated)
     except QueryKeyError:
         if unknown:
             checker.leave_out(unknown, path, _KEYS, is_complete=False)
@@ -69,21 +79,42 @@ def where_node(content: Any, checker: ArgumentChecker, path: str = "where") -> O
     return object_node([*entries, *more])
 
 
-def _entries(given: Mapping[Any, Any], checker: ArgumentChecker, path: str) -> list[tuple[str, ValueNode]]:
+def both_filters(first: ValueNode, second: ValueNode) -> ObjectValueNode:
+    """Join two filters by "and". The operands of an earlier join stay on one level, so that a loop nests nothing."""
+    parts: dict[str, Any] = {item.name.value: item.value for item in cast("ObjectValueNode", first).fields}
+    is_join = parts.keys() == {"operator", "operands"} and parts["operator"].value == "And"
+    operands: Sequence[ValueNode] = parts["operands"].values if is_join else [first]
+    return object_node([("operator", enum_node("And")), ("operands", list_node([*operands, second]))])
+
+
+def _entries(
+    given: Mapping[Any, Any], checker: ArgumentChecker, path: str, *, negated: bool
+) -> list[tuple[str, ValueNode]]:
     if given.get("operator") is None:
         raise QueryKeyError(f"{path} needs the key 'operator'")
     operator = cast("EnumValueNode", checker.check("WhereOperator")(given["operator"], f"{path}.operator"))
     if not given.get("path"):
-        return [("operator", operator), ("operands", _operands(given.get("operands"), operator, checker, path))]
+        operands = _operands(given.get("operands"), operator, checker, path, negated=negated or operator.value == "Not")
+        return [("operator", operator), ("operands", operands)]
     # Servers refuse a path here, and an empty list of operands:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/filterext/parse.go#L80-L99
     if operator.value in COMBINING_OPERATORS:
         raise QueryValueError(f"{path}.operator is {operator.value}: give operands instead of path")
     steps = checker.check("[String]")(given["path"], f"{path}.path")
-    return [("path", steps), ("operator", operator), _value(given, operator, checker, path)]
+    key, value = _value(given, operator, checker, path)
+    if operator.value.startswith("Contains") and isinstance(value, ListValueNode) and not value.values:
+        if negated or operator.value != "ContainsAny":
+            raise QueryValueError(
+                f"{path}: {'Not ' * negated}{operator.value} of {given['path']} has an empty list, so it would match "
+                "every object: give at least one value, or leave the filter out"
+            )
+        return _entries(_NO_OBJECT, checker, path, negated=False)
+    return [("path", steps), ("operator", operator), (key, value)]
 
 
-def _operands(operands: Any, operator: EnumValueNode, checker: ArgumentChecker, path: str) -> ValueNode:
+def _operands(
+    operands: Any, operator: EnumValueNode, checker: ArgumentChecker, path: str, *, negated: bool
+) -> ValueNode:
     if operands is None:
         raise QueryKeyError(f"{path} needs the key 'path' to compare a value, or 'operands' to combine filters")
     if not is_list_or_tuple(operands):
@@ -91,7 +122,9 @@ def _operands(operands: Any, operator: EnumValueNode, checker: ArgumentChecker, 
     if not operands:
         raise QueryValueError(f"{path}.operands is empty: {operator.value} needs at least one filter")
     try:
-        return list_node([where_node(item, checker, f"{path}.operands[{n}]") for n, item in enumerate(operands)])
+        return list_node(
+            [where_node(item, checker, f"{path}.operands[{n}]", negated=negated) for n, item in enumerate(operands)]
+        )
     except RecursionError:
         raise QueryValueError("the where filter is nested too deeply") from None
 

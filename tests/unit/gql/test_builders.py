@@ -170,11 +170,21 @@ def test_empty_clauses_are_refused(build, message):
 def test_a_second_filter_replaces_the_first_with_a_warning():
     query = article().with_where(LEAF).with_where(LEAF)
 
-    with pytest.warns(UserWarning, match='replaces .* "And"') as caught:
+    with pytest.warns(UserWarning, match="replaces .* and_where") as caught:
         query.with_where({**LEAF, "valueText": "y"})
 
     assert [warning.filename for warning in caught] == [__file__]
     assert query.build() == '{Get{Article(where:{path:["title"] operator:Equal valueText:"y"}){title}}}'
+
+
+def test_and_where_adds_filters_on_one_level_and_leaves_copies_alone():
+    other, third = {**LEAF, "valueText": "y"}, {"operator": "Or", "operands": [LEAF, LEAF]}
+    first = article().and_where(None).and_where(LEAF)
+
+    joined = first.copy().and_where(other).and_where(None).and_where(third)
+
+    assert first.build() == article().with_where(LEAF).build()
+    assert joined.build() == article().with_where({"operator": "And", "operands": [LEAF, other, third]}).build()
 
 
 def test_the_repr_of_a_builder_is_its_query_with_short_vectors():
