@@ -356,6 +356,22 @@ VALUES = {
 }
 
 
+@pytest.mark.not_for(*IN_PROCESS, reason="needs a network that loses the answer")
+def test_after_a_read_timeout_values_of_all_types_are_recognized(weaviate_url, make_class):
+    nested = {"nestedProperties": [{"name": "city", "dataType": ["text"]}, {"name": "rooms", "dataType": ["int[]"]}]}
+    names = {data_type: data_type.replace("[]", "s") for data_type in VALUES}
+    name = make_class(*({"name": n, "dataType": [t], **(nested if "object" in t else {})} for t, n in names.items()))
+    properties = {names[data_type]: values[-1] for data_type, values in VALUES.items()}
+    properties |= {"uuid": MISSING.upper(), "date": "2024-05-01T10:11:12.500+00:00", "object": {"city": "Rome"}}
+    properties |= {"objects": [{"rooms": [1]}], "geoCoordinates": {"latitude": 1 / 3, "longitude": 2}}
+    transport, config = LosesTheFirstAnswer(), weaviate.Config(retry=weaviate.Retry(base=0.001, cap=0.001))
+
+    with weaviate.Client(weaviate_url, transport=transport, additional_config=config) as client, client.batch as batch:
+        batch.add_data_object(properties, name, vector=[1 / 3, 2])
+
+    assert (len(transport.batches), batch.snapshot().stored) == (1, 1)
+
+
 @pytest.mark.since("1.39")
 @pytest.mark.not_for("memory", reason="each client has a server of its own")
 @pytest.mark.parametrize("data_type", [*VALUES, "reference", "unknown property"])

@@ -4,10 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, TypeVar
 
+import orjson
+
 from weaviate._core.hints import did_you_mean
 from weaviate._core.marks import split_version
+from weaviate._core.objects import ObjectContent, differences
 from weaviate._server.unfinished_copies import class_to_ask
 from weaviate.connect import operations
+from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateBaseError
 
@@ -93,6 +97,20 @@ def object_exists(
     if exists and class_name is None and (name := (yield from class_to_ask(uuid, tenant))):
         return (yield from object_exists(uuid, name, consistency_level=consistency_level, tenant=tenant))
     return exists
+
+
+def is_stored(sent: JsonObject, consistency_level: str | None) -> Flow[bool]:
+    """Return True if the server has an object as writing it would leave it. False also stands for a doubt."""
+    stored = yield from get_object(
+        sent["id"], sent["class"], include="vector", consistency_level=consistency_level, tenant=sent.get("tenant")
+    )
+    if stored is None:
+        return False
+    wanted, found = ObjectContent.of(orjson.loads(encode_json(sent, "object"))), ObjectContent.of(stored)
+    if not differences(wanted, found, {}):
+        return True
+    response = yield operations.schema_objects_get.build(stored.get("class") or sent["class"])
+    return response.status_code == 200 and not differences(wanted, found, decode_object(response, "Get class"))
 
 
 def scoped(operation: Operation[T], class_name: str | None) -> Operation[T]:

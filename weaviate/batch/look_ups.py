@@ -6,9 +6,8 @@ from collections import Counter
 from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
 from weaviate._core.arguments import target_of
-from weaviate._server.objects import get_object, object_exists
+from weaviate._server.objects import get_object, is_stored, object_exists
 from weaviate.connect.flow import Together
-from weaviate.data.comparison import is_same_object
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.types import is_list
 
@@ -28,14 +27,11 @@ LOOKUPS_AT_ONCE = 4
 
 def has_object(connection: BaseConnection, item: Item, consistency_level: str | None) -> Steps[bool]:
     """Return True if the server has an object as it was sent, and False if it does not or if the look-up fails."""
-    sent = item.json
-    include = "vector" if "vector" in sent or "vectors" in sent else None
-    place = {"consistency_level": consistency_level, "tenant": item.tenant}
     try:
-        if not (yield from connection.steps(object_exists(item.uuid, item.class_name, **place))):
+        exists = object_exists(item.uuid, item.class_name, consistency_level=consistency_level, tenant=item.tenant)
+        if not (yield from connection.steps(exists)):
             return False
-        stored = yield from connection.steps(get_object(item.uuid, item.class_name, include=include, **place))
-        return stored is not None and is_same_object(sent, stored)
+        return (yield from connection.steps(is_stored(item.json, consistency_level)))
     except (WeaviateBaseError, AttributeError, TypeError):  # no response, or one that is not an object
         return False
 

@@ -17,11 +17,11 @@ from weaviate.migration.value_conversion import ObjectConverter
 if TYPE_CHECKING:
     from collections.abc import Iterator
 
+    from weaviate._core.objects import ObjectContent
     from weaviate.cli.object_writer import ObjectWriter
     from weaviate.cli.run_report import RunReport
     from weaviate.client import Client
     from weaviate.connect.flow import Flow
-    from weaviate.migration.value_conversion import ObjectContent
     from weaviate.types import JsonObject
 
 T = TypeVar("T")

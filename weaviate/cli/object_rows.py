@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR, UNNAMED
+from weaviate._core.objects import vector_column, vectors_of
 
 if TYPE_CHECKING:
     from weaviate.types import JsonObject, VectorInput
@@ -27,9 +28,8 @@ class NewObject(NamedTuple):
 
 def new_object(item: JsonObject, tenant: str | None) -> NewObject:
     """Return an object of the REST API as a new object. Lists of objects don't name the tenant."""
-    vector: Any = item.get("vector")
-    if named := item.get("vectors"):
-        vector = {**named, UNNAMED: vector} if vector else named
+    vectors = vectors_of(item)
+    vector: Any = vectors.get(UNNAMED) if vectors.keys() <= {UNNAMED} else vectors
     return NewObject(item["class"], tenant, item["id"], item.get("properties") or {}, vector)
 
 
@@ -37,7 +37,7 @@ def row_of(item: NewObject) -> Row:
     """Return an object as a row."""
     row: Row = {"id": item.uuid, **item.properties}
     if isinstance(item.vector, Mapping):
-        row.update({NAMED_VECTOR + name if name else VECTOR: vector for name, vector in item.vector.items()})
+        row.update({vector_column(name): vector for name, vector in item.vector.items()})
     elif item.vector is not None:
         row[VECTOR] = item.vector
     return row

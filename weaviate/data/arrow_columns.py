@@ -6,11 +6,12 @@ import re
 from array import array
 from datetime import UTC, datetime, timedelta
 from itertools import accumulate
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
 from weaviate._core.arguments import PRIMITIVE_TYPES
-from weaviate._core.definitions import UNNAMED, section
+from weaviate._core.definitions import section
 from weaviate._core.imports import optional_package
+from weaviate._core.objects import vector_column, vectors_of
 from weaviate.connect.floats import read_all_floats
 from weaviate.types import is_list
 
@@ -79,14 +80,14 @@ class ArrowColumns:
             vectors: list[Any] = [self.packed_vector(item, name) for item in objects]
             dimensions = self._dimensions.get(name)
             column = _lists(pa, vectors, dimensions) if name in self._multi else _vectors(pa, vectors, dimensions)
-            columns["vector" if name == UNNAMED else f"vectors.{name}"] = column
+            columns[vector_column(name)] = column
         return pa.table(columns)
 
     def packed_vector(self, item: JsonObject, name: str) -> bytes | list[bytes] | None:
         """Return a vector of an object as 32-bit floats, or a multi-vector as a list of such vectors."""
-        vector: Any = item.get("vector") if name == UNNAMED else section(item, "vectors").get(name)
-        if not vector or isinstance(vector, bytes) or isinstance(vector[0], bytes):
-            return vector or None
+        vector: Any = vectors_of(item).get(name)
+        if vector is None or isinstance(vector, bytes) or isinstance(vector[0], bytes):
+            return cast("bytes | list[bytes] | None", vector)
         return (
             [array("f", row).tobytes() for row in vector]
             if isinstance(vector[0], list)

@@ -6,15 +6,15 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 
 from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, split_vectors
-from weaviate._core.definitions import UNNAMED, module_of, omit, section, vectors_by_name
+from weaviate._core.definitions import UNNAMED, module_of, omit, vectors_by_name
+from weaviate._core.objects import vectors_of
 from weaviate._server.multi_vectors import fit_vectors
-from weaviate._server.objects import found_object, get_object, scoped
+from weaviate._server.objects import found_object, get_object, is_stored, scoped
 from weaviate._server.unfinished_copies import class_to_ask
 from weaviate.connect import operations
 from weaviate.connect.encoding import warn_of_rounded_integers
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_object, expect
-from weaviate.data.comparison import is_same_object
 from weaviate.data.object_origin import mark_stored
 from weaviate.exceptions import ObjectAlreadyExistsException, ResponseCannotBeDecodedException
 from weaviate.types import TypedClass, is_list_or_tuple
@@ -227,7 +227,7 @@ def create_object(body: JsonObject, consistency_level: str | None, data_object: 
     body = yield from fit_vectors(body)
     response = yield operations.objects_create.build(body=body, consistency_level=consistency_level)
     if response.status_code >= 400 and "id" in body and "already exists" in response.text:
-        if response.attempts == 1 or not (yield from _is_stored(body, consistency_level)):
+        if response.attempts == 1 or not (yield from is_stored(body, consistency_level)):
             error = ObjectAlreadyExistsException(body["id"])  # its text is the uuid, as in v3
             error.add_note("To change the object with this uuid, use data_object.update or data_object.replace.")
             raise error
@@ -239,13 +239,6 @@ def create_object(body: JsonObject, consistency_level: str | None, data_object: 
             raise ResponseCannotBeDecodedException("Create object", response)
     mark_stored(data_object, uuid, body.get("tenant"))
     return str(uuid)
-
-
-def _is_stored(body: JsonObject, consistency_level: str | None) -> Flow[bool]:
-    stored = yield from get_object(
-        body["id"], body["class"], include="vector", consistency_level=consistency_level, tenant=body.get("tenant")
-    )
-    return stored is not None and is_same_object(body, stored)
 
 
 def update_object(
@@ -294,8 +287,8 @@ def _with_own_vectors(body: JsonObject, consistency_level: str | None) -> Flow[J
     stored = yield from get_object(
         body["id"], body["class"], include="vector", consistency_level=consistency_level, tenant=body.get("tenant")
     )
-    given = _vectors_of(body)
-    kept = omit(_vectors_of(stored or {}), *given)
+    given = vectors_of(body)
+    kept = omit(vectors_of(stored or {}), *given)
     if stored is None or not kept:
         return body
     response = yield operations.schema_objects_get.build(stored["class"])
@@ -304,11 +297,6 @@ def _with_own_vectors(body: JsonObject, consistency_level: str | None) -> Flow[J
         return body
     own = {name: vector for name, vector in kept.items() if module_of(vectors.get(name, {})) == "none"}
     return _body(body["class"], body["properties"], body["id"], own | given or None, body.get("tenant"))
-
-
-def _vectors_of(body: JsonObject) -> JsonObject:
-    vectors = {UNNAMED: body.get("vector"), **section(body, "vectors")}
-    return {name: vector for name, vector in vectors.items() if vector}
 
 
 def list_objects(

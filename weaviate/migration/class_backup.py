@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING
 
 import orjson
 
-from weaviate._core.definitions import ABOUT, NAMED_VECTOR, section
+from weaviate._core.definitions import ABOUT, UNNAMED, section
 from weaviate._core.marks import under_alias
+from weaviate._core.objects import vector_column, vectors_of
 from weaviate._server import schema_calls
 from weaviate.connect.flow import blocking
 from weaviate.exceptions import MigrationError
@@ -69,10 +70,9 @@ def _append(part: Path, rows: list[JsonObject]) -> None:
 
 def _row(item: JsonObject, name: str, tenant: str | None) -> JsonObject:
     row = {"id": item["id"], **section(item, "properties")}
-    if item.get("vector"):
-        if "vector" in row:
-            raise MigrationError(f"a backup can't save {name}, which has a property called vector: use `weaviate copy`")
-        row["vector"] = item["vector"]
-    row |= {NAMED_VECTOR + key: vector for key, vector in section(item, "vectors").items()}
+    vectors = vectors_of(item)
+    if UNNAMED in vectors and "vector" in row:
+        raise MigrationError(f"a backup can't save {name}, which has a property called vector: use `weaviate copy`")
+    row |= {vector_column(key): vector for key, vector in vectors.items()}
     times = {key: item.get(key) for key in ("creationTimeUnix", "lastUpdateTimeUnix")}
     return row | {ABOUT: {"class": name, "tenant": tenant, **times}}

@@ -24,11 +24,11 @@ from weaviate.migration.replicas import ReplicaError
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping
 
+    from weaviate._core.objects import ObjectContent
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
     from weaviate.migration.checkpoints import CheckpointKeeper
     from weaviate.migration.replicas import Replicas
-    from weaviate.migration.value_conversion import ObjectContent
     from weaviate.types import JsonObject
 
 _REQUESTS_AT_ONCE = 4

@@ -9,21 +9,20 @@ import orjson
 
 from weaviate._core.arguments import reference_source, target_of
 from weaviate._core.definitions import (
-    UNNAMED,
-    module_of,
     omit,
     reference_targets,
     replication_factor,
     section,
     vectors_by_name,
 )
+from weaviate._core.objects import ObjectContent, differences, vector_fields
 from weaviate._server.objects import next_objects
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object, expect
 from weaviate.connect.server_apis import ServerApis
 from weaviate.data.uuid_ranges import uuid_number, uuid_text
 from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.migration.value_conversion import ObjectContent, ObjectConverter
+from weaviate.migration.value_conversion import ObjectConverter
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping
@@ -70,7 +69,7 @@ class ObjectAccess:
         self.tenant = tenant
         vectors = vectors_by_name(definition)
         self._converter = ObjectConverter(definition, definition, {name: name for name in vectors}, {})
-        self._computed = {name for name, vector in vectors.items() if module_of(vector) != "none"}
+        self._definition = definition
         self._references = reference_targets(definition)
         self.level = "ALL" if replication_factor(definition) > 1 else None
         self.limit = _PAGE
@@ -116,9 +115,10 @@ class ObjectAccess:
         stored = self.content(item)
         if stored == wanted:
             return set()
-        vectors = omit(stored.vectors, *(self._computed - wanted.vectors.keys()))
-        pairs = (stored.properties, wanted.properties), (vectors, wanted.vectors)
-        return {name or "vector" for old, new in pairs for name in old | new if old.get(name, []) != new.get(name, [])}
+        names = differences(wanted, stored, self._definition)
+        # An empty list and a missing one are the same to a copy.
+        old, new = stored.properties, wanted.properties
+        return names - {name for name in old | new if old.get(name, []) == new.get(name, []) == []}
 
     def unequal(
         self, objects: Mapping[str, ObjectContent], stored: Mapping[str, JsonObject]
@@ -254,11 +254,7 @@ class ObjectAccess:
 
     def _body(self, uuid: str, content: ObjectContent) -> JsonObject:
         body: JsonObject = {"class": self.name, "id": uuid, "properties": content.properties}
-        if UNNAMED in content.vectors:
-            body["vector"] = content.vectors[UNNAMED]
-        if named := omit(content.vectors, UNNAMED):
-            body["vectors"] = named
-        return self._with_tenant(body)
+        return self._with_tenant(body | vector_fields(content.vectors))
 
     def _with_tenant(self, body: JsonObject) -> JsonObject:
         return body if self.tenant is None else body | {"tenant": self.tenant}

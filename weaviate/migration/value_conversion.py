@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-import datetime
 import re
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import PRIMITIVE_TYPES, beacon_of, target_of
-from weaviate._core.definitions import UNNAMED, properties_by_name, section
+from weaviate._core.definitions import properties_by_name, section
+from weaviate._core.objects import ObjectContent, stored_date, vectors_of
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -22,20 +22,12 @@ _LARGEST_INT = 2**53
 
 # Without zeros or a plus in front: they belong to postal codes and phone numbers.
 _NUMBER = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d{1,3})?", re.ASCII)
-_DATE = re.compile(r"(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d:\d\d)(\.\d{1,9})?(Z|[+-]\d\d:\d\d))?", re.ASCII)
 _BASE64 = re.compile(r"[A-Za-z0-9+/]*={0,2}")
 _UUID = re.compile(r"[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
 
 
 class LossyValueError(ValueError):
     """A value does not fit the new data type of its property."""
-
-
-class ObjectContent(NamedTuple):
-    """The properties and vectors of an object, in the form in which they are written and compared."""
-
-    properties: JsonObject
-    vectors: JsonObject
 
 
 @dataclass(frozen=True)
@@ -50,8 +42,8 @@ class ObjectConverter:
 
     def convert(self, item: JsonObject) -> ObjectContent:
         """Return the new content of an object of the REST API. Raises `LossyValueError`."""
-        stored = {UNNAMED: item.get("vector"), **section(item, "vectors")}
-        vectors = {new: stored[old] for new, old in self.vectors.items() if stored.get(old)}
+        stored = vectors_of(item)
+        vectors = {new: stored[old] for new, old in self.vectors.items() if old in stored}
         return ObjectContent(self._properties(section(item, "properties"), self.old, self.new, ""), vectors)
 
     def _properties(self, values: JsonObject, old_owner: JsonObject, new_owner: JsonObject, prefix: str) -> JsonObject:
@@ -94,7 +86,7 @@ class ObjectConverter:
             return max(-(2**63), min(int(value), 2**63 - 1))
         if after == "phoneNumber":  # the server computes the rest
             return {key: value[key] for key in ("input", "defaultCountry") if value.get(key)}
-        return (_date(value) or value) if after == "date" else value
+        return (stored_date(value) or value) if after == "date" else value
 
 
 def convert_all(
@@ -140,21 +132,6 @@ def _boolean(value: object) -> bool | None:
     return {"true": True, "1": True, "false": False, "0": False}.get((_text(value) or "").lower())
 
 
-def _date(value: object) -> str | None:
-    """Return a date as the server writes it. A day starts at midnight UTC; a time needs its zone."""
-    match = _DATE.fullmatch(value) if isinstance(value, str) else None
-    if match is None:
-        return None
-    day, time, fraction, zone = match.groups("")
-    zone = "Z" if zone in {"", "+00:00", "-00:00"} else zone
-    text = f"{day}T{time or '00:00:00'}{fraction.rstrip('0').rstrip('.')}{zone}"
-    try:
-        datetime.datetime.fromisoformat(text)
-    except ValueError:
-        return None
-    return text
-
-
 def _uuid(value: object) -> str | None:
     return value.lower() if isinstance(value, str) and _UUID.fullmatch(value) else None
 
@@ -166,7 +143,7 @@ def _blob(value: object) -> str | None:
 _CONVERSIONS: Mapping[str, Callable[[object], object]] = {
     "blob": _blob,
     "boolean": _boolean,
-    "date": _date,
+    "date": stored_date,
     "int": _int,
     "number": _number,
     "text": _text,

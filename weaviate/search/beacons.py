@@ -6,7 +6,8 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import target_of
-from weaviate._core.definitions import section
+from weaviate._core.definitions import UNNAMED, section
+from weaviate._core.objects import vectors_of
 from weaviate._server.objects import get_object
 from weaviate.exceptions import QueryValueError, UnexpectedStatusCodeException
 from weaviate.types import is_list
@@ -51,9 +52,9 @@ def by_vector_of(query: Field, class_name: str, uuid: str) -> Flow[Field]:
 
 
 def _vector(found: JsonObject, name: str | None) -> Any:
-    vectors = section(found, "vectors")
-    if name in {None, "default"} and found.get("vector"):
-        return found["vector"]
+    vectors = vectors_of(found)
+    if (unnamed := vectors.pop(UNNAMED, None)) and name in {None, "default"}:
+        return unnamed
     if name is None and len(vectors) == 1:
         (name,) = vectors
     if name is None or name not in vectors:

@@ -217,7 +217,8 @@ def test_after_a_timeout_only_missing_objects_are_sent_again(make_batch):
     batch.flush()
 
     assert sorted(server.lines[1:]) == [
-        f"{method} /v1/objects/Article/{id}?tenant=a" for method in ("GET", "HEAD") for id in IDS[:3]
+        *(f"GET /v1/objects/Article/{id}?include=vector&tenant=a" for id in IDS[:3]),
+        *(f"HEAD /v1/objects/Article/{id}?tenant=a" for id in IDS[:3]),
     ]
     assert batch.snapshot().stored == 3
 

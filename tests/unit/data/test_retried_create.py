@@ -1,7 +1,6 @@
 """`create` after a lost response: it succeeded if the server has the same object."""
 
 import datetime
-import json
 import uuid
 
 import numpy
@@ -10,7 +9,6 @@ import pytest
 from tests.unit.support import UUID, ScriptedTransport, answer, connection_over
 from weaviate.config import Retry
 from weaviate.data import DataObject
-from weaviate.data.comparison import is_same_object
 from weaviate.exceptions import (
     ObjectAlreadyExistsException,
     UnexpectedStatusCodeException,
@@ -48,7 +46,7 @@ def test_it_succeeded_if_the_server_has_the_same_object(fault):
 
 @pytest.mark.parametrize("there", [answer(200, stored({"title": "Currents"})), answer(404)])
 def test_it_failed_if_the_server_has_another_object(there):
-    objects, _ = objects_over(LOST[0], TAKEN, there)
+    objects, _ = objects_over(LOST[0], TAKEN, there, answer(403))
 
     with pytest.raises(ObjectAlreadyExistsException) as caught:
         objects.create({"title": "Tides"}, "Article", UUID)
@@ -81,71 +79,95 @@ def test_a_create_without_a_uuid_is_not_retried():
 
 BEACON = {"beacon": f"weaviate://localhost/Person/{OTHER}", "href": f"/v1/objects/Person/{OTHER}"}
 PHONE = {"input": "020 1234567", "defaultCountry": "NL", "internationalFormatted": "+31 20 123 4567", "valid": True}
+PLACE = {"latitude": 1.1234568, "longitude": 2}
 SAME = [
-    ({}, {}),
-    ({"a": None}, {}),
-    ({"Title": "x"}, {"title": "x"}),
-    ({"a": 5}, {"a": 5.0}),
-    ({"a": 2**53 + 1}, {"a": 2**53}),
-    ({"a": True, "b": False}, {"a": True, "b": False}),
-    ({"a": numpy.float64(0.1), "b": numpy.array([1, 2])}, {"a": 0.1, "b": [1, 2]}),
-    ({"a": uuid.UUID(OTHER), "b": OTHER.upper().replace("-", "")}, {"a": OTHER, "b": OTHER}),
-    ({"a": datetime.datetime(2024, 1, 1, tzinfo=datetime.UTC)}, {"a": "2024-01-01T00:00:00+00:00"}),
-    ({"a": {"latitude": 1.123456789, "longitude": 2}}, {"a": {"latitude": 1.1234568, "longitude": 2}}),
-    ({"a": {"input": "020 1234567", "defaultCountry": "nl"}}, {"a": PHONE}),
-    ({"a": {"x": 1, "y": None}}, {"a": {"x": 1, "y": None, "z": 3}}),
-    ({"a": {"x": 1, "y": None}}, {"a": {"x": 1}}),
-    ({"a": []}, {"a": []}),
-    ({"a": [{"beacon": f"weaviate://localhost/{OTHER}"}]}, {"a": [BEACON]}),
-    ({"a": [{"beacon": f"weaviate://localhost/Person/{OTHER}"}]}, {"a": [BEACON]}),
+    ("text", {}, {}),
+    ("text", {"a": None}, {}),
+    ("text", {"A": "x"}, {"a": "x"}),
+    ("number", {"a": 5}, {"a": 5.0}),
+    ("int", {"a": 2**53 + 1}, {"a": 2**53}),
+    ("boolean[]", {"a": [True, False]}, {"a": [True, False]}),
+    ("number[]", {"a": numpy.array([0.1, 2])}, {"a": [0.1, 2]}),
+    ("uuid[]", {"a": [uuid.UUID(UUID), UUID.upper().replace("-", "")]}, {"a": [UUID, UUID]}),
+    ("date", {"a": datetime.datetime(2024, 1, 1, tzinfo=datetime.UTC)}, {"a": "2024-01-01T00:00:00Z"}),
+    ("geoCoordinates", {"a": {"latitude": 1.123456789, "longitude": 2}}, {"a": PLACE}),
+    ("phoneNumber", {"a": {"input": "020 1234567", "defaultCountry": "nl"}}, {"a": PHONE}),
+    ("object[]", {"a": [{"id": UUID.upper(), "y": None}]}, {"a": [{"id": UUID, "y": None}]}),
+    ("text[]", {"a": []}, {"a": []}),
+    ("Person", {"a": [{"beacon": f"weaviate://localhost/{OTHER}"}]}, {"a": [BEACON]}),
+    ("Person", {"a": [{"beacon": f"weaviate://localhost/Person/{OTHER}"}]}, {"a": [BEACON]}),
 ]
 DIFFERENT = [
-    ({}, {"a": 1}),
-    ({"a": 1}, {}),
-    ({"a": "x"}, {"a": "y"}),
-    ({"a": "x"}, {"a": 1}),
-    ({"a": "1"}, {"a": 1}),
-    ({"a": 1}, {"a": "1"}),
-    ({"a": 1}, {"a": True}),
-    ({"a": False}, {"a": 0}),
-    ({"a": 1700000000000}, {"a": 1700000000001}),
-    ({"a": [1, 2]}, {"a": [1]}),
-    ({"a": [1]}, {"a": 1}),
-    ({"a": [1, 2]}, {"a": [2, 1]}),
-    ({"a": {"x": 1}}, {"a": {"x": 2}}),
-    ({"a": {"x": 1}}, {"a": [1]}),
-    ({"a": {"latitude": 1.1, "longitude": 2}}, {"a": {"latitude": 1.2, "longitude": 2}}),
-    ({"a": {"input": "020 1234567"}}, {"a": PHONE | {"input": "020 7654321"}}),
-    ({"a": OTHER}, {"a": UUID}),
-    ({"a": [{"beacon": f"weaviate://localhost/{UUID}"}]}, {"a": [BEACON]}),
+    ("int", {}, {"a": 1}),
+    ("int", {"a": 1}, {}),
+    ("text[]", {}, {"a": []}),
+    ("text", {"a": "x"}, {"a": "y"}),
+    ("text", {"a": UUID.upper()}, {"a": UUID}),
+    ("text", {"a": "2024-01-01T00:00:00+00:00"}, {"a": "2024-01-01T00:00:00Z"}),
+    ("date", {"a": "2024-01-01T01:00:00+01:00"}, {"a": "2024-01-01T00:00:00Z"}),
+    ("date", {"a": "yesterday"}, {"a": "today"}),
+    ("int", {"a": "1"}, {"a": 1}),
+    ("boolean", {"a": 1}, {"a": True}),
+    ("int", {"a": False}, {"a": 0}),
+    ("int", {"a": 1700000000000}, {"a": 1700000000001}),
+    ("int[]", {"a": [1, 2]}, {"a": [1]}),
+    ("int", {"a": [1]}, {"a": 1}),
+    ("int[]", {"a": [1, 2]}, {"a": [2, 1]}),
+    ("object", {"a": {"x": 1}}, {"a": {"x": 2}}),
+    ("object", {"a": {"x": 1}}, {"a": {"x": 1, "removed": 2}}),
+    ("object[]", {"a": [{"x": {}}]}, {"a": [{"x": {"removed": 2}}]}),
+    ("object", {"a": {"latitude": 1.123456789, "longitude": 2}}, {"a": PLACE}),
+    ("geoCoordinates", {"a": {"latitude": 1.1, "longitude": 2}}, {"a": PLACE}),
+    ("phoneNumber", {"a": {"input": "020 1234567", "defaultCountry": "de"}}, {"a": PHONE}),
+    ("uuid", {"a": OTHER}, {"a": UUID}),
+    ("Person", {"a": [{"beacon": f"weaviate://localhost/{UUID}"}]}, {"a": [BEACON]}),
+    ("Person", {"a": [{"beacon": f"weaviate://localhost/Company/{OTHER}"}]}, {"a": [BEACON]}),
 ]
 
 
-@pytest.mark.parametrize(("sent", "kept"), SAME)
-def test_properties_that_the_server_normalized_are_the_same(sent, kept):
-    assert is_same_object({"class": "A", "id": UUID, "properties": sent}, stored(kept))
+def counts_as_stored(sent, kept, definition, vector=None):
+    objects, _ = objects_over(LOST[0], TAKEN, answer(200, kept), answer(200, definition))
+    try:
+        return objects.create(sent, "Article", UUID, vector=vector) == UUID
+    except ObjectAlreadyExistsException:
+        return False
 
 
-@pytest.mark.parametrize(("sent", "kept"), DIFFERENT)
-def test_other_properties_are_different(sent, kept):
-    assert not is_same_object({"class": "A", "id": UUID, "properties": sent}, stored(kept))
+def class_with(data_type):
+    nested = [{"name": "id", "dataType": ["uuid"]}]
+    return {"properties": [{"name": "a", "dataType": [data_type], "nestedProperties": nested}]}
+
+
+@pytest.mark.filterwarnings("ignore:.*64-bit floats")
+@pytest.mark.parametrize(("data_type", "sent", "kept"), SAME)
+def test_properties_that_the_server_normalized_are_the_same(data_type, sent, kept):
+    assert counts_as_stored(sent, stored(kept), class_with(data_type))
+
+
+@pytest.mark.parametrize(("data_type", "sent", "kept"), DIFFERENT)
+def test_other_properties_are_different(data_type, sent, kept):
+    assert not counts_as_stored(sent, stored(kept), class_with(data_type))
+
+
+OWN, COMPUTED = {"vectorizer": {"none": {}}}, {"vectorizer": {"text2vec-openai": {}}}
 
 
 @pytest.mark.parametrize(
-    ("sent", "kept", "same"),
+    ("definition", "sent", "kept", "same"),
     [
-        ({}, {"vector": [1.0]}, True),
-        ({"vector": [0.1, 2]}, {"vector": [0.1, 2]}, True),
-        ({"vector": [0.123456789]}, {"vector": [0.12345679]}, True),
-        ({"vector": [0.1]}, {"vector": [0.2]}, False),
-        ({"vector": [0.1]}, {"vector": [0.1, 0.2]}, False),
-        ({"vector": [0.1]}, {}, False),
-        ({"vector": [1e39]}, {"vector": [1e38]}, False),
-        ({"vectors": {"a": [0.1]}}, {"vectors": {"a": [0.1], "b": [1.0]}}, True),
-        ({"vectors": {"a": [[0.1], [0.2]]}}, {"vectors": {"a": [[0.1], [0.2]]}}, True),
-        ({"vectors": {"a": [0.1]}}, {"vectors": {"b": [0.1]}}, False),
-        ({"vectors": {"a": [0.1]}}, {"vector": [0.1]}, False),
+        ({"vectorizer": "text2vec-openai"}, None, {"vector": [1.0]}, True),
+        ({"vectorizer": "none"}, None, {"vector": [1.0]}, False),
+        ({}, [0.123456789, 2], {"vector": [0.12345679, 2]}, True),
+        ({}, [0.1], {"vector": [0.2]}, False),
+        ({}, [0.1], {"vector": [0.1, 0.2]}, False),
+        ({}, [0.1], {}, False),
+        ({"vectorConfig": {"a": OWN}}, [0.1], {"vectors": {"a": [0.1]}}, True),
+        ({"vectorConfig": {"a": OWN, "b": COMPUTED}}, {"a": [0.1]}, {"vectors": {"a": [0.1], "b": [1.0]}}, True),
+        ({"vectorConfig": {"a": OWN, "b": OWN}}, {"a": [0.1]}, {"vectors": {"a": [0.1], "b": [1.0]}}, False),
+        ({}, {"a": [[0.1], [0.123456789]]}, {"vectors": {"a": [[0.1], [0.12345679]]}}, True),
+        ({}, {"a": [0.1]}, {"vectors": {"b": [0.1]}}, False),
+        ({}, {"a": [0.1]}, {"vector": [0.1]}, False),
     ],
 )
-def test_vectors_are_compared_as_32_bit_floats(sent, kept, same):
-    assert is_same_object({"class": "A", "properties": {}, **sent}, json.loads(json.dumps(stored({}, **kept)))) is same
+def test_vectors_are_compared_as_32_bit_floats_except_those_of_a_vectorizer(definition, sent, kept, same):
+    assert counts_as_stored({}, stored({}, **kept), definition, sent) is same

@@ -1,0 +1,152 @@
+"""Stored objects: one form for their vectors, and one comparison, by the data types of their class."""
+
+from __future__ import annotations
+
+import datetime
+import re
+from array import array
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from weaviate._core.arguments import PRIMITIVE_TYPES, get_valid_uuid, target_of
+from weaviate._core.definitions import (
+    NAMED_VECTOR,
+    UNNAMED,
+    module_of,
+    omit,
+    properties_by_name,
+    section,
+    vectors_by_name,
+)
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from weaviate.types import JsonObject
+
+_DATE = re.compile(r"(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d:\d\d)(\.\d{1,9})?(Z|[+-]\d\d:\d\d))?", re.ASCII)
+
+
+def vectors_of(item: Mapping[str, Any]) -> JsonObject:
+    """Return the vectors of an object of the REST API by their names, `UNNAMED` first. Empty ones are left out.
+
+    >>> vectors_of({"vector": [1.0], "vectors": {"title": [2.0], "body": None}})
+    {'': [1.0], 'title': [2.0]}
+    """
+    vectors = {UNNAMED: item.get("vector"), **section(item, "vectors")}
+    return {name: vector for name, vector in vectors.items() if vector is not None and len(vector)}
+
+
+def vector_fields(vectors: JsonObject) -> JsonObject:
+    """Return the keys `vector` and `vectors` of an object with these vectors. The reverse of `vectors_of`."""
+    fields: JsonObject = {"vector": vectors[UNNAMED]} if UNNAMED in vectors else {}
+    return fields | {"vectors": named} if (named := omit(vectors, UNNAMED)) else fields
+
+
+def vector_column(name: str) -> str:
+    """Return the column of a vector in rows and tables: `vector`, or `vectors.NAME`."""
+    return NAMED_VECTOR + name if name else "vector"
+
+
+class ObjectContent(NamedTuple):
+    """The properties and vectors of an object, in the form in which they are written and compared."""
+
+    properties: JsonObject
+    vectors: JsonObject
+
+    @classmethod
+    def of(cls, item: JsonObject) -> ObjectContent:
+        """Return the content of an object in JSON. Servers drop null, and start property names in lower case."""
+        given = section(item, "properties").items()
+        return cls({name[:1].lower() + name[1:]: value for name, value in given if value is not None}, vectors_of(item))
+
+
+def differences(wanted: ObjectContent, stored: ObjectContent, definition: JsonObject) -> set[str]:
+    """Return the names of the properties and vectors that writing `wanted` would change, add or remove.
+
+    Values are the same if the server stores the one as the other, which depends on their data type. Where `definition`
+    lacks it, they have to be equal. So `{}` for an unknown class finds too many differences, and never too few.
+    """
+    vectors, known = wanted.vectors, vectors_by_name(definition)
+    if UNNAMED in vectors and UNNAMED not in known and len(known) == 1:  # it stands for the only named vector
+        vectors = dict.fromkeys(known, vectors[UNNAMED])
+    computed = {name for name, vector in known.items() if module_of(vector) != "none"}
+    names = vectors.keys() | (stored.vectors.keys() - computed)
+    unequal = {name or "vector" for name in names if not _is_same_vector(vectors.get(name), stored.vectors.get(name))}
+    return unequal | _unequal_properties(wanted.properties, stored.properties, definition)
+
+
+def _unequal_properties(wanted: JsonObject, stored: JsonObject, owner: JsonObject) -> set[str]:
+    known, shared = properties_by_name(owner), wanted.keys() & stored.keys()
+    unequal = {name for name in shared if not _is_same(wanted[name], stored[name], known.get(name, {}))}
+    return unequal | (wanted.keys() ^ stored.keys())
+
+
+def _is_same(wanted: Any, stored: Any, prop: JsonObject) -> bool:
+    """Compare values of a property, or items of its list."""
+    if is_list(wanted) and is_list(stored):
+        return len(wanted) == len(stored) and all(_is_same(a, b, prop) for a, b in zip(wanted, stored, strict=True))
+    types: list[str] = prop.get("dataType") or ["text"]
+    if is_object(wanted) and is_object(stored):
+        if types[0] not in PRIMITIVE_TYPES:
+            return _is_same_target(wanted, stored, types)
+        if types[0] not in _STORED_FORMS:
+            return not _unequal_properties(wanted, stored, prop)
+    form = _STORED_FORMS.get(types[0].removesuffix("[]"))
+    if form is None or wanted == stored:
+        return wanted == stored and isinstance(wanted, bool) == isinstance(stored, bool)
+    try:
+        return form(wanted) == form(stored) is not None
+    except (TypeError, ValueError, KeyError, OverflowError):  # the value does not fit its type
+        return False
+
+
+def _is_same_target(wanted: JsonObject, stored: JsonObject, classes: list[str]) -> bool:
+    """Compare references. Servers add the class to a beacon without one, and `href`."""
+    try:
+        (name, uuid), (stored_name, stored_uuid) = target_of(wanted["beacon"]), target_of(stored["beacon"])
+    except (AttributeError, KeyError, ValueError):
+        return False
+    return uuid == stored_uuid and (name in {None, stored_name} or (stored_name is None and classes == [name]))
+
+
+def _is_same_vector(wanted: Any, stored: Any) -> bool:
+    """Compare vectors or multi-vectors as the 32-bit floats that servers store."""
+    if not (is_list(wanted) and is_list(stored)) or len(wanted) != len(stored):
+        return False
+    if wanted and is_list(wanted[0]):
+        return all(map(_is_same_vector, wanted, stored))
+    try:
+        return wanted == stored or array("f", wanted) == array("f", stored)
+    except TypeError:
+        return False
+
+
+def stored_date(value: object) -> str | None:
+    """Return a date as the server writes it, or None. A day starts at midnight UTC; a time needs its zone."""
+    match = _DATE.fullmatch(value) if isinstance(value, str) else None
+    if match is None:
+        return None
+    day, time, fraction, zone = match.groups("")
+    zone = "Z" if zone in {"", "+00:00", "-00:00"} else zone
+    text = f"{day}T{time or '00:00:00'}{fraction.rstrip('0').rstrip('.')}{zone}"
+    try:
+        datetime.datetime.fromisoformat(text)
+    except ValueError:
+        return None
+    return text
+
+
+def _double(value: Any) -> float | None:
+    return float(value) if type(value) in {int, float} else None
+
+
+_STORED_FORMS: Mapping[str, Callable[[Any], object]] = {
+    "date": stored_date,
+    "geoCoordinates": lambda place: array("f", [place["latitude"], place["longitude"]]),
+    "int": _double,  # servers round integers above 2**53
+    "number": _double,
+    "phoneNumber": lambda phone: (phone["input"], str(phone.get("defaultCountry") or "").upper()),
+    "uuid": get_valid_uuid,
+}
+"""For each data type whose values servers change: what two values have in common that are stored alike."""
