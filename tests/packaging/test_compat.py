@@ -15,12 +15,13 @@ import venv
 import zipfile
 
 import pytest
+from uv import find_uv_bin
 
 from weaviate.compat import main, write_wheel
 
 CONSUMER = "made-for-v3"
 OTHERS = {
-    CONSUMER: ("1.0", ["weaviate-client>=3.26,<4"]),
+    CONSUMER: ("1.0", ["weaviate-client~=3.23.1"]),
     "attrs": ("99.0", []),
     "graphql-core": ("3.2.99", []),
     "httptools": ("99.0", []),
@@ -52,7 +53,9 @@ def wheels(wheel, tmp_path):
     shutil.copy(wheel, folder)
     for name, (version, requires) in OTHERS.items():
         empty_wheel(folder, name, version, requires)
-    subprocess.run([sys.executable, "-m", "weaviate.compat", folder], check=True, capture_output=True)
+    subprocess.run(
+        [sys.executable, "-m", "weaviate.compat", folder, "--version", "3.23.1"], check=True, capture_output=True
+    )
     return folder
 
 
@@ -71,7 +74,7 @@ class Environment:
         return self.pip("install", "--no-compile", *self._from, *arguments)
 
     def uv(self, *arguments):
-        command = ["uv", "pip", "install", "--offline", "--no-config", "--python", self.python]
+        command = [find_uv_bin(), "pip", "install", "--offline", "--no-config", "--python", self.python]
         return _run([*command, *self._from, *arguments])
 
     def version_of(self, name):
@@ -127,10 +130,19 @@ def test_the_command_needs_a_folder(capsys):
     assert "DIR" in capsys.readouterr().err
 
 
+@pytest.mark.parametrize("version", ["4.9.0", "~=3.24", "3.24.*", "3.1/../x", "3.23.1\n", ""])
+def test_the_command_refuses_what_is_no_version_of_v3(tmp_path, capsys, version):
+    with pytest.raises(SystemExit):
+        main([str(tmp_path), "--version", version])
+
+    assert f"such as 3.23.1, not {version!r}" in capsys.readouterr().err
+    assert list(tmp_path.iterdir()) == []
+
+
 def test_pip_installs_it_for_a_package_that_requires_v3(environment, wheels, tmp_path):
     environment.install(CONSUMER)
 
-    assert environment.version_of("weaviate-client") == "3.26.7+typed"
+    assert environment.version_of("weaviate-client") == "3.23.1+typed"
     assert environment.version_of("requests") == "2.99"
     assert "No broken requirements" in environment.pip("check")
     code = "import weaviate; print(weaviate.__file__, weaviate.AuthApiKey('a').api_key)"
@@ -138,14 +150,14 @@ def test_pip_installs_it_for_a_package_that_requires_v3(environment, wheels, tmp
     assert file.startswith(str(environment.python.parents[1]))
     assert key == "a"
 
-    # Upgrades keep it: the original 3.26.7 counts as older, and a constraint excludes v4.
-    empty_wheel(wheels, "weaviate-client", "3.26.7", [])
+    # Upgrades keep it: the original 3.23.1 counts as older, and a constraint excludes v4.
+    empty_wheel(wheels, "weaviate-client", "3.23.1", [])
     environment.install("--upgrade", CONSUMER, "weaviate-client<4")
-    assert environment.version_of("weaviate-client") == "3.26.7+typed"
+    assert environment.version_of("weaviate-client") == "3.23.1+typed"
     empty_wheel(wheels, "weaviate-client", "4.99", [])
-    (tmp_path / "constraints.txt").write_text("weaviate-client==3.26.7+typed\n")
+    (tmp_path / "constraints.txt").write_text("weaviate-client==3.23.1+typed\n")
     environment.install("--upgrade", "--constraint", str(tmp_path / "constraints.txt"), "weaviate-client")
-    assert environment.version_of("weaviate-client") == "3.26.7+typed"
+    assert environment.version_of("weaviate-client") == "3.23.1+typed"
 
 
 CONNECT = "import weaviate; weaviate.Client(':memory:').close()"
@@ -164,8 +176,7 @@ def test_the_original_in_the_same_environment_is_reported(tmp_path, wheel):
     assert "pip uninstall weaviate-client weaviate-typed" in beside.stderr
 
 
-@pytest.mark.skipif(shutil.which("uv") is None, reason="uv is not installed")
 def test_uv_installs_it_for_a_package_that_requires_v3(environment):
     environment.uv(CONSUMER)
 
-    assert environment.version_of("weaviate-client") == "3.26.7+typed"
+    assert environment.version_of("weaviate-client") == "3.23.1+typed"
