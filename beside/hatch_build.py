@@ -20,12 +20,12 @@ from hatchling.builders.wheel import WheelBuilder
 from hatchling.metadata.plugin.interface import MetadataHookInterface
 
 PROJECT = Path(__file__).resolve().parents[1]
-GUIDE = PROJECT / "docs" / "step-by-step-to-v4.md"
+GUIDE = PROJECT / "docs" / "installation.md"
 NEW_NAME = "weaviate_typed"
 OFFICIAL = "# the official client"
 RENAMED_FOLDERS = ("weaviate/", "weaviate_codegen/")
-LEFT_OUT = "weaviate/compat.py"
-"""Its stand-in for weaviate-client would replace the official client."""
+LEFT_OUT = ("weaviate/compat.py", "weaviate.py")
+"""The stand-in for weaviate-client would replace the official client, and the name `weaviate` is not ours here."""
 
 
 class Renamer:
@@ -91,7 +91,7 @@ class RenamedFiles(BuildHookInterface):
         rename, included = Renamer(), build_data["force_include"]
         for file in WheelBuilder(str(PROJECT)).recurse_included_files():
             source, name = Path(file.path), Path(file.distribution_path).as_posix()
-            if name == LEFT_OUT:
+            if name in LEFT_OUT:
                 continue
             if name.startswith(RENAMED_FOLDERS) and name.endswith((".py", ".pyi")):
                 copy = self._folder / name

@@ -79,6 +79,16 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="session")
+def beside_wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
+    """The wheel that is imported as `weaviate_typed`."""
+    folder = tmp_path_factory.mktemp("beside-wheel")
+    command = [sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", str(folder)]
+    built = subprocess.run(command, cwd=ROOT / "beside", capture_output=True, text=True, check=False)
+    assert built.returncode == 0, built.stderr
+    return next(folder.glob("*.whl"))
+
+
+@pytest.fixture(scope="session")
 def unpacked_wheel(wheel: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
     """A folder with the contents of the wheel. On `sys.path` it is an installation."""
     folder = tmp_path_factory.mktemp("unpacked")

@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from weaviate import util as util
     from weaviate import version as version
     from weaviate import warnings as warnings
+    from weaviate._core.import_name import install_as_weaviate
     from weaviate.async_client import AsyncClient
     from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
     from weaviate.batch.crud_batch import Shard, WeaviateErrorRetryConf
@@ -80,9 +81,11 @@ __all__ = [
     "WeaviateErrorRetryConf",
     "WeaviateStartUpError",
     "__version__",
+    "install_as_weaviate",
 ]
 
 _MODULES = {
+    "_core.import_name": ("install_as_weaviate",),
     "async_client": ("AsyncClient",),
     "auth": ("AuthApiKey", "AuthBearerToken", "AuthClientCredentials", "AuthClientPassword"),
     "batch.crud_batch": ("Shard", "WeaviateErrorRetryConf"),
@@ -119,4 +122,4 @@ def __getattr__(name: str) -> Any:
 
 
 def __dir__() -> list[str]:
-    return sorted([*__all__, *(module.partition(".")[0] for module in _MODULES)])
+    return sorted([*__all__, *(module.partition(".")[0] for module in _MODULES if not module.startswith("_"))])

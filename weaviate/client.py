@@ -6,10 +6,10 @@ import os
 from abc import ABC, abstractmethod
 from copy import copy
 from dataclasses import dataclass
-from functools import cache, cached_property, partial
-from pathlib import Path
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Generic, Literal, Self, TypeAlias, cast
 
+from weaviate._core import weaviate_client_versions
 from weaviate._core.arguments import check_type, type_name
 from weaviate.config import Config
 from weaviate.connect import startup
@@ -23,7 +23,6 @@ from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import Timeouts, Transport
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import resource
-from weaviate.version import BESIDE
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -362,17 +361,8 @@ class Client(BaseClient[Connection, "BlockingTransport", GeneratedApi[RestT_co],
 
 
 def _warn_of_weaviate_client() -> None:
-    for version in _weaviate_client_versions():
+    for version in weaviate_client_versions():
         Warnings.weaviate_client_installed(version)
-
-
-@cache
-def _weaviate_client_versions() -> list[str]:
-    """Return the versions of weaviate-client in the same folder, except for the empty package of `weaviate.compat`."""
-    if BESIDE:
-        return []
-    found = Path(__file__).parents[1].glob("weaviate_client-*.dist-info")
-    return [path.stem.removeprefix("weaviate_client-") for path in found if "+typed" not in path.name]
 
 
 def _check_config(config: Config | None) -> Config:

@@ -9,7 +9,7 @@ ON_INDEX = False
 """True if the package is on the package index."""
 
 BESIDE = __name__.startswith("weaviate_typed")
-"""True in the copy that `beside/` builds, which is installed next to weaviate-client 4."""
+"""True in the copy that `beside/` builds, which is installed next to weaviate-client."""
 
 
 def requirement(extra: str = "", beside: bool = BESIDE) -> str:
@@ -36,6 +36,7 @@ KEEP_BOTH = (
 
 V4_NAME = (
     "{} is part of weaviate-client 4. This is weaviate-typed, which has the API of weaviate-client 3: use "
-    "weaviate.Client('http://localhost:8080'). " + ("Version 4 is imported as weaviate." if BESIDE else KEEP_BOTH)
+    "weaviate.Client('http://localhost:8080'). "
+    + ("Version 4 is imported as weaviate, unless the program calls install_as_weaviate()." if BESIDE else KEEP_BOTH)
 )
 """The error for names that programs for weaviate-client 4 import."""

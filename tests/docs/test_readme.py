@@ -12,7 +12,7 @@ from tests.docs.test_examples import ROOT, blocks, shown_output
 from tests.typing import checkers
 
 README = ROOT / "README.md"
-TYPED, RAG = (code for _, code in blocks(README, ("py",)))
+SWITCH, TYPED, RAG = (code for _, code in blocks(README, ("py",)))
 
 
 @pytest.fixture
@@ -24,6 +24,10 @@ def library(tmp_path, monkeypatch):
     monkeypatch.syspath_prepend(tmp_path / "demo")
     monkeypatch.delitem(sys.modules, "library", raising=False)
     assert codegen(re.search(r"^weaviate-codegen (classes .*)", README.read_text("utf-8"), re.M)[1].split()) == 0
+
+
+def test_the_line_that_switches_is_the_one_that_the_tests_of_the_installation_run():
+    assert [SWITCH] == [code for _, code in blocks(ROOT / "docs" / "installation.md", ("py",))]
 
 
 def test_the_typed_search_prints_what_it_shows(library, capsys):

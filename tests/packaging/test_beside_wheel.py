@@ -1,6 +1,7 @@
 """The wheel of beside/ is this package under the name `weaviate_typed`, and leaves `weaviate` to the official client."""
 
 import os
+import pickle
 import re
 import subprocess
 import sys
@@ -16,18 +17,11 @@ from beside.hatch_build import Renamer
 ROOT = Path(__file__).parents[2]
 
 
-def build(folder, target):
-    command = [sys.executable, "-m", "hatchling", "build", "--target", target, "--directory", folder]
-    return subprocess.run(command, cwd=ROOT / "beside", capture_output=True, text=True, check=False)
-
-
 @pytest.fixture(scope="module")
-def installed(tmp_path_factory):
+def installed(beside_wheel, tmp_path_factory):
     """The unpacked wheel, next to a weaviate-client 4 that fails if anything imports it."""
     folder = tmp_path_factory.mktemp("beside")
-    built = build(folder, "wheel")
-    assert built.returncode == 0, built.stderr
-    with zipfile.ZipFile(next(folder.glob("*.whl"))) as archive:
+    with zipfile.ZipFile(beside_wheel) as archive:
         archive.extractall(folder / "site")
     (folder / "site" / "weaviate.py").write_text("raise SystemExit('the official client was imported')")
     (folder / "site" / "weaviate_client-4.25.1.dist-info").mkdir()
@@ -56,7 +50,7 @@ def test_it_has_the_files_of_the_main_wheel_and_none_of_the_official_client(inst
     def files(folder):
         return {re.sub(r".*\.dist-info/", "", str(file)) for file in distribution(folder).files}
 
-    expected = files(unpacked_wheel) - {"weaviate/compat.py"}
+    expected = files(unpacked_wheel) - {"weaviate/compat.py", "weaviate.py"}
 
     assert files(installed) == {re.sub(r"^weaviate/", "weaviate_typed/", name) for name in expected}
 
@@ -156,7 +150,7 @@ def test_help_has_the_new_name(python):
     ("program", "hint"),
     [
         ("import sys; sys.modules['ray'] = None; import weaviate_typed.ray", "beside[ray]"),
-        ("from weaviate_typed import connect_to_local", "Version 4 is imported as weaviate."),
+        ("from weaviate_typed import connect_to_local", "Version 4 is imported as weaviate, unless"),
         ("from weaviate_typed import connect_to_local", "use weaviate_typed.Client("),
     ],
 )
@@ -166,4 +160,79 @@ def test_errors_have_the_new_name(python, program, hint):
 
 @pytest.mark.parametrize("target", ["sdist", "wheel:editable"])
 def test_builds_that_would_be_empty_are_refused(tmp_path, target):
-    assert "use `pip install ./beside`" in build(tmp_path, target).stderr
+    command = [sys.executable, "-m", "hatchling", "build", "--target", target, "--directory", tmp_path]
+
+    built = subprocess.run(command, cwd=ROOT / "beside", capture_output=True, text=True, check=False)
+
+    assert "use `pip install ./beside`" in built.stderr
+
+
+# install_as_weaviate
+
+SWITCH = "import weaviate_typed; weaviate_typed.install_as_weaviate()\n"
+
+
+def test_after_the_switch_each_module_exists_once_under_both_names(python):
+    program = """
+import importlib.util, sys
+import weaviate.gql.filter, weaviate.util as util
+from weaviate.exceptions import WeaviateBaseError
+from weaviate.schema.crud_schema import Tenant
+
+finders = list(sys.meta_path)
+weaviate_typed.install_as_weaviate()
+
+assert sys.meta_path == finders
+assert weaviate is weaviate_typed and util is weaviate_typed.util
+assert (WeaviateBaseError, Tenant) == (weaviate_typed.WeaviateBaseError, weaviate_typed.Tenant)
+for name in [name for name in sys.modules if name.startswith("weaviate.")]:
+    own = name.replace("weaviate", "weaviate_typed", 1)
+    assert sys.modules[name] is sys.modules[own] and sys.modules[own].__spec__.name == own
+assert importlib.util.find_spec("weaviate.backup.backup").origin.endswith("backup.py")
+assert importlib.util.find_spec("weaviate.collections") is None
+import weaviate.nothing
+"""
+
+    assert python("-c", SWITCH + program, status=1).endswith("No module named 'weaviate.nothing'\n")
+
+
+def test_after_the_switch_patches_pickles_and_spawned_workers_work(python, tmp_path):
+    written_as_weaviate = pickle.dumps(weaviate.Tenant("acme"))
+    program = f"""
+import multiprocessing, pickle
+from unittest import mock
+import weaviate
+
+def describe(tenant):
+    return weaviate.__name__, tenant
+
+if __name__ == "__main__":
+    with mock.patch("weaviate.util.generate_uuid5", return_value="patched"):
+        assert weaviate_typed.util.generate_uuid5("a") == "patched"
+    with mock.patch("weaviate.Client") as client:
+        assert weaviate.Client is client
+    assert weaviate.Client is weaviate_typed.client.Client
+    tenant = pickle.loads({written_as_weaviate!r})
+    with multiprocessing.get_context("spawn").Pool(1) as pool:
+        assert pool.apply(describe, [tenant]) == ("weaviate_typed", weaviate.Tenant("acme"))
+"""
+    (tmp_path / "program.py").write_text(SWITCH + program)
+
+    assert python("program.py") == ""
+
+
+def test_a_switch_after_the_import_of_the_official_client_is_refused(python, tmp_path):
+    (tmp_path / "weaviate.py").touch()
+
+    error = python("-c", "import weaviate\n" + SWITCH, status=1)
+
+    assert "RuntimeError: install_as_weaviate() came too late" in error
+    assert "Move the call above all other imports" in error
+
+
+def test_the_switch_does_nothing_where_this_package_has_the_name_already():
+    finders = list(sys.meta_path)
+
+    weaviate.install_as_weaviate()
+
+    assert (sys.modules["weaviate"], sys.meta_path) == (weaviate, finders)

@@ -7,7 +7,6 @@ import os
 import re
 import socket
 import subprocess
-import sys
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -29,14 +28,13 @@ def run(*command, cwd, **env):
 
 
 @pytest.fixture(scope="module")
-def run_tests(tmp_path_factory):
+def run_tests(beside_wheel):
     """Install the wheel of beside/, and return a function that runs pytest with it."""
     if not PYTHON.exists():
         pytest.skip("weaviate-client 4 is not installed: run scripts/install beside")
-    folder = tmp_path_factory.mktemp("next-to-v4")
-    run(sys.executable, "-m", "hatchling", "build", "--target", "wheel", "--directory", folder, cwd=ROOT / "beside")
+    folder = beside_wheel.parent
     options = ("--no-index", "--no-deps", "--no-compile", "--force-reinstall", "--disable-pip-version-check")
-    run(PYTHON, "-m", "pip", "install", *options, *folder.glob("*.whl"), cwd=folder)
+    run(PYTHON, "-m", "pip", "install", *options, beside_wheel, cwd=folder)
     run(PYTHON, "-m", "pip", "check", cwd=folder)
     return lambda *files, cwd=APPLICATION, **env: run(PYTHON, "-m", "pytest", *files, cwd=cwd, **env)
 

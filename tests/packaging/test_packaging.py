@@ -77,7 +77,7 @@ def test_the_extras_that_errors_name_exist(metadata):
 def test_it_holds_its_packages_and_nothing_else(names):
     tops = {name.partition("/")[0] for name in names}
 
-    assert {top for top in tops if not top.endswith(".dist-info")} == set(PACKAGES)
+    assert {top for top in tops if not top.endswith(".dist-info")} == {*PACKAGES, "weaviate.py"}
 
 
 @pytest.mark.parametrize("package", PACKAGES)
