@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
+from datetime import date
 from typing import TYPE_CHECKING, Any
+from uuid import UUID
 
-from graphql import GraphQLError, GraphQLSchema, validate
+from graphql import GraphQLError, GraphQLSchema, validate, value_from_ast_untyped
 from graphql.language import (
     ArgumentNode,
     DocumentNode,
@@ -33,22 +35,25 @@ from graphql.validation import (
     ValuesOfCorrectTypeRule,
 )
 
-from weaviate._core.definitions import has_tenants
+from weaviate._core.arguments import property_name_of
+from weaviate._core.definitions import has_tenants, properties_by_name
 from weaviate.connect import operations
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.operations import decode_object
 from weaviate.connect.startup import META
 from weaviate.connect.transport import Request
+from weaviate.gql.argument_checker import did_you_mean
 from weaviate.gql.document import VectorValueNode
 from weaviate.gql.ranking import MESSAGE_ARGUMENTS
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Iterator, Mapping, Sequence
 
     from graphql.language import ValueNode
 
     from weaviate.connect.flow import Flow
     from weaviate.connect.server_apis import ServerApis
+    from weaviate.types import JsonObject
 
 _RULES = (
     FieldsOnCorrectTypeRule,
@@ -97,19 +102,17 @@ class _Known:
     tables: MessageTables
 
     def errors(self, document: DocumentNode) -> list[str]:
-        shape = document_shape(document)
-        errors = (
-            []
-            if shape in self.valid
-            else schema_errors(document, self.description.definitions, self.schema, self.tables)
-        )
+        shape, definitions = document_shape(document), self.description.definitions
+        if shape in self.valid:
+            return class_errors(document, definitions)  # these read the values too
+        errors = schema_errors(document, definitions, self.schema, self.tables)
         if not errors and len(self.valid) < _CACHE_SIZE:
             self.valid.add(shape)
-        return errors
+        return errors[:5]
 
 
 class SchemaCheck:
-    """Checks the queries of one client. Queries that differ only in their values are checked once.
+    """Checks the queries of one client. Queries that differ only in their values are validated once.
 
     The schema is fetched again if a query does not fit, after the client changed it, and when it has expired.
     """
@@ -158,11 +161,11 @@ def _fetch_description() -> Flow[_Description]:
 def schema_errors(
     document: DocumentNode, definitions: dict[str, Any], schema: GraphQLSchema | None, tables: MessageTables = INSTALLED
 ) -> list[str]:
+    """Return everything in a document that does not fit the classes and their GraphQL schema."""
     if schema is None:
         return ["the server has no classes: create a class first"]
     errors = [error.message for error in validate(schema, document, _RULES) if not _is_for_messages(error)]
-    errors = [error for error in errors if not is_about_addition(error, tables)]
-    return errors[:5] or class_errors(document, definitions)
+    return [*(error for error in errors if not is_about_addition(error, tables)), *class_errors(document, definitions)]
 
 
 def is_about_addition(error: str, tables: MessageTables) -> bool:
@@ -207,11 +210,18 @@ _VALUE_KEYS = {
     "boolean": ("valueBoolean",),
     "date": ("valueDate",),
     "geoCoordinates": ("valueGeoRange",),
+    # Search messages also take a count as valueNumber.
+    "count": ("valueInt", "valueNumber"),
+    "timestamp": ("valueDate", "valueText", "valueString"),
 }
+# Every class has these, and "id" is the old name of "_id":
+# https://github.com/weaviate/weaviate/blob/v1.39.0/entities/filters/filters_validator.go#L197-L207
+_INTERNAL = {"id": "text", "_id": "text", "_creationTimeUnix": "timestamp", "_lastUpdateTimeUnix": "timestamp"}
+_DATE = re.compile(r"(\d{4}-\d\d-\d\d)T\d\d?:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:\d\d)")
 
 
 def class_errors(document: DocumentNode, definitions: Mapping[str, Any]) -> list[str]:
-    """Return missing tenants and filter values of the wrong type. Classes without a definition are skipped."""
+    """Return missing tenants, unknown names in arguments, and filter values that don't fit. Skips unknown classes."""
     classes = {definition["class"]: definition for definition in definitions.get("classes") or ()}
     return [error for field in _class_fields(document) for error in _field_errors(field, classes)]
 
@@ -235,56 +245,124 @@ def _field_errors(field: FieldNode, classes: Mapping[str, Any]) -> Iterator[str]
         yield f"class {name} is multi-tenant and the query has no tenant: use with_tenant"
     if "where" in arguments:
         yield from _where_errors(arguments["where"], name, classes, "where")
+    for index, item in enumerate(_items(arguments.get("sort"))):
+        yield from _sort_errors(_steps(_entries(item).get("path")), definition, f"sort[{index}].path")
+    for place, property_ in _named_properties(arguments):
+        if _data_type(property_, definition) is None:
+            yield _no_property(place, [property_], definition)
+
+
+def _named_properties(arguments: Mapping[str, ValueNode]) -> Iterator[tuple[str, str]]:
+    """Yield the properties that a query groups by or searches in, each with its place."""
+    groups = arguments.get("groupBy")
+    for name in _steps(_entries(groups).get("path", groups))[:1]:
+        if name not in _INTERNAL:
+            yield "groupBy", name
+    for search in ("bm25", "hybrid"):
+        entries = _entries(arguments.get(search))
+        # Servers don't read the properties of a hybrid search without keywords, or in an aggregate.
+        is_by_vector = "alpha" in entries and value_from_ast_untyped(entries["alpha"]) == 1
+        is_read = search == "bm25" or not (is_by_vector or "objectLimit" in arguments)
+        if is_read and any(_steps(entries.get("query"))):
+            for name in _steps(entries.get("properties")):
+                yield f"{search}.properties", property_name_of(name.partition("^")[0])
+
+
+def _sort_errors(steps: list[str], definition: JsonObject, place: str) -> Iterator[str]:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/filters/sort_validator.go#L41-L84
+    if len(steps) > 1:
+        yield f"{place} is {steps}: a path of a sort has one property. To sort by several, give a list of sorts"
+    elif steps and steps[0] not in _INTERNAL:
+        data_type = _data_type(steps[0], definition)
+        if data_type is None:
+            yield _no_property(place, steps, definition)
+        elif data_type.startswith("uuid") or data_type[0].isupper():
+            yield f"{place}: {steps[0]} is of type {data_type}, and servers don't sort by uuids or references"
 
 
 def _where_errors(node: ValueNode, class_name: str, classes: Mapping[str, Any], place: str) -> Iterator[str]:
-    if not isinstance(node, ObjectValueNode):
+    entries = _entries(node)
+    for index, operand in enumerate(_items(entries.get("operands"))):
+        yield from _where_errors(operand, class_name, classes, f"{place}.operands[{index}]")
+    steps = _steps(entries.get("path"))
+    if not steps:
         return
-    fields = {field.name.value: field.value for field in node.fields}
-    operands = fields.get("operands")
-    if isinstance(operands, ListValueNode):
-        for index, operand in enumerate(operands.values):
-            yield from _where_errors(operand, class_name, classes, f"{place}.operands[{index}]")
-    operator = fields.get("operator")
-    steps = _steps(fields.get("path"))
+    owner, rest = classes[class_name], steps
+    while len(rest) >= 3 and _data_type(rest[0], owner) and rest[1] in classes:
+        owner, rest = classes[rest[1]], rest[2:]
+    data_type = _filtered_type(rest[0], owner)
+    if data_type is None:
+        yield _no_property(f"{place}.path", rest, owner)
+    elif len(rest) > 1:
+        yield f"{place}.path is {steps}: a path is a property, or a reference, its class and a property of that"
     # IsNull takes a boolean, whatever the type of the property is:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/filters/filters_validator.go#L119-L125
-    if not steps or (isinstance(operator, EnumValueNode) and operator.value == "IsNull"):
+    elif isinstance(operator := entries.get("operator"), EnumValueNode) and operator.value == "IsNull":
+        yield from _value_errors(entries, "boolean", f"{place}: IsNull")
+    else:
+        yield from _value_errors(entries, data_type.removesuffix("[]"), f"{place}: {'.'.join(steps)}")
+
+
+def _value_errors(entries: Mapping[str, ValueNode], data_type: str, subject: str) -> Iterator[str]:
+    allowed = _VALUE_KEYS.get(data_type)
+    given = next((key for key in entries if key.startswith("value")), None)
+    if allowed is None or given is None:
         return
-    data_type = _data_type_at(steps, class_name, classes)
-    if data_type is None:
-        yield f"{place}.path: class {class_name} has no property {'.'.join(steps)}"
+    if given not in allowed:
+        yield f"{subject} is of type {data_type} and takes {allowed[0]}, not {given}"
         return
-    allowed = _VALUE_KEYS.get(data_type.removesuffix("[]"))
-    given = next((key for key in fields if key.startswith("value")), None)
-    if allowed is not None and given is not None and given not in allowed:
-        yield f"{place}: {'.'.join(steps)} is of type {data_type} and takes {allowed[0]}, not {given}"
+    for text in _steps(entries[given]):
+        if data_type == "date" and not _is_date(text):
+            yield f'{subject} takes a date with a time and a zone, such as "2024-05-17T00:00:00Z", {text!r} was given'
+        elif data_type == "uuid" and not _is_uuid(text):
+            yield f"{subject} takes a uuid, {text!r} was given"
+
+
+def _is_date(text: str) -> bool:
+    found = _DATE.fullmatch(text)
+    try:
+        # Python has no year 0, which is a leap year like 2000.
+        return found is not None and bool(date.fromisoformat(found[1].replace("0000", "2000")))
+    except ValueError:
+        return False
+
+
+def _is_uuid(text: str) -> bool:
+    try:
+        return bool(UUID(text.lower()))
+    except ValueError:
+        return False
+
+
+def _no_property(place: str, steps: list[str], definition: JsonObject) -> str:
+    hint = did_you_mean(steps[0], properties_by_name(definition))
+    return f"{place}: class {definition['class']} has no property {'.'.join(steps)}{hint}"
+
+
+def _entries(node: ValueNode | None) -> dict[str, ValueNode]:
+    return {field.name.value: field.value for field in node.fields} if isinstance(node, ObjectValueNode) else {}
+
+
+def _items(node: ValueNode | None) -> Sequence[ValueNode]:
+    """Return the items of a list. GraphQL takes one value for a list."""
+    return () if node is None else node.values if isinstance(node, ListValueNode) else [node]
 
 
 def _steps(path: ValueNode | None) -> list[str]:
-    if isinstance(path, StringValueNode):
-        return [path.value]
-    if not isinstance(path, ListValueNode):
-        return []
-    return [item.value for item in path.values if isinstance(item, StringValueNode)]
+    """Return the strings of a list, or nothing if it has other items, such as variables."""
+    items = _items(path)
+    texts = [item.value for item in items if isinstance(item, StringValueNode)]
+    return texts if len(texts) == len(items) else []
 
 
-def _data_type_at(steps: list[str], class_name: str, classes: Mapping[str, Any]) -> str | None:
-    """Return the data type at a path: "" if any value key fits, None if there is no such property."""
-    while len(steps) >= 3:
-        reference, target, *steps = steps
-        if not _data_type(reference, class_name, classes) or target not in classes:
-            return None
-        class_name = target
-    name = steps[0]
-    # Every class has these, and "id" is the old name of "_id":
-    # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/filters/filters_validator.go#L197-L207
-    if name in {"id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"} or name.startswith("len("):
-        return ""
-    return _data_type(name, class_name, classes)
+def _filtered_type(name: str, definition: JsonObject) -> str | None:
+    """Return the type that a filter compares at the end of its path, None if there is no such property."""
+    counted = name.removeprefix("len(").removesuffix(")") if name.startswith("len(") else None
+    data_type = _INTERNAL.get(counted or name) or _data_type(counted or name, definition)
+    return "count" if data_type and (counted or data_type[0].isupper()) else data_type
 
 
-def _data_type(name: str, class_name: str, classes: Mapping[str, Any]) -> str | None:
-    definition: Mapping[str, Any] = classes.get(class_name) or {}
-    properties: list[dict[str, Any]] = definition.get("properties") or []
-    return next((str(item["dataType"][0]) for item in properties if item["name"] == name), None)
+def _data_type(name: str, definition: JsonObject) -> str | None:
+    """Return the data type of a property, None if there is none. For "cars[0].make", it is that of "cars"."""
+    found = properties_by_name(definition).get(re.split(r"[.\[]", name)[0])
+    return None if found is None else str(found["dataType"][0])

@@ -21,6 +21,7 @@ CLASSES = [
             {"name": "wordCount", "dataType": ["int"]},
             {"name": "tags", "dataType": ["text[]"]},
             {"name": "by", "dataType": ["Author"]},
+            {"name": "key", "dataType": ["uuid"]},
         ],
     },
     {"class": "Author", "properties": [{"name": "born", "dataType": ["date"]}]},
@@ -45,6 +46,10 @@ def sent(server):
 
 def where(path, **value):
     return {"path": path, "operator": "Equal", **value}
+
+
+def titles(query):
+    return query.get("Article", ["title"])
 
 
 class TestDo:
@@ -119,6 +124,14 @@ class TestValidation:
                 ),
                 r"where\.operands\[0\]: by\.Author\.born is of type date",
             ),
+            (lambda query: titles(query).with_sort({"path": ["titel"]}), "sort.0..path: .* did you mean 'title'"),
+            (lambda query: titles(query).with_sort({"path": ["title", "wordCount"]}), "give a list of sorts"),
+            (lambda query: titles(query).with_sort({"path": ["by"]}), "don't sort by uuids or references"),
+            (lambda query: titles(query).with_sort({"path": ["key"]}), "don't sort by uuids or references"),
+            (lambda query: titles(query).with_bm25("x", ["title^2", "tag"]), "bm25.properties: .* no property tag"),
+            (lambda query: titles(query).with_hybrid("x", properties=["tag"]), "hybrid.properties: .* no property tag"),
+            (lambda query: titles(query).with_group_by(["tag"], 1, 1), "groupBy: .* no property tag"),
+            (lambda query: query.aggregate("Article").with_meta_count().with_group_by_filter(["tag"]), "property tag"),
         ],
     )
     def test_a_query_that_does_not_fit_the_schema_is_not_sent(self, build, message):
@@ -130,6 +143,37 @@ class TestValidation:
         assert sent(server) == []
 
     @pytest.mark.parametrize(
+        ("content", "message"),
+        [
+            (where(["titel"], operator="IsNull", valueBoolean=True), "no property titel"),
+            (where(["title"], operator="IsNull", valueText="x"), "takes valueBoolean"),
+            (where(["len(titel)"], valueInt=1), "no property len.titel."),
+            (where(["len(title)"], valueText="x"), "takes valueInt"),
+            (where(["by"], valueText="x"), "takes valueInt"),
+            (where(["id"], valueInt=1), "takes valueText"),
+            (where(["_creationTimeUnix"], valueInt=1), "takes valueDate"),
+            (where(["by", "born"], valueText="x"), "a reference, its class and a property"),
+            (where(["by", "Autor", "born"], valueText="x"), "a reference, its class and a property"),
+            (where(["by", "Author", "bron"], valueText="x"), "class Author has no property bron, did you mean 'born'"),
+            (where(["by", "Author", "born"], valueDate="2020-01-01"), "a time and a zone"),
+            (where(["by", "Author", "born"], valueDate="2020-13-01T00:00:00Z"), "a time and a zone"),
+            (where(["key"], valueText="x"), "takes a uuid"),
+        ],
+    )
+    def test_a_filter_that_does_not_fit_is_not_sent(self, content, message):
+        client, _ = client_with(CLASSES, validation="schema")
+
+        with pytest.raises(QueryValueError, match=message):
+            titles(client.query).with_where(content).do()
+
+    def test_values_are_checked_after_a_query_of_the_same_shape(self):
+        client, _ = client_with(CLASSES, validation="schema")
+        titles(client.query).with_bm25("x", ["title"]).do()
+
+        with pytest.raises(QueryValueError, match="no property titel"):
+            titles(client.query).with_bm25("x", ["titel"]).do()
+
+    @pytest.mark.parametrize(
         "build",
         [
             lambda query: query.get("Article", ["title", "by { ... on Author { born } }"]).with_limit(1),
@@ -139,6 +183,12 @@ class TestValidation:
             lambda query: query.get("Article", "title").with_where(where(["id"], valueText="x")),
             lambda query: query.get("Article", "title").with_near_vector({"vector": [0.1] * 300}),
             lambda query: query.aggregate("Article").with_meta_count(),
+            lambda query: titles(query).with_sort([{"path": ["_creationTimeUnix"]}, {"path": ["title"]}]),
+            lambda query: titles(query).with_bm25("x", ["Title^2"]),
+            lambda query: titles(query).with_hybrid("x", alpha=1, properties=["unread"]),
+            lambda query: titles(query).with_where(where(["len(title)"], valueInt=3)),
+            lambda query: titles(query).with_where(where(["key"], valueText="0" * 32)),
+            lambda query: titles(query).with_where(where(["by", "Author", "born"], valueDate="2020-02-29T10:00:00.5Z")),
         ],
     )
     def test_a_query_that_fits_is_sent(self, build):
