@@ -7,12 +7,13 @@ from __future__ import annotations
 
 import logging
 import math
+from collections import Counter
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.batch.item_encoding import batch_request, fit_single_rows, is_message, with_single_rows
-from weaviate.batch.look_ups import LOOKUPS_AT_ONCE, find_references, has_object
-from weaviate.batch.queue import SENT
+from weaviate.batch.look_ups import LOOKUPS_AT_ONCE, count_references, has_object, reference_of
+from weaviate.batch.queue import SENT, in_rounds
 from weaviate.batch.rejections import LONG_WAITS, SHORT_WAITS, is_after_storing, seconds_before, waits_for
 from weaviate.batch.responses import all_stored, item_results
 from weaviate.batch.restarts import PROBE_SECONDS, RestartWatch, may_be_restart
@@ -32,7 +33,7 @@ from weaviate.exceptions import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterable, Mapping, Sequence
     from typing import TypeAlias
 
     from weaviate.batch.queue import Item, ItemQueue
@@ -59,6 +60,12 @@ _RETRIED_STATUSES = TRANSIENT_STATUSES | frozenset(range(500, 600))
 _SLOW_SECONDS = 10.0
 """A connection that is lost after this time counts as a timeout, because the server may have stored the items."""
 
+_LATE_WAITS = 8
+"""After a timeout, references are held back for this many times the first wait of a retry: 16 s by default. What the
+request can still double or undo is checked after twice that time."""
+
+_DOUBLED = "stored twice: the server carried out a request after it had timed out and was sent again"
+
 _WRITE_TIMEOUT = (
     "The connection was lost after {:.0f} s. Weaviate drops responses after its option --write-timeout, 60 s by "
     "default: send smaller batches, or raise it"
@@ -69,7 +76,8 @@ _WRITE_TIMEOUT = (
 class Chunk:
     """Items that are sent in one request, and the retries that they had.
 
-    `failed_message` is the outcome of a message after which the items go to the REST API.
+    `failed_message` is the outcome of a message after which the items go to the REST API. Items with `check_at` were
+    stored, and are looked up at that time because of a late write.
     """
 
     items: list[Item]
@@ -78,6 +86,7 @@ class Chunk:
     rejections: int = 0
     saw_restart: bool = False
     failed_message: Outcome | None = None
+    check_at: float | None = None
 
     @property
     def context(self) -> str:
@@ -133,7 +142,8 @@ class Delivery:
     def run(self, items: list[Item]) -> Steps[Result]:
         """Send items, in one request if possible."""
         self._items = items
-        chunks = Chunk(items).parts(self._sizer.most(items[0].kind))
+        most = self._sizer.most(items[0].kind)
+        chunks = [chunk for part in reversed(in_rounds(items)) for chunk in Chunk(part).parts(most)]
         while chunks:
             chunk = chunks.pop()
             yield from self._pace(chunk)
@@ -142,10 +152,8 @@ class Delivery:
             lost: SendError | None = None
             started = self._connection.clock()
             try:
-                if chunk.items and chunk.items[0].kind == "reference":
-                    yield from self._drop_references(chunk)
-                elif unclear := with_single_rows(chunk.items):
-                    yield from self._limited_connection(self._until).steps(fit_single_rows(unclear))
+                if chunk.items:
+                    yield from self._prepare(chunk)
                 if chunk.items:
                     following = yield from self._send(chunk)
             except WeaviateBaseError as error:  # also of the login, or of a look-up: references then stay doubtful
@@ -154,10 +162,19 @@ class Delivery:
             if lost is not None:
                 following = yield from self._retry(chunk, lost, self._connection.clock() - started)
             for next_chunk in following:
-                for item in next_chunk.items:
+                for item in next_chunk.items if next_chunk.check_at is None else ():
                     item.attempts += 1
             chunks += following
         return self._result
+
+    def _prepare(self, chunk: Chunk) -> Steps[None]:
+        """Ask the server what has to be known before a chunk is sent, and remove the items that are not to be sent."""
+        if chunk.check_at is not None:
+            yield from self._check(chunk, chunk.check_at)
+        if chunk.items and chunk.items[0].kind == "reference":
+            yield from self._drop_references(chunk)
+        elif unclear := with_single_rows(chunk.items):
+            yield from self._limited_connection(self._until).steps(fit_single_rows(unclear))
 
     def _send(self, chunk: Chunk) -> Steps[list[Chunk]]:
         """Send a chunk once. Returns the chunks to send next, in reverse order."""
@@ -217,9 +234,8 @@ class Delivery:
     def _read(self, chunk: Chunk, response: Response) -> Steps[list[Chunk]]:
         """Read the result of each item. Items that the response says nothing about are sent again."""
         if not self._read_all and all_stored(chunk.items, response):
-            self._mark_stored(chunk.items)
             self._retries.refund(1)
-            return []
+            return self._mark_stored(chunk.items)
         results = item_results(response, chunk.items)
         unclear = [item for item, result in zip(chunk.items, results, strict=True) if result is None]
         answers = [
@@ -227,7 +243,7 @@ class Delivery:
             for item, result in zip(chunk.items, results, strict=True)
             if result is not None and item.state is SENT
         ]
-        self._mark_stored([item for item, _, reason in answers if reason is None])
+        following = self._mark_stored([item for item, _, reason in answers if reason is None])
         _doubt([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
         again = self._rejected_again(chunk, answers)
         final = [answer for answer in answers if answer[0] not in again]
@@ -242,7 +258,8 @@ class Delivery:
         if final:
             self._result.lists.append([result for _, result, _ in final if result])
         _doubt(unclear)
-        following = (yield from self._send_again(chunk, again)) if again else []
+        if again:
+            following += yield from self._send_again(chunk, again)
         if unclear:
             error = ResponseCannotBeDecodedException(chunk.context, response)
             following += yield from self._retry(replace(chunk, items=unclear), error)
@@ -285,12 +302,16 @@ class Delivery:
         self._sizer.failed(chunk.items[0].kind)
         return chunk.parts((len(again) + 1) // 2)  # the whole may be more than the limit allows at any time
 
-    def _mark_stored(self, items: Sequence[Item]) -> None:
-        self._queue.mark_stored(items)
+    def _mark_stored(self, items: Sequence[Item]) -> list[Chunk]:
+        """End items that the server has accepted. Returns a chunk of those that have to be checked later."""
+        threatened = self._queue.late.threatened(items, self._connection.clock())
+        self._queue.mark_stored([item for item in items if item not in threatened] if threatened else items)
         if items:
             self._waits = 0
         if hopeless := self._sizer.hopeless:
             hopeless -= {(item.class_name, waits) for item in items for waits in (SHORT_WAITS, LONG_WAITS)}
+        _doubt(threatened)
+        return [Chunk(list(threatened), check_at=max(threatened.values()))] if threatened else []
 
     def _pause(self, seconds: float) -> Steps[bool]:
         """Wait. If the time of the delivery ends before, return its items to the queue, and return False."""
@@ -325,6 +346,8 @@ class Delivery:
                 extend_message(error, _WRITE_TIMEOUT.format(seconds))
         if was_slow or not isinstance(error, WeaviateConnectionError):
             self._sizer.failed(chunk.items[0].kind)
+        if _may_be_stored(error) and (was_slow or getattr(error, "status_code", None) == 504):
+            self._queue.late.expect(chunk.items, self._connection.clock() + 2 * self._late_seconds())
         wait = self._next_wait(chunk, error)
         if wait is None:
             self._give_up(chunk, error)
@@ -335,6 +358,18 @@ class Delivery:
         if was_slow and chunk.items and chunk.items[0].kind == "object":
             yield from self._look_up(_still_sent(chunk.items))
         return [chunk]
+
+    def _late_seconds(self) -> float:
+        return 0.0 if self._retries.settings is None else _LATE_WAITS * self._retries.settings.base
+
+    def _check(self, chunk: Chunk, at: float) -> Steps[None]:
+        """Look up items that were stored, once no late write is expected. Those that it undid stay in the chunk."""
+        yield from self._pause(max(0.0, at - self._connection.clock()))
+        if chunk.items[0].kind == "object":
+            yield from self._look_up(_still_sent(chunk.items))
+        else:
+            yield from self._look_up_references(_still_sent(chunk.items), may_be_doubled=True)
+        chunk.items, chunk.check_at = _still_sent(chunk.items), None
 
     def _outlast_restart(self, chunk: Chunk, error: SendError) -> Steps[None]:
         """Hold back the last of the default retries while the server is down."""
@@ -395,7 +430,11 @@ class Delivery:
             end = min(end, self._until)
         found = yield Together([self._is_stored(item, end) for item in objects], LOOKUPS_AT_ONCE)
         missing = {item.key for item, stored in zip(objects, found, strict=True) if not stored}
-        self._queue.mark_stored([item for item in objects if item.key not in missing])
+        self._mark_found([item for item in objects if item.key not in missing])
+
+    def _mark_found(self, items: Sequence[Item]) -> None:
+        self._queue.late.arrived(items)
+        self._queue.mark_stored(items)
 
     def _is_stored(self, item: Item, until: float) -> Steps[bool]:
         if self._connection.clock() >= until:
@@ -405,16 +444,33 @@ class Delivery:
     def _drop_references(self, chunk: Chunk) -> Steps[None]:
         """Remove references that the server has already, and those from or to an object that was not stored."""
         doubtful = [item for item in chunk.items if item.doubtful]
-        if doubtful:
-            connection = self._limited_connection(self._until)
-            stored = yield from find_references(connection, doubtful, self._settings.consistency_level)
-            self._queue.mark_stored(stored)
-            for item in doubtful:
-                item.doubtful = False
+        yield from self._look_up_references(doubtful)
+        now = self._connection.clock()
+        late = self._queue.late.threatened(_still_sent(doubtful), now)
+        held = max(late.values(), default=now) - self._late_seconds() - now
+        if held > 0 and (yield from self._pause(held)):  # "not there yet" is not "not stored"
+            yield from self._look_up_references(_still_sent(doubtful))
+        for item in _still_sent(doubtful):
+            item.doubtful = item in late
         for item in _still_sent(chunk.items):
             if missing := self._queue.missing_end(item):
                 self._queue.mark_failed([item], f"not sent, because {missing} was not stored")
         chunk.items = _still_sent(chunk.items)
+
+    def _look_up_references(self, items: list[Item], *, may_be_doubled: bool = False) -> Steps[None]:
+        """Mark the references as stored that the server has. If it has one once, only one of several equal ones is."""
+        if not items:
+            return
+        connection = self._limited_connection(self._until)
+        left = yield from count_references(connection, items, self._settings.consistency_level)
+        doubled = left - Counter(map(reference_of, self._items)) if may_be_doubled else Counter[Any]()
+        for item in items:
+            reference = reference_of(item)
+            if doubled[reference] and item.attempts > 1:
+                self._queue.mark_failed([item], _DOUBLED)
+            elif left[reference] > 0:
+                self._mark_found([item])
+            left[reference] -= 1
 
     def _limited_connection(self, until: float | None) -> BaseConnection:
         """Return the connection without its own retries, and with timeouts that end at `until`."""
@@ -436,7 +492,7 @@ def extend_message(error: WeaviateBaseError, text: str) -> None:
     error.message = f"{error.message.rstrip('.')}. {text}"
 
 
-def _doubt(items: Sequence[Item]) -> None:
+def _doubt(items: Iterable[Item]) -> None:
     for item in items:
         item.doubtful = True
 

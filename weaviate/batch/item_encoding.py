@@ -5,6 +5,7 @@ The bytes are copies of what orjson returns, which takes up to eight times as mu
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, cast
@@ -40,6 +41,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject, Vector, VectorInput
 
 _RESULT_KEY = b'"result"'
+_BEACON = re.compile(rb"weaviate://localhost/(?:[\w:]+/)?([0-9a-fA-F-]{36})")
 _END_WITH_SINGLE_ROW = b" }"  # JSON ignores the space, which marks the object until its class is known
 _FLOAT_BYTES = 4
 _ANY_UUID = "00000000-0000-0000-0000-000000000000"
@@ -77,6 +79,13 @@ def encode_object(
         parts += (b',"tenant":', encode_json(tenant, "tenant"))
     parts.append(_END_WITH_SINGLE_ROW if has_single_row else b"}")
     return b"".join(parts), is_plain
+
+
+def beacon_uuids(payload: bytes) -> Sequence[str]:
+    """Return the uuids that an encoded object refers to. Both APIs have beacons as plain text."""
+    if payload.find(b"weaviate://") < 0:
+        return ()
+    return [uuid.decode().lower() for uuid in _BEACON.findall(payload)]
 
 
 def _has_single_row(vectors: Mapping[str, Vector]) -> bool:

@@ -1,9 +1,11 @@
-"""Looks up the items of a request whose outcome is unclear."""
+"""Requests whose outcome is unclear: look-ups of their items, and what they may still change."""
 
 from __future__ import annotations
 
+import threading
 from collections import Counter
-from typing import TYPE_CHECKING, Any, TypeAlias, cast
+from math import inf
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias, cast
 
 from weaviate._core.arguments import target_of
 from weaviate._server.objects import get_object, is_stored, object_exists
@@ -12,7 +14,7 @@ from weaviate.exceptions import WeaviateBaseError
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterable
 
     from weaviate.batch.queue import Item
     from weaviate.connect.connection import BaseConnection
@@ -23,6 +25,56 @@ Source: TypeAlias = tuple[str, str, str | None]
 
 LOOKUPS_AT_ONCE = 4
 """The number of objects that are looked up at the same time after an unclear outcome."""
+
+
+class Reference(NamedTuple):
+    """A reference: the object that it starts from, its property, and the class and uuid that it points to."""
+
+    source: Source
+    name: str
+    target: tuple[str | None, str]
+
+
+class LateWrites:
+    """The items of requests that timed out, which a stalled node may still carry out. Thread-safe.
+
+    A late reference doubles the one that was sent again. A late object replaces what was written to it since: its
+    references, and later objects with its uuid.
+    """
+
+    def __init__(self) -> None:
+        self._lock = threading.Lock()
+        self._expected: dict[str | int, tuple[int, float]] = {}  # the sequence number and the end of the wait
+
+    def expect(self, items: Iterable[Item], until: float) -> None:
+        """Report items that may be stored at any time up to `until`."""
+        with self._lock:
+            self._expected |= {_late_key(item): (item.sequence, until) for item in items}
+
+    def arrived(self, items: Iterable[Item]) -> None:
+        """Report items that were found before they were sent again."""
+        with self._lock:
+            for item in items:
+                if self._expected.get(_late_key(item), (0, 0.0))[0] == item.sequence:
+                    del self._expected[_late_key(item)]
+
+    def threatened(self, items: Iterable[Item], now: float) -> dict[Item, float]:
+        """Return the items that a late write can still double or undo, each with the time when that ends."""
+        if not self._expected:
+            return {}
+        with self._lock:
+            self._expected = {key: late for key, late in self._expected.items() if late[1] > now}
+            ends = {item: self._end(item) for item in items}
+        return {item: end for item, end in ends.items() if end > now}
+
+    def _end(self, item: Item) -> float:
+        sequence, undone = self._expected.get(item.uuid, (0, -inf))
+        _, doubled = self._expected.get(item.sequence, (0, -inf))
+        return max(undone if sequence < item.sequence else -inf, doubled)
+
+
+def _late_key(item: Item) -> str | int:
+    return item.uuid if item.kind == "object" else item.sequence
 
 
 def has_object(connection: BaseConnection, item: Item, consistency_level: str | None) -> Steps[bool]:
@@ -36,29 +88,21 @@ def has_object(connection: BaseConnection, item: Item, consistency_level: str | 
         return False
 
 
-def find_references(connection: BaseConnection, items: list[Item], consistency_level: str | None) -> Steps[list[Item]]:
-    """Return the references that the server has."""
+def count_references(
+    connection: BaseConnection, items: list[Item], consistency_level: str | None
+) -> Steps[Counter[Reference]]:
+    """Return how often the server has each of these references. They are a list, not a set."""
     sources = {_source(item): item for item in items}
     look_ups = [connection.steps(_properties(item, consistency_level)) for item in sources.values()]
-    found = yield Together(look_ups, LOOKUPS_AT_ONCE)
-    return _stored_references(items, dict(zip(sources, found, strict=True)))
+    found = dict(zip(sources, (yield Together(look_ups, LOOKUPS_AT_ONCE)), strict=True))
+    references = map(reference_of, items)
+    return Counter({each: _count(found[each.source].get(each.name), each.target) for each in references})
 
 
-def _stored_references(references: Sequence[Item], sources: Mapping[Source, JsonObject]) -> list[Item]:
-    """Return the references that are in the properties of their source objects.
-
-    References are a list, not a set: if an object has a reference once, only one of several equal ones is stored.
-    """
-    found: list[Item] = []
-    used: Counter[tuple[Any, ...]] = Counter()
-    for item in references:
-        source = _source(item)
-        name = cast("str", item.json["from"]).rpartition("/")[2]
-        reference = (*source, name, item.target)
-        if used[reference] < _count(sources[source].get(name[0].lower() + name[1:]), item.target or (None, "")):
-            used[reference] += 1
-            found.append(item)
-    return found
+def reference_of(item: Item) -> Reference:
+    """Return what equal references have in common."""
+    name = cast("str", item.json["from"]).rpartition("/")[2]
+    return Reference(_source(item), name[0].lower() + name[1:], item.target or (None, ""))
 
 
 def _source(reference: Item) -> Source:

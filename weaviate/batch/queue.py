@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from weaviate.batch.failures import Failure, Report
 from weaviate.batch.item_encoding import item_of
+from weaviate.batch.look_ups import LateWrites
 from weaviate.batch.results import BatchSnapshot, FailedItem
 
 if TYPE_CHECKING:
@@ -51,6 +52,7 @@ class Item:
     `payload` is its JSON for the REST API or the message API, encoded when it was added. `target` is what a reference
     points to: a class, if it was given, and a uuid. `plain` is False if the item contains something that looks like the
     result of a batch. `doubtful` is True after a request whose response did not say whether the item was stored.
+    `refers_to` has the uuids in the beacons of an object.
     """
 
     sequence: int
@@ -61,6 +63,7 @@ class Item:
     payload: bytes
     target: tuple[str | None, str] | None = None
     plain: bool = True
+    refers_to: Sequence[str] = ()
     attempts: int = 0
     state: State = State.PENDING
     doubtful: bool = False
@@ -75,6 +78,22 @@ class Item:
     def key(self) -> tuple[str, str | None, str, tuple[str | None, str] | None]:
         """Of two items with the same key, the last one wins."""
         return self.class_name, self.tenant, self.uuid, self.target
+
+
+def in_rounds(items: list[Item]) -> list[list[Item]]:
+    """Divide objects into as few requests as possible, so that each comes after the earlier ones that it refers to.
+
+    Servers check the references of all objects of a request before they store the first.
+    """
+    if not any(item.refers_to for item in items):
+        return [items]
+    rounds: dict[int, list[Item]] = {}
+    round_of: dict[str, int] = {}
+    for item in items:
+        after_targets = (round_of[uuid] + 1 for uuid in item.refers_to if uuid in round_of)
+        round_of[item.uuid] = max([round_of.get(item.uuid, 0), *after_targets])
+        rounds.setdefault(round_of[item.uuid], []).append(item)
+    return list(rounds.values())
 
 
 class _InterruptSafeCondition(threading.Condition):
@@ -116,6 +135,7 @@ class ItemQueue:
         self._last_read = 0
         self.refused: dict[object, Failure] = {}
         self._failed_uuids: dict[str, set[str]] = {}
+        self.late = LateWrites()
 
     def add(
         self,
@@ -126,11 +146,12 @@ class ItemQueue:
         payload: bytes,
         target: tuple[str | None, str] | None = None,
         plain: bool = True,
+        refers_to: Sequence[str] = (),
     ) -> None:
         """Add an item."""
         with self._lock:
             self.last_sequence += 1
-            item = Item(self.last_sequence, kind, class_name, uuid, tenant, payload, target, plain)
+            item = Item(self.last_sequence, kind, class_name, uuid, tenant, payload, target, plain, refers_to)
             size = len(payload)
             self._waiting_bytes[kind] += size
             self._unfinished[item.sequence] = item
@@ -253,7 +274,8 @@ class ItemQueue:
     def take_locked(self, kind: Kind, max_items: int, max_bytes: int, *, ordered: bool = True) -> list[Item]:
         """Take the oldest items: up to `max_items`, and up to `max_bytes` but at least one.
 
-        Stops before an object whose uuid is being sent, so that of two objects with one uuid the later one stays.
+        Stops before an object whose uuid is being sent, so that of two objects with one uuid the later one stays,
+        and before one that refers to an object that is being sent.
         `ordered` stops before references that were added after an object that still waits.
         """
         waiting, objects = self._waiting[kind], self._waiting["object"]
@@ -265,6 +287,8 @@ class ItemQueue:
             size = len(item.payload)
             max_bytes -= size
             if (taken and max_bytes < 0) or (item.uuid in sent and sent[item.uuid].state is SENT):
+                break
+            if item.refers_to and any(uuid in sent and sent[uuid].state is SENT for uuid in item.refers_to):
                 break
             del waiting[0]
             self._waiting_bytes[kind] -= size

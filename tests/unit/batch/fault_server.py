@@ -89,6 +89,11 @@ class FaultServer:
             return _json({"nodes": self.nodes})
         return Response(404)
 
+    def carry_out(self, items: list[dict[str, Any]]) -> None:
+        """Store the items of a request that has timed out."""
+        for item in items:
+            self._store(item)
+
     def close(self) -> None:
         pass
 
@@ -134,7 +139,10 @@ class FaultServer:
         if "from" not in item:
             if item["class"] == "Nowhere":
                 return _result(item, LOST)
-            self.objects[item["class"], item.get("tenant"), item["id"]] = item
+            key = item["class"], item.get("tenant"), item["id"]
+            self.objects[key] = item
+            for reference in [each for each in self.references if each[:3] == key]:
+                del self.references[reference]
             return _result(item)
         class_name, uuid, name = item["from"].split("/")[3:]
         source = (class_name, item.get("tenant"), uuid)

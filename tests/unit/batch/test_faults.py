@@ -1,6 +1,7 @@
 """Faults of servers and networks: what a batch sends again, and what it reports."""
 
 import asyncio
+import math
 import threading
 
 import pytest
@@ -294,6 +295,71 @@ def test_a_few_objects_are_looked_up_at_once(make_batch, kind):
     batch.flush()
 
     assert (first, len(server.batches)) == (set(), 2)
+
+
+def stall(server, clock, seconds):
+    """Let the next request time out, and carry it out that much later."""
+    held = []
+
+    def hold(items):
+        server.before_batch = lambda items: None
+        server.plan.append("timeout")
+        held.append((clock() + seconds, items))
+
+    def pass_time(_):
+        if held and clock() >= held[0][0]:
+            server.carry_out(held.pop()[1])
+
+    server.before_batch, server.before_lookup = hold, pass_time
+
+
+@pytest.mark.parametrize(("seconds", "stored", "reported"), [(7, 1, []), (25, 2, [None]), (math.inf, 1, [])])
+def test_a_reference_that_a_stalled_node_holds_is_stored_once_or_reported(make_batch, clock, seconds, stored, reported):
+    server = FaultServer()
+    batch = make_batch(server)
+    add(batch, *IDS[:2])
+    batch.flush()
+    stall(server, clock, seconds)
+
+    refer(batch, IDS[0], IDS[1])
+    batch.flush()
+
+    assert (server.references.total(), [item.stored for item in batch.failed_references]) == (stored, reported)
+
+
+def test_what_the_late_write_of_an_object_undoes_is_sent_again(make_batch, clock):
+    server = FaultServer()
+    batch = make_batch(server)
+    stall(server, clock, 25)
+    add(batch, *IDS[:2])
+    batch.flush()
+
+    refer(batch, IDS[0], IDS[1])
+    batch.flush()
+
+    assert (server.references.total(), len(server.batches), batch.snapshot().stored) == (1, 4, 3)
+
+
+def test_the_late_write_of_an_object_does_not_replace_a_later_one(make_batch, clock):
+    server = FaultServer()
+    batch = make_batch(server)
+    stall(server, clock, 25)
+    add(batch, IDS[0], n=1)
+    batch.flush()
+
+    add(batch, IDS[0], n=2)
+    batch.flush()
+
+    assert (server.objects["Article", None, IDS[0]]["properties"], len(server.batches)) == ({"n": 2}, 4)
+
+
+def test_nothing_is_checked_later_if_the_request_that_timed_out_was_stored(make_batch, clock):
+    batch = make_batch(FaultServer("timeout stored"))
+    add(batch, *IDS[:2])
+    refer(batch, IDS[0], IDS[1])
+    batch.flush()
+
+    assert (len(clock.slept), batch.snapshot().stored) == (1, 3)
 
 
 def test_look_ups_take_one_read_timeout_at_most(make_batch, clock):
