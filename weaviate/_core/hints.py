@@ -42,6 +42,10 @@ _ADVICE = (
     (r"vector lengths don.t match|dimensions, the class has", "Use the same model for objects and queries"),
     (r"both near<Media> and keyword|either bm25 or near", "To search by keywords and by vector, use with_hybrid"),
     (r"Searching by property .(\w+). requires inverted index", r"Also check that the class has a property '\1'"),
+    (
+        r"where cannot be set with after|can.t be used with offset, where|query maximum results exceeded",
+        "To read all matches of a filter, use data_object.iterate(class_name, where=...)",
+    ),
     (r"RFC3339", "A date needs a time and a time zone: 2024-01-31T12:00:00Z"),
     (r"'id' is (a reserved|not a valid) property name", "Give the id as the object's uuid, or rename the property"),
     (

@@ -1,17 +1,22 @@
 """Find the class behind an alias. Servers do that for objects and reads, but not for changes of a class or backups.
 
-Nothing is remembered, because an alias can move at any time.
+Nothing is remembered, because an alias can move at any time. Only this module reads the marks of `schema.apply` for
+the resources: they say which aliases are its own, and which classes are unfinished copies.
 """
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import reference_targets
-from weaviate._core.marks import marked_alias, under_alias
+import orjson
+
+from weaviate._core.definitions import has_tenants, reference_targets, section
+from weaviate._core.marks import CHECKPOINT_MARK, CHECKPOINT_UUID, copy_mark, marked_alias, marks_of, under_alias
+from weaviate._server.catalog import find_class, read_classes, unless_hidden
+from weaviate._server.error_texts import is_unknown_class
 from weaviate.connect import operations
-from weaviate.connect.operations import object_or_none, unexpected_status
+from weaviate.connect.operations import decode_object, expect, object_or_none, unexpected_status
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -21,16 +26,12 @@ if TYPE_CHECKING:
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
-FIRST_WITH_ALIASES = (1, 32)
-
-_UNKNOWN = re.compile("not found|not exist")
-
 
 def resolve(name: str) -> Flow[str]:
     """Return the class that an alias leads to. Any other name is returned as it is."""
     response = yield operations.aliases_get_alias.build(name)
     if response.status_code == 403:  # a role that may read the class learns its name from the definition
-        response = yield operations.schema_objects_get.build(name)
+        return ((yield from unless_hidden(find_class(name))) or {}).get("class") or name
     if response.status_code == 429 or response.status_code >= 500:
         raise unexpected_status(response, f"Check if {name} is an alias")
     found = object_or_none(response) if response.status_code == 200 else None
@@ -43,11 +44,6 @@ def resolve_all(names: Iterable[str]) -> Flow[dict[str, str]]:
     for name in dict.fromkeys(names):
         classes[name] = yield from resolve(name)
     return classes
-
-
-def is_unknown_class(response: Response) -> bool:
-    """Return True for the response of a server that does not follow an alias."""
-    return response.status_code == 404 or (response.status_code == 422 and bool(_UNKNOWN.search(response.text)))
 
 
 def send_to_class(name: str, build: Callable[[str], Operation[Any]]) -> Flow[Response]:
@@ -79,3 +75,98 @@ def as_programs_know(classes: Sequence[JsonObject]) -> Flow[dict[str, JsonObject
         holds = alias is not None and name not in referenced and (yield from resolve(alias)) == name
         known[name] = under_alias(item) | {"class": alias if holds else name}
     return known
+
+
+# Calls without a class name keep away from the copy of an unfinished migration. It has the uuids of its source, and
+# servers take any class that has the uuid. A read could be outdated, and the migration would undo a changed reference:
+# https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/crud.go#L169
+
+
+def class_to_ask(uuid: str, tenant: str | None) -> Flow[str | None]:
+    """Return the class for a call that names none, or None if the server can choose.
+
+    If only a copy has the object, the result is a class that lacks it.
+    """
+    if tenant is not None:  # servers refuse such a call while any class has no tenants, like that of the checkpoint
+        return None
+    any_checkpoint = operations.amended(operations.objects_class_head.build("", CHECKPOINT_UUID), path="/objects/{id}")
+    if (yield any_checkpoint).status_code == 404:
+        return None
+    visible = (yield from unless_hidden(read_classes())) or {}
+    classes = {name: item for name, item in visible.items() if not has_tenants(item)}
+    originals = yield from _originals(classes)
+    if not originals:
+        return None
+    names = list(dict.fromkeys([*originals.values(), *(name for name in classes if name not in originals)]))
+    for name in names:
+        response = yield operations.objects_class_head.build(name, uuid)
+        if expect(response, f"Find the class of object {uuid}", 204, 403, 404).status_code == 204:
+            return name
+    return names[0]
+
+
+def _originals(classes: dict[str, JsonObject]) -> Flow[dict[str, str]]:
+    """Return the class in use for each copy that is not."""
+    originals: dict[str, str] = {}
+    for name, definition in classes.items():
+        if definition.get("description") != CHECKPOINT_MARK:
+            continue
+        response = yield operations.objects_class_get.build(name, CHECKPOINT_UUID)
+        if response.status_code == 404:
+            continue
+        state = orjson.loads(decode_object(response, f"Read {name}")["properties"]["state"])
+        order, is_unmarked = state["order"], "format" not in state  # by version 0.3.0
+        copy, in_use = order["copy"], (yield from resolve(order["name"]))
+        is_copy = copy in classes and (is_unmarked or copy_mark(order["request"], copy) in marks_of(classes[copy]))
+        if is_copy and copy != in_use:
+            originals[copy] = in_use
+    return originals
+
+
+# Deletes by the name of an alias. They reach its class only if `schema.apply` made that alias.
+
+
+def delete_behind_alias(name: str) -> Flow[None]:
+    """Finish the delete of a name that may be an alias. Servers ignore that delete, and answer as for a class."""
+    stored = yield from resolve(name)
+    if stored == name:
+        return
+    definition = (yield from find_class(stored)) or {}
+    if marked_alias(definition) == name:
+        expect((yield operations.schema_objects_delete.build(stored)), f"Delete class {stored}", 200)
+        yield from delete_own_alias(definition)
+    else:
+        Warnings.alias_not_deleted(name, stored)
+
+
+def delete_own_alias(definition: JsonObject) -> Flow[None]:
+    """Delete the alias that `schema.apply` made for a class, if it still leads there."""
+    alias = marked_alias(definition)
+    if alias is not None and (yield from resolve(alias)) == definition["class"]:
+        expect((yield operations.aliases_delete.build(alias)), f"Delete alias {alias}", 204, 404)
+
+
+def delete_tenants(name: str, tenants: list[str]) -> Flow[None]:
+    """Delete tenants. For an alias of the user, raise the server's refusal."""
+    context = f"Remove tenants of class {name}"
+    response = yield operations.tenants_delete.build(name, body=tenants)
+    if is_unknown_class(response) and (stored := (yield from resolve(name))) != name:
+        if marked_alias((yield from find_class(stored)) or {}) == name:
+            response = yield operations.tenants_delete.build(stored, body=tenants)
+        else:
+            context = f"{_refusal(name, stored)}. {context}"
+    expect(response, context, 200)
+
+
+def update_class(name: str, stored: JsonObject, changed: JsonObject) -> Flow[None]:
+    """Replace the definition of a class. A new time to live deletes objects, so it follows no alias of the user."""
+    context, target, ttl = f"Update class {name}", stored.get("class", name), section(changed, "objectTtlConfig")
+    if target != name:
+        if ttl.get("enabled") and ttl != section(stored, "objectTtlConfig") and marked_alias(stored) != name:
+            context, target = f"{_refusal(name, target)}. {context}", name  # which servers refuse
+        changed = changed | {"class": target}
+    expect((yield operations.schema_objects_update.build(target, body=changed)), context, 200)
+
+
+def _refusal(name: str, stored: str) -> str:
+    return f"{name} is an alias without the mark of schema.apply, so nothing is deleted through it: use {stored}"

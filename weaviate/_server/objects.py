@@ -1,4 +1,4 @@
-"""Read single objects and pages of a class."""
+"""Read single objects."""
 
 from __future__ import annotations
 
@@ -6,14 +6,13 @@ from typing import TYPE_CHECKING, TypeVar
 
 import orjson
 
-from weaviate._core.hints import did_you_mean
 from weaviate._core.marks import split_version
 from weaviate._core.objects import ObjectContent, differences
-from weaviate._server.unfinished_copies import class_to_ask
+from weaviate._server.aliases import class_to_ask
+from weaviate._server.catalog import find_class, unless_hidden
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import decode_object, expect
-from weaviate.exceptions import ResponseCannotBeDecodedException, WeaviateBaseError
 
 if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
@@ -51,40 +50,6 @@ def get_object(
     return found
 
 
-def next_objects(
-    class_name: str, after: str, *, limit: int, include: str | None, tenant: str | None
-) -> Flow[list[JsonObject]]:
-    """Return the objects of a class that follow a uuid, in the order of uuids. The first ones follow ""."""
-    response = yield operations.objects_list.build(
-        after=after, class_=class_name, include=include, limit=limit, tenant=tenant
-    )
-    return (yield from listed_objects(class_name, after, response))
-
-
-def listed_objects(class_name: str, after: str, response: Response) -> Flow[list[JsonObject]]:
-    """Return the objects in the response to a request for those that follow a uuid."""
-    context = yield from reading_context(class_name, response)
-    objects: list[JsonObject] = decode_object(response, context).get("objects") or []
-    if objects and objects[-1].get("id", after) == after:
-        raise ResponseCannotBeDecodedException(f"{context}: the server returned the same page twice", response)
-    return objects
-
-
-def reading_context(class_name: str, response: Response) -> Flow[str]:
-    """Return the context for errors in the response to a read. It says if the class does not exist."""
-    context = f"Read class {class_name}"
-    if response.status_code != 404:
-        return context
-    try:
-        schema = decode_object((yield operations.schema_dump.build()), context)
-    except WeaviateBaseError:
-        return context
-    names = [item["class"] for item in schema.get("classes") or ()]
-    if class_name in names:  # the tenant is missing
-        return context
-    return f"The class {class_name} does not exist{did_you_mean(class_name, names) or '.'} {context}"
-
-
 def object_exists(
     uuid: str, class_name: str | None, *, consistency_level: str | None, tenant: str | None
 ) -> Flow[bool]:
@@ -109,8 +74,8 @@ def is_stored(sent: JsonObject, consistency_level: str | None) -> Flow[bool]:
     wanted, found = ObjectContent.of(orjson.loads(encode_json(sent, "object"))), ObjectContent.of(stored)
     if not differences(wanted, found, {}):
         return True
-    response = yield operations.schema_objects_get.build(stored.get("class") or sent["class"])
-    return response.status_code == 200 and not differences(wanted, found, decode_object(response, "Get class"))
+    definition = yield from unless_hidden(find_class(stored.get("class") or sent["class"]))
+    return definition is not None and not differences(wanted, found, definition)
 
 
 def scoped(operation: Operation[T], class_name: str | None) -> Operation[T]:

@@ -1,24 +1,22 @@
-"""The requests of a migration for classes, aliases, shards and tenants."""
+"""Create and change classes, aliases, shards and tenants, for imports, copies and schema changes."""
 
 from __future__ import annotations
 
-import re
-from dataclasses import dataclass
 from typing import TYPE_CHECKING, Literal, TypeAlias
 
-from weaviate._core.arguments import release_numbers
 from weaviate._core.definitions import creatable, has_tenants, section, without_named_vectors
-from weaviate._server.aliases import FIRST_WITH_ALIASES, send_to_class
+from weaviate._server import catalog
+from weaviate._server.aliases import resolve
+from weaviate._server.error_texts import has_no_index, has_too_many_classes
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
-from weaviate.connect.operations import decode_list, decode_object, expect, expect_success
-from weaviate.connect.startup import META
+from weaviate.connect.operations import decode_list, expect, expect_success
 from weaviate.exceptions import MigrationError
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping
+    from collections.abc import Iterable
 
-    from weaviate.connect.connection import BaseConnection
+    from weaviate._server.catalog import Inventory
     from weaviate.connect.flow import Flow
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
@@ -26,44 +24,14 @@ if TYPE_CHECKING:
 IndexName: TypeAlias = Literal["filterable", "rangeFilters", "searchable"]
 
 _TENANTS_PER_REQUEST = 100
-_TOO_MANY_CLASSES = re.compile("maximum number of collections|USAGE_LIMIT_EXCEEDED")
-_NO_INDEX = "non-existing index"
 _INDEX_PAUSES = (0.02, 0.1, 0.5, 2.0, 5.0)
-
-
-@dataclass(frozen=True)
-class Catalog:
-    """The version, the classes and the aliases of a server."""
-
-    version: tuple[int, ...]
-    classes: Mapping[str, JsonObject]
-    aliases: Mapping[str, str]
-
-    def resolve(self, name: str) -> str:
-        """Return the class that a name stands for."""
-        return self.aliases.get(name, name)
-
-
-def is_in_process(connection: BaseConnection) -> bool:
-    """Return True for local mode inside this process, which no other program can reach."""
-    return connection.url == "http://local"
-
-
-def read_catalog(version: tuple[int, ...] = ()) -> Flow[Catalog]:
-    """Read the classes and aliases, and the version unless it is given."""
-    version = version or release_numbers(decode_object((yield META), "Get meta")["version"])
-    aliases: list[JsonObject] = []
-    if version >= FIRST_WITH_ALIASES and (response := (yield operations.aliases_get.build())).status_code != 403:
-        aliases = decode_object(response, "Get aliases").get("aliases") or []
-    classes: list[JsonObject] = decode_object((yield operations.schema_dump.build()), "Get schema").get("classes") or []
-    return Catalog(
-        version, {item["class"]: item for item in classes}, {item["alias"]: item["class"] for item in aliases}
-    )
 
 
 def read_class(name: str) -> Flow[JsonObject]:
     """Read a class, also by an alias that the leader has and this node does not know yet."""
-    return decode_object((yield from send_to_class(name, operations.schema_objects_get.build)), f"Get class {name}")
+    return (yield from catalog.find_class(name)) or (
+        yield from catalog.read_class((yield from resolve(name)), suggest=False)
+    )
 
 
 def create_class(definition: JsonObject) -> Flow[None]:
@@ -72,7 +40,7 @@ def create_class(definition: JsonObject) -> Flow[None]:
     if section(definition, "invertedIndexConfig").get("usingBlockMaxWAND"):  # 1.30 sets it only if all are left out
         body["invertedIndexConfig"]["usingBlockMaxWAND"] = True
     response = yield operations.schema_objects_create.build(body=body)
-    if response.status_code in {422, 429} and _TOO_MANY_CLASSES.search(response.text):
+    if response.status_code in {422, 429} and has_too_many_classes(response.text):
         raise MigrationError(
             f"{definition['class']} can't be created, because the server has reached its limit of collections. Each "
             "copied class needs two more until the end, three if its alias becomes a class: delete some, change "
@@ -115,14 +83,14 @@ def read_shards(name: str) -> Flow[dict[str, str]]:
     return {item["name"]: item["status"] for item in decode_list(response, f"Get shards of class {name}")}
 
 
-def is_half_created(name: str, catalog: Catalog) -> Flow[bool]:
+def is_half_created(name: str, inventory: Inventory) -> Flow[bool]:
     """Return True if a class has no index. It has no objects, and takes none.
 
     Servers before 1.25 leave such a class if the client goes away while they create it.
     """
-    if catalog.version >= (1, 25) or name not in catalog.classes:
+    if inventory.version >= (1, 25) or name not in inventory.classes:
         return False
-    return _NO_INDEX in (yield from _ask_for_shards(name)).text
+    return has_no_index((yield from _ask_for_shards(name)).text)
 
 
 def _ask_for_shards(name: str) -> Flow[Response]:
@@ -130,7 +98,7 @@ def _ask_for_shards(name: str) -> Flow[Response]:
     request = operations.schema_objects_shards_get.build(name)
     response = yield request
     for seconds in _INDEX_PAUSES:
-        if _NO_INDEX not in response.text:
+        if not has_no_index(response.text):
             break
         yield Pause(seconds)
         response = yield request
@@ -139,8 +107,7 @@ def _ask_for_shards(name: str) -> Flow[Response]:
 
 def may_have_several_nodes() -> Flow[bool]:
     """Return False if the server is known to be a single node."""
-    response = yield operations.nodes_get.build(output="minimal")
-    return response.status_code != 200 or len(decode_object(response, "Get nodes").get("nodes") or ()) != 1
+    return len((yield from catalog.read_nodes()) or ()) != 1
 
 
 def set_shards(name: str, shards: Iterable[str], status: str) -> Flow[None]:

@@ -325,7 +325,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         """
         tenant = tenant_of(tenant, self._connection.tenant, class_name)
         flow = maintenance.delete_objects(
-            self._connection.apis,
+            self._connection,
             class_name,
             where,
             output=output,

@@ -352,19 +352,30 @@ class AsyncDataObject:
         self,
         class_name: ClassName,
         *,
+        where: Where | AnyDict | Condition[Any] | None = None,
         tenant: str | None = None,
         include: Sequence[str] | None = None,
         batch_size: int | Literal["auto"] = "auto",
         after: UUID | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncIterator[Any]:
-        """Iterate over all objects of a class, in the order of their uuids.
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
         Each request reads `batch_size` of them. "auto" starts with 100, and grows to 2,000 or about 4 MB.
         `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+        `consistency_level` is that of `export`.
         """
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
-        name, parts = class_name_of(class_name), objects.include_value(include, "include")
-        cursor = Cursor(name, "" if after is None else get_valid_uuid(after), batch_size, parts, tenant)
+        cursor = Cursor(
+            self._connection,
+            class_name_of(class_name),
+            where=where,
+            after="" if after is None else get_valid_uuid(after),
+            batch_size=batch_size,
+            include=objects.include_value(include, "include"),
+            tenant=tenant,
+            consistency_level=consistency_value(consistency_level),
+        )
         return self._iterate(class_name, cursor, tenant)
 
     async def _iterate(self, class_name: ClassName, cursor: Cursor, tenant: str | None) -> AsyncIterator[Any]:
@@ -389,6 +400,7 @@ class AsyncDataObject:
         batch_size: int = 1000,
         resume: str | None = None,
         progress: bool | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> AsyncExport[Any]:
         """Read all objects of a class, or those that match a filter, as dicts, Arrow tables or dataframes.
 
@@ -401,6 +413,8 @@ class AsyncDataObject:
         `batch_size`: the largest number of objects in a batch.
         `resume`: the `position` of an earlier export, to continue after its last batch.
         `progress`: show a progress bar, which needs the package `rich`. By default, only on a terminal.
+        `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first, or an error says why they
+        can't be. Otherwise the objects are those of one replica, which may be behind after a restart.
         """
         from weaviate.data.export import AsyncExport
         from weaviate.data.object_reader import ObjectReader
@@ -414,6 +428,7 @@ class AsyncDataObject:
             vectors=vectors,
             tenant=tenant,
             batch_size=batch_size,
+            consistency_level=consistency_value(consistency_level),
         )
         return AsyncExport(self._connection, reader, parallel, resume, progress)
 

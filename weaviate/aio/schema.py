@@ -16,18 +16,16 @@ from weaviate._core.definitions import (
     references_of,
     without_references,
 )
-from weaviate._core.marks import is_later_version, marks_of, with_marks
-from weaviate._server.aliases import FIRST_WITH_ALIASES, with_aliases
+from weaviate._core.marks import marks_of, with_marks
+from weaviate._server.aliases import delete_behind_alias, delete_own_alias, delete_tenants, update_class, with_aliases
+from weaviate._server.catalog import FIRST_WITH_ALIASES, find_class, read_class, read_schema
 from weaviate.connect.json_source import json_object_async
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
-from weaviate.schema.alias_deletes import delete_behind_alias, delete_own_alias, delete_tenants, update_class
 from weaviate.schema.crud_schema import (
     Tenant,
     _create_class,
     _create_tenants,
     _delete_class,
-    _exists,
-    _get,
     _get_shards,
     _get_tenant,
     _get_tenants,
@@ -132,23 +130,21 @@ class AsyncSchema:
 
     async def exists(self, class_name: ClassName) -> bool:
         """Return True if the class exists."""
-        return await self._connection.run(_exists(class_name_of(class_name)))
+        return await self._connection.run(find_class(class_name_of(class_name))) is not None
 
     async def contains(self, schema: Mapping[str, Any] | str | PathLike[str] | None = None) -> bool:
         """Return True if the server has these classes with at least these properties, or without an argument any class.
 
-        `schema` is `{"classes": [...]}` or one class. Only names are compared, no data types.
+        `schema` is `{"classes": [...]}` or one class. Only names are compared, no data types. An alias counts as its class.
         """
         wanted = None if schema is None else await json_object_async(schema, "schema")
         stored = await self.get()
         if wanted is None:
             return bool(stored.get("classes"))
-        if is_contained(wanted, stored):
-            return True
-        names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
-        listed = [item.get("class", "") for item in stored.get("classes") or ()]
-        moved = [name for name in names if any(is_later_version(each, name) for each in listed)]
-        return is_contained(wanted, await self._connection.run(with_aliases(stored, moved)))
+        if release_numbers(self._connection.server_version) >= FIRST_WITH_ALIASES and not is_contained(wanted, stored):
+            names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
+            stored = await self._connection.run(with_aliases(stored, names))
+        return is_contained(wanted, stored)
 
     async def update_config(self, class_name: ClassName, config: ClassSettings | Mapping[str, Any]) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are."""
@@ -229,7 +225,9 @@ class AsyncSchema:
 
         Raises `UnexpectedStatusCodeException` with status 404 if the class does not exist.
         """
-        return await self._connection.run(_get(None if class_name is None else class_name_of(class_name)))
+        if class_name is None:
+            return await self._connection.run(read_schema())
+        return await self._connection.run(read_class(class_name_of(class_name), suggest=False))
 
     async def get_class_shards(self, class_name: ClassName) -> responses.ListOf[responses.ShardStatusGetResponse]:
         """Return the shards of a class with their names and statuses."""

@@ -347,7 +347,7 @@ class Batch(BatchState[ThreadEngine]):
         """
         tenant = tenant_of(tenant, self._connection.tenant, class_name)
         flow = maintenance.delete_objects(
-            self._connection.apis,
+            self._connection,
             class_name,
             where,
             output=output,

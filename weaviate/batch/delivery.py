@@ -11,13 +11,20 @@ from collections import Counter
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
+from weaviate._server.error_texts import (
+    LONG_WAITS,
+    RACES,
+    SHORT_WAITS,
+    is_after_storing,
+    lost_race_for_class,
+    waits_for,
+)
+from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, seconds_before
 from weaviate.batch.item_encoding import batch_request, fit_single_rows, is_message, with_single_rows
 from weaviate.batch.look_ups import LOOKUPS_AT_ONCE, count_references, has_object, reference_of
 from weaviate.batch.queue import SENT, in_rounds
-from weaviate.batch.rejections import LONG_WAITS, SHORT_WAITS, is_after_storing, seconds_before, waits_for
 from weaviate.batch.responses import all_stored, item_results
-from weaviate.batch.restarts import PROBE_SECONDS, RestartWatch, may_be_restart
-from weaviate.batch.settings import DefaultRetries, WeaviateErrorRetryConf
+from weaviate.batch.settings import DefaultRetries
 from weaviate.connect.flow import Pause, Together, respond
 from weaviate.connect.message_api import may_have_stored, needs_rest
 from weaviate.connect.operations import unexpected_status
@@ -37,7 +44,7 @@ if TYPE_CHECKING:
     from typing import TypeAlias
 
     from weaviate.batch.queue import Item, ItemQueue
-    from weaviate.batch.settings import BatchSettings
+    from weaviate.batch.settings import BatchSettings, WeaviateErrorRetryConf
     from weaviate.batch.sizing import Sizer
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Steps
@@ -52,8 +59,6 @@ NO_RETRIES = RetryPolicy(None)
 
 _LOG = logging.getLogger("weaviate")
 
-_CREATED_MEANWHILE = WeaviateErrorRetryConf(errors_to_include=["already exists"])
-"""If requests create a class at the same time, servers from 1.30 reject the objects of all but one."""
 
 _RETRIED_STATUSES = TRANSIENT_STATUSES | frozenset(range(500, 600))
 
@@ -112,7 +117,7 @@ class Delivery:
     """Delivers items that were taken from the queue: afterwards each is stored, failed, or back in the queue.
 
     Items without a result at the time `until` return to the queue. `keep_results` is needed for `Result.by_item`.
-    Without `restarts`, a server that is down gets only the usual retries.
+    Without `patience`, a server that is down gets only the usual retries.
     """
 
     def __init__(
@@ -125,7 +130,7 @@ class Delivery:
         *,
         until: float | None = None,
         keep_results: bool = False,
-        restarts: RestartWatch | None = None,
+        patience: Patience | None = None,
     ) -> None:
         self._connection = connection
         self._queue = queue
@@ -133,7 +138,7 @@ class Delivery:
         self._settings = settings
         self._retries = retries
         self._until = until
-        self._restarts = restarts
+        self._patience = patience
         self._read_all = keep_results or settings.has_own_callback
         self._result = Result()
         self._items: list[Item] = []
@@ -206,8 +211,8 @@ class Delivery:
         """Act on the status of a response that took so many seconds."""
         status = response.status_code
         if 200 <= status < 300:
-            if self._restarts:
-                self._restarts.saw_response()
+            if self._patience:
+                self._patience.saw_response()
             if chunk.failed_message is not None:
                 self._connection.apis.saw_fallback_work(chunk.failed_message)
             following = yield from self._read(chunk, response)
@@ -270,26 +275,26 @@ class Delivery:
 
         Items whose uuid a later item of the chunk has replaced are not sent again.
         """
-        conf = self._settings.weaviate_error_retries or _CREATED_MEANWHILE
+        conf = self._settings.weaviate_error_retries
         stored = {item.key: item.sequence for item, _, reason in answers if reason is None}
         again: dict[Item, int] = {}
         for item, _, reason in answers:
             if reason is None or stored.get(item.key, 0) > item.sequence:
                 continue
-            is_excluded = conf.errors_to_exclude is not None and not conf.admits(reason)
+            is_excluded = conf is not None and conf.errors_to_exclude is not None and not conf.admits(reason)
             waits = 0 if is_excluded or self._retries.settings is None else waits_for(reason)
             if waits and self._waits >= waits:
                 self._sizer.hopeless.add((item.class_name, waits))
             if waits and (item.class_name, waits) not in self._sizer.hopeless:
                 again[item] = waits
-            elif chunk.rejections < conf.number_retries and conf.admits(reason):
+            elif chunk.rejections < _retries_for(reason, conf) and not is_excluded:
                 again[item] = 0
         return again
 
     def _send_again(self, chunk: Chunk, again: Mapping[Item, int]) -> Steps[list[Chunk]]:
         """Wait if the cause of a rejection needs time to pass, and return the chunks for the rejected items."""
         chunk = replace(chunk, items=list(again), rejections=chunk.rejections + 1)
-        retry, waits = self._retries.settings, max(again.values())
+        retry, waits = self._connection.retry_policy.settings, max(again.values())
         if retry is None or not waits:
             return [chunk]
         self._waits += 1
@@ -377,10 +382,10 @@ class Delivery:
             used, allowed = chunk.timeouts, self._settings.timeout_retries
         else:
             used, allowed = chunk.connection_errors, self._settings.connection_error_retries
-        if not (self._restarts and used == allowed and isinstance(allowed, DefaultRetries) and may_be_restart(error)):
+        if not (self._patience and used == allowed and isinstance(allowed, DefaultRetries) and may_be_restart(error)):
             return
         while _still_sent(chunk.items):
-            if not (yield from self._limited_connection(self._until).steps(self._restarts.should_wait())):
+            if not (yield from self._limited_connection(self._until).steps(self._patience.is_down())):
                 return
             if not chunk.saw_restart:  # only once, because the chunk itself may crash the server
                 chunk.timeouts, chunk.connection_errors, chunk.saw_restart = 0, 0, True
@@ -480,6 +485,13 @@ class Delivery:
             total = left if timeouts.total is None else min(left, timeouts.total)
             timeouts = Timeouts(min(timeouts.connect, left), min(timeouts.read, left), total)
         return self._connection.with_options(timeouts=timeouts, retry=NO_RETRIES)
+
+
+def _retries_for(reason: str, conf: WeaviateErrorRetryConf | None) -> int:
+    """Return how often to send a rejected item again without a wait."""
+    if conf is not None and conf.admits(reason):
+        return conf.number_retries
+    return RACES if lost_race_for_class(reason) else 0
 
 
 def _still_sent(items: Sequence[Item]) -> list[Item]:

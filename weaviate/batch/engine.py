@@ -16,12 +16,11 @@ from contextvars import ContextVar
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self
 
+from weaviate._server.patience import Patience
 from weaviate.batch.delivery import NO_RETRIES, Delivery, Result, extend_message
 from weaviate.batch.queue import Item, ItemQueue, State
-from weaviate.batch.restarts import RestartWatch
 from weaviate.batch.settings import DefaultRetries
 from weaviate.batch.sizing import POLL_SECONDS, Pacer, Sizer, queue_seconds
-from weaviate.config import Retry
 from weaviate.connect.transport import Timeouts
 from weaviate.exceptions import WeaviateBaseError, item_error
 from weaviate.util import check_batch_result
@@ -51,7 +50,6 @@ MAX_PRINTED = 10
 calling_back: ContextVar[Engine | None] = ContextVar("weaviate_batch_callback", default=None)
 """The engine whose callback is running. What the callback does with the batch belongs to the same block."""
 
-_DEFAULT_RETRY = Retry()
 _LOG = logging.getLogger("weaviate")
 _engines: weakref.WeakSet[Engine] = weakref.WeakSet()
 
@@ -71,7 +69,7 @@ class Engine:
         self.errors: list[Exception] = []
         self.last_reported = 0
         self._pacer = Pacer()
-        self._restarts = RestartWatch(self.connection.clock)
+        self._patience = self._patience_of_a_block()
         self._flushing = 0
         self._printed = 0
         self._stopped = False
@@ -82,14 +80,20 @@ class Engine:
         """Return another engine of the same batch, with an empty queue."""
         other = type(self)(self.connection, settings)
         other._pacer = other.sizer.pacer = self._pacer
-        other._restarts = self._restarts
         return other
 
     @property
-    def restarts(self) -> RestartWatch | None:
+    def patience(self) -> Patience | None:
         """The wait for a server that restarts, or None if the program has chosen its retries."""
-        is_default = isinstance(self.settings.connection_error_retries, DefaultRetries)
-        return self._restarts if is_default and self.connection.retry_policy.settings == _DEFAULT_RETRY else None
+        return self._patience if isinstance(self.settings.connection_error_retries, DefaultRetries) else None
+
+    def wait_as_import(self) -> None:
+        """Wait for a restart from the first request on."""
+        self._patience = Patience(self.connection, "the import")
+
+    def _patience_of_a_block(self) -> Patience:
+        """A block may be part of a web request, so it waits for a restart only after it has had a response itself."""
+        return Patience(self.connection, "the batch", needs_response=True)
 
     def send_in_background(self) -> None:
         """Let the caller encode the next request while the server stores the last. Tasks always do."""
@@ -122,7 +126,7 @@ class Engine:
 
     def forget_finished(self) -> Report:
         """Start to count and print failures anew, and return what is forgotten."""
-        self._printed = 0
+        self._printed, self._patience = 0, self._patience_of_a_block()
         return self.queue.forget_finished()
 
     def start(self) -> None:
@@ -226,7 +230,7 @@ class Engine:
             self.retries,
             until=until,
             keep_results=keep_results,
-            restarts=self.restarts,
+            patience=self.patience,
         )
         result = yield from delivery.run(items)
         self._add_errors(result.errors)

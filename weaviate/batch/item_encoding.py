@@ -22,7 +22,7 @@ from weaviate._core.arguments import (
     type_name,
 )
 from weaviate._core.vector_arrays import ColumnVector
-from weaviate._server.multi_vectors import multi_vector_names, with_rows
+from weaviate._server.catalog import find_class, multi_vector_names, unless_hidden, with_rows
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties
 from weaviate.connect.floats import is_finite, pack_floats, read_floats
@@ -94,10 +94,10 @@ def _has_single_row(vectors: Mapping[str, Vector]) -> bool:
 
 def fit_single_rows(items: Sequence[Item]) -> Flow[None]:
     """Encode objects again whose named vectors of shape (1, n) are multi-vectors in their class."""
-    names: dict[str, set[str] | None] = {}
+    names: dict[str, set[str]] = {}
     for item in items:
         if item.class_name not in names:
-            names[item.class_name] = yield from multi_vector_names(item.class_name)
+            names[item.class_name] = multi_vector_names((yield from unless_hidden(find_class(item.class_name))))
         if multi_vectors := names[item.class_name]:
             item.payload = encode_json(with_rows(item.json, multi_vectors), "item")
 

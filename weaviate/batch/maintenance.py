@@ -8,6 +8,8 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type, class_name_of
 from weaviate._core.definitions import section
+from weaviate._server.catalog import read_nodes
+from weaviate._server.patience import Patience
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, call
@@ -19,6 +21,7 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
 
     from weaviate.classes.expressions import Condition
+    from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.retry import Outcome
     from weaviate.connect.server_apis import ServerApis
@@ -38,7 +41,7 @@ class Shard:
 
 
 def delete_objects(
-    apis: ServerApis,
+    connection: BaseConnection,
     class_name: ClassName,
     where: Where | AnyDict | Condition[Any],
     *,
@@ -56,10 +59,12 @@ def delete_objects(
     check_type(dry_run, bool, "dry_run")
     if output not in ("minimal", "verbose"):
         raise ValueError(f'output must be "minimal" or "verbose", {output!r} was given')
-    deletion = _Deletion(apis, class_name_of(class_name), rest_where(where), output, tenant, consistency_level)
+    deletion = _Deletion(
+        connection.apis, class_name_of(class_name), rest_where(where), output, tenant, consistency_level
+    )
     if dry_run:
         return deletion.by_rest(dry_run=True)
-    return deletion.repeated() if repeat else deletion.once()
+    return deletion.repeated(Patience(connection, "the deletion")) if repeat else deletion.once()
 
 
 @dataclass(frozen=True)
@@ -111,12 +116,12 @@ class _Deletion:
             self.apis.saw_fallback_work(failure)
         return _with_vanished(answer, preview)
 
-    def repeated(self) -> Flow[JsonObject]:
+    def repeated(self, patience: Patience) -> Flow[JsonObject]:
         """Delete until no object matches, or until none of them can be deleted. Returns the totals."""
         deleted: list[JsonObject] = []
         number = 0
         while True:
-            answer = yield from self.once()
+            answer = yield from patience.repeat(self.once, self.class_name)
             if not 0 < _count(answer, "successful") < _count(answer, "matches"):
                 return _with_deleted(answer, number, deleted)
             number += _count(answer, "successful")
@@ -205,11 +210,9 @@ def wait_until_indexed(shards: Sequence[Shard], how_many_failures: int) -> Flow[
 
 def _is_indexed(class_name: str, tenants: Collection[str | None]) -> Flow[bool]:
     """Ask every node for the queues of a class. None in `tenants` stands for all shards."""
-    response = yield operations.nodes_get_class.build(class_name, output="verbose")
-    if response.status_code == 403:
+    if (nodes := (yield from read_nodes(class_name))) is None:
         return (yield from _is_indexed_here(class_name, tenants))
-    context = f"Get the nodes of class {class_name}"
-    for node in cast("list[JsonObject]", decode_object(expect(response, context, 200), context).get("nodes") or []):
+    for node in nodes:
         if node.get("status") not in {None, "HEALTHY"}:
             raise WeaviateConnectionError(
                 f"node {node.get('name')} is {node['status']}, so it is not known if it has indexed class {class_name}"

@@ -37,9 +37,9 @@ class Verifier:
 
     def _compare(self) -> Flow[list[str]]:
         from weaviate._server.aliases import with_aliases
-        from weaviate.connect import operations
+        from weaviate._server.catalog import read_schema
 
-        schema = operations.decode_object((yield operations.schema_dump.build()), "Get schema")
+        schema = yield from read_schema()
         names = [model.__collection__ for model in self._models]
         return differences((yield from with_aliases(schema, names)), self._models)
 

@@ -23,7 +23,8 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.marks import is_later_version, marked_alias, split_version
 from weaviate._server.aliases import as_programs_know, resolve, with_aliases
-from weaviate._server.schema_calls import create_alias, read_catalog
+from weaviate._server.catalog import read_inventory
+from weaviate._server.schema_calls import create_alias
 from weaviate.cli.class_definitions import as_allowed, differences, names_of_hashes, portable
 from weaviate.cli.connection_options import UsageError, connection_of
 from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, Written
@@ -160,7 +161,7 @@ class ServerCopy:
         """Keep "Article" working where a class is copied as "Article_v2": without a mark, or for its references."""
         if all(split_version(name)[1] == 1 for name in names):
             return
-        source, target = (connection_of(each).run(read_catalog()) for each in (self._source, self._target))
+        source, target = (connection_of(each).run(read_inventory()) for each in (self._source, self._target))
         for alias, name in source.aliases.items():
             if name in names and is_later_version(name, alias) and alias not in {*target.classes, *target.aliases}:
                 try:

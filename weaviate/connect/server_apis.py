@@ -3,10 +3,9 @@
 from __future__ import annotations
 
 import logging
-import re
 import time
 from math import inf
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from weaviate.connect.grpc_web import is_framing_refused
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_PATH, is_from_message_api
@@ -15,15 +14,23 @@ from weaviate.connect.retry import backoff
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Iterable
 
     from weaviate.connect.retry import Outcome
+
+T = TypeVar("T")
 
 MEMORY_SECONDS = 60.0
 """How long a client relies on what it learned about a server's settings and classes."""
 
 _FIRST_PAUSE, _LONGEST_PAUSE = 30.0, 600.0
-_TOO_MANY = re.compile(r"query maximum results exceeded(?:.*QUERY_MAXIMUM_RESULTS '(\d+)')?", re.DOTALL)
+_MOST_CREDENTIALS = 1000
+_OF_ONE_REQUEST = frozenset(
+    {"b3", "cf-ray", "content-length", "sentry-trace", "traceparent", "tracestate", "x-amzn-trace-id"}
+    | {"x-b3-parentspanid", "x-b3-spanid", "x-b3-traceid", "x-cloud-trace-context", "x-request-id"}
+)
+"""Any other header may be a credential, for Weaviate or for a proxy in front of it."""
+
 _LOG = logging.getLogger("weaviate")
 
 
@@ -40,7 +47,7 @@ class ServerApis:
         self.message_tables = INSTALLED
         self.prefers_messages = True
         self.uses_grpc_web = False
-        self.multi_vectors: dict[str, tuple[tuple[int, float], set[str]]] = {}  # by class: a stamp, and their names
+        self._by_credential: dict[object, Any] = {}
         self._clock = clock
         self._doubts = 1  # messages in a row that did not arrive, and one more until the first did
         self._pauses = 0
@@ -121,6 +128,15 @@ class ServerApis:
         """Report whether the GraphQL API takes queries."""
         self._graphql_off_until = -inf if is_on else self._clock() + MEMORY_SECONDS
 
+    def for_credential(self, headers: Iterable[tuple[str, str]], create: Callable[[ServerApis], T]) -> T:
+        """Return the object that `create` made for the connections with these headers, and for no others."""
+        key = create, credential_in(headers)
+        if (known := self._by_credential.get(key)) is None:
+            if len(self._by_credential) >= _MOST_CREDENTIALS:
+                self._by_credential.clear()
+            known = self._by_credential[key] = create(self)
+        return known
+
     def saw_schema_change(self) -> None:
         """Report a request that may have changed classes or aliases."""
         self._schema_changes += 1
@@ -135,19 +151,12 @@ class ServerApis:
 
     def __getstate__(self) -> dict[str, object]:
         """Leave out the times, which mean nothing on another machine."""
-        return {**vars(self), "multi_vectors": {}, "_paused_until": -inf, "_graphql_off_until": -inf}
+        return {**vars(self), "_by_credential": {}, "_paused_until": -inf, "_graphql_off_until": -inf}
 
-    @staticmethod
-    def lower_limit(refused: int, error: object) -> int | None:
-        """Return the limit to try after an error for one above QUERY_MAXIMUM_RESULTS. None for other errors.
 
-        The limits include the offset. The REST API and servers before 1.39 don't name their maximum. It is not
-        remembered, because a number that is out of date would cut results off.
-        """
-        found = _TOO_MANY.search(str(error))
-        if found is None:
-            return None
-        return (int(found[1]) if found[1] and int(found[1]) < refused else refused // 2) or None
+def credential_in(headers: Iterable[tuple[str, str]]) -> tuple[tuple[str, str], ...]:
+    """Return the headers that may tell who sends a request."""
+    return tuple(header for header in headers if header[0] not in _OF_ONE_REQUEST)
 
 
 def _is_lost(outcome: Outcome) -> bool:

@@ -56,6 +56,8 @@ class ListOptions(ReadOptions, total=False):
 class PageOptions(TypedDict, total=False):
     """The arguments of `iterate`."""
 
+    where: Where | AnyDict | Condition[Any] | None
+    consistency_level: ConsistencyLevel | str | None
     tenant: str | None
     include: Sequence[str] | None
     batch_size: int | Literal["auto"]
@@ -71,6 +73,7 @@ class ExportOptions(TypedDict, total=False):
     tenant: str | None
     parallel: int
     batch_size: int
+    consistency_level: ConsistencyLevel | str | None
     resume: str | None
     progress: bool | None
 
@@ -345,15 +348,18 @@ class DataObject:
         self,
         class_name: ClassName,
         *,
+        where: Where | AnyDict | Condition[Any] | None = None,
         tenant: str | None = None,
         include: Sequence[str] | None = None,
         batch_size: int | Literal["auto"] = "auto",
         after: UUID | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> Iterator[Any]:
-        """Iterate over all objects of a class, in the order of their uuids.
+        """Iterate over all objects of a class, or all that match a filter, in the order of their uuids.
 
         Each request reads `batch_size` of them. "auto" starts with 100, and grows to 2,000 or about 4 MB.
         `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
+        `consistency_level` is that of `export`.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -363,8 +369,16 @@ class DataObject:
         ['Currents', 'Tides']
         """
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
-        name, parts = class_name_of(class_name), objects.include_value(include, "include")
-        cursor = Cursor(name, "" if after is None else get_valid_uuid(after), batch_size, parts, tenant)
+        cursor = Cursor(
+            self._connection,
+            class_name_of(class_name),
+            where=where,
+            after="" if after is None else get_valid_uuid(after),
+            batch_size=batch_size,
+            include=objects.include_value(include, "include"),
+            tenant=tenant,
+            consistency_level=consistency_value(consistency_level),
+        )
         return self._iterate(class_name, cursor, tenant)
 
     def _iterate(self, class_name: ClassName, cursor: Cursor, tenant: str | None) -> Iterator[Any]:
@@ -388,6 +402,7 @@ class DataObject:
         batch_size: int = 1000,
         resume: str | None = None,
         progress: bool | None = None,
+        consistency_level: ConsistencyLevel | str | None = None,
     ) -> Export[Any]:
         """Read all objects of a class, or those that match a filter, as dicts, Arrow tables or dataframes.
 
@@ -400,6 +415,8 @@ class DataObject:
         `batch_size`: the largest number of objects in a batch.
         `resume`: the `position` of an earlier export, to continue after its last batch.
         `progress`: show a progress bar, which needs the package `rich`. By default, only on a terminal.
+        `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first, or an error says why they
+        can't be. Otherwise the objects are those of one replica, which may be behind after a restart.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -421,6 +438,7 @@ class DataObject:
             vectors=vectors,
             tenant=tenant,
             batch_size=batch_size,
+            consistency_level=consistency_value(consistency_level),
         )
         return Export(self._connection, reader, parallel, resume, progress)
 

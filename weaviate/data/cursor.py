@@ -1,61 +1,89 @@
-"""The pages of `data_object.iterate`: all objects of a class, in the order of their uuids."""
+"""The pages of `data_object.iterate`: the objects of a class or of a filter, in the order of their uuids."""
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Literal
+from functools import partial
+from typing import TYPE_CHECKING, Any, Literal
 
-from weaviate._core.arguments import check_count, check_type
-from weaviate._server.objects import listed_objects
-from weaviate.connect import operations
-from weaviate.exceptions import (
-    ResponseCannotBeDecodedException,
-    UnexpectedStatusCodeException,
-    WeaviateConnectionError,
-)
+from weaviate._server.catalog import is_hidden
+from weaviate._server.pages import Pager
+from weaviate._server.patience import Patience
+from weaviate.data.reconciliation import reconcile
+from weaviate.data.uuid_ranges import UuidRange, uuid_number
+from weaviate.exceptions import UnexpectedStatusCodeException
 
 if TYPE_CHECKING:
+    from weaviate.classes.expressions import Condition
+    from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
-    from weaviate.types import JsonObject
+    from weaviate.data.object_reader import ObjectReader
+    from weaviate.gql.argument_checker import Where
+    from weaviate.types import AnyDict, JsonObject
 
-_FIRST_PAGE, _LARGEST_PAGE, _GROWTH = 100, 2000, 4
-
-_PAGE_BYTES = 4 * 2**20
-"""Pages grow to about this size. It takes much longer than a round trip to send, and little memory."""
+_MATCHES_PER_PAGE = 1000
 
 
 class Cursor:
-    """Reads one page after the other.
-
-    With the size "auto", pages grow, because each costs a round trip. If a larger page fails, it and all later ones are
-    read with the first size: the server's QUERY_MAXIMUM_RESULTS, a timeout or a limit of bytes may be the reason.
-    """
+    """Reads one page after the other: from the list of the class, or with a filter as an export does."""
 
     def __init__(
-        self, class_name: str, after: str, batch_size: int | Literal["auto"], include: str | None, tenant: str | None
+        self,
+        connection: BaseConnection,
+        class_name: str,
+        *,
+        where: Where | AnyDict | Condition[Any] | None,
+        after: str,
+        batch_size: int | Literal["auto"],
+        include: str | None,
+        tenant: str | None,
+        consistency_level: str | None,
     ) -> None:
-        self._grows = batch_size == "auto"
-        self._limit = _FIRST_PAGE if batch_size == "auto" else check_type(batch_size, int, "batch_size")
-        check_count(self._limit, "batch_size", 1)
-        self._class_name, self._after, self._include, self._tenant = class_name, after, include, tenant
+        self._connection, self._include, self._unreconciled = connection, include, consistency_level
+        self._pager = Pager(class_name, tenant, batch_size, after)
+        self._patience = Patience(connection, "the iteration", needs_response=True)
+        self._matches: ObjectReader | None = None
+        if where is not None:
+            from weaviate.data import object_reader
+
+            self._matches = object_reader.ObjectReader(
+                connection,
+                class_name,
+                where=where,
+                properties=None,
+                vectors=include is not None,
+                tenant=tenant,
+                batch_size=_MATCHES_PER_PAGE if batch_size == "auto" else batch_size,
+                consistency_level=consistency_level,
+                patience=self._patience,
+            )
+            self._matches.rest = UuidRange(uuid_number(after) + 1 if after else 0)
+            if include not in {None, "vector"}:  # only the REST API has the other parts
+                self._matches.read_only_uuids()
 
     def next_page(self) -> Flow[list[JsonObject]]:
         """Return the next objects, and none at the end."""
-        try:
-            return (yield from self._read())
-        except (ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateConnectionError):
-            if not self._grows or self._limit == _FIRST_PAGE:
-                raise
-        self._grows, self._limit = False, _FIRST_PAGE
-        return (yield from self._read())
+        if self._matches is not None:
+            return self._next_matches(self._matches)
+        return self._patience.repeat(self._next_listed, self._pager.class_name)
 
-    def _read(self) -> Flow[list[JsonObject]]:
-        response = yield operations.objects_list.build(
-            after=self._after, class_=self._class_name, include=self._include, limit=self._limit, tenant=self._tenant
-        )
-        page = yield from listed_objects(self._class_name, self._after, response)
-        if page:
-            self._after = page[-1]["id"]
-        if self._grows and len(page) == self._limit:
-            fitting = _PAGE_BYTES * len(page) // len(response.content)
-            self._limit = max(_FIRST_PAGE, min(_GROWTH * self._limit, _LARGEST_PAGE, fitting))
-        return page
+    def _next_listed(self) -> Flow[list[JsonObject]]:
+        yield from reconcile(self._connection, self._pager.class_name, self._pager.tenant, None, self._unreconciled)
+        self._unreconciled = None
+        return (yield from self._pager.next_page(self._include))
+
+    def _next_matches(self, reader: ObjectReader) -> Flow[list[JsonObject]]:
+        from weaviate.data.arrow_columns import unpacked
+
+        try:
+            page = yield from reader.next_page()
+        except UnexpectedStatusCodeException as error:
+            if reader.columns is not None or not is_hidden(error):
+                raise
+            reader.read_only_uuids()  # which needs no definition
+            page = yield from reader.next_page()
+        while page and reader.has_only_uuids:
+            listed = partial(reader.read_listed, [item["id"] for item in page], self._include)
+            if objects := (yield from self._patience.repeat(listed, reader.name)):
+                return objects
+            page = yield from reader.next_page()  # all of these were deleted meanwhile
+        return sorted(unpacked(page), key=lambda item: item["id"])

@@ -3,20 +3,27 @@
 from __future__ import annotations
 
 from bisect import bisect_right
+from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple, Unpack, cast
 
 import orjson
 
 from weaviate._core.arguments import PRIMITIVE_TYPES, check_count, check_type, class_name_of
 from weaviate._core.definitions import UNNAMED, properties_by_name
-from weaviate._server.objects import next_objects, reading_context
-from weaviate.connect import operations
+from weaviate._server.catalog import read_class
+from weaviate._server.error_texts import lower_limit
+from weaviate._server.pages import Pager
+from weaviate._server.patience import Patience
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall
-from weaviate.connect.operations import decode_object
 from weaviate.data.arrow_columns import ArrowColumns
 from weaviate.data.object_origin import with_tenant
-from weaviate.data.uuid_ranges import END, boundary, prefixes, uuid_number, uuid_text
-from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, WeaviateGraphQLError
+from weaviate.data.reconciliation import reconcile
+from weaviate.data.uuid_ranges import END, UuidRange, boundary, prefixes, uuid_number, uuid_text
+from weaviate.exceptions import (
+    UnexpectedStatusCodeException,
+    WeaviateConnectionError,
+    WeaviateGraphQLError,
+)
 from weaviate.search.filters import filter_message, uuid_filter
 from weaviate.search.replies import packed_vector, search
 
@@ -28,7 +35,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
     from weaviate.connect.retry import Outcome
-    from weaviate.data.uuid_ranges import UuidRange
     from weaviate.gql.aggregate import AggregateQuery
     from weaviate.gql.argument_checker import Where
     from weaviate.gql.get import GetQuery
@@ -59,6 +65,8 @@ class ObjectReader:
     The list of a class can start behind any uuid, but takes no filter. A filter can be combined with a range of uuids.
     Where the server has messages, one reply has the properties and the vectors as bytes. Messages lack the beacons of
     references, so that the REST API lists the objects of classes with references, and a message adds their vectors.
+
+    At the consistency levels QUORUM and ALL, the replicas are made equal before the first page.
     """
 
     def __init__(
@@ -71,6 +79,8 @@ class ObjectReader:
         vectors: bool | Sequence[str],
         tenant: str | None,
         batch_size: int,
+        consistency_level: str | None = None,
+        patience: Patience | None = None,
     ) -> None:
         check_count(check_type(batch_size, int, "batch_size"), "batch_size", 1)
         self.columns: ArrowColumns | None = None
@@ -81,10 +91,14 @@ class ObjectReader:
         self._where = None if where is None else _checked(where)
         self._properties = None if properties is None else _names(properties, "properties")
         self._vectors = vectors if isinstance(vectors, bool) else _names(vectors, "vectors")
-        self._only_uuids = False
+        self.has_only_uuids = False
         self.tenant = tenant
         self._failed_message: Outcome | None = None
         self._batch_size = min(batch_size, _MOST_OBJECTS)
+        self._pager = Pager(self.name, tenant, self._batch_size)
+        self._patience = patience or Patience(connection, "the export", needs_response=True)
+        self._unreconciled = consistency_level
+        self.rest = UuidRange()
 
     def include_vectors(self) -> None:
         """Read all vectors, unless some were chosen or reading has begun."""
@@ -93,12 +107,27 @@ class ObjectReader:
 
     def read_only_uuids(self) -> None:
         """Read only `id`, which needs neither the definition of the class nor a second request for matches."""
-        self.columns, self._only_uuids = ArrowColumns([], []), True
+        self.columns, self.has_only_uuids = ArrowColumns([], []), True
 
     def read(self, part: UuidRange) -> Flow[Page]:
-        """Return the first objects of a range, ordered by uuid."""
+        """Return the first objects of a range, ordered by uuid. Waits for a restart."""
+        return self._patience.repeat(partial(self._read, part), self.name)
+
+    def next_page(self) -> Flow[list[JsonObject]]:
+        """Return the first objects of `rest`, which then begins behind them. There are none at the end."""
+        while self.rest.start < END:
+            page = yield from self.read(self.rest)
+            self.rest = UuidRange(page.end, step=max(page.step, 1))
+            if page.objects:
+                return page.objects
+        return []
+
+    def _read(self, part: UuidRange) -> Flow[Page]:
         if self.columns is None:
             self.columns = yield from self._read_columns()
+            self._patience.saw_response()
+        yield from reconcile(self._connection, self.name, self.tenant, self._where, self._unreconciled)
+        self._unreconciled = None
         columns, size = self.columns, self._batch_size
         try:
             if self._where is None:
@@ -107,9 +136,9 @@ class ObjectReader:
                 page = yield from self._read_matches(part, self._where, columns)
         except (RefusedCall, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             # The matches of a filter take one more.
-            if (maximum := self._connection.apis.lower_limit(size + 1, error)) and size > 1:
+            if (maximum := lower_limit(size + 1, error)) and size > 1:
                 self._batch_size = max(maximum - 1, 1)
-                return (yield from self.read(part))
+                return (yield from self._read(part))
             if isinstance(error, RefusedCall):
                 raise WeaviateGraphQLError([{"message": str(error)}], None) from None
             raise
@@ -140,8 +169,7 @@ class ObjectReader:
 
     def _read_columns(self) -> Flow[ArrowColumns]:
         """Read the definition of the class. Raises `ValueError` for unknown properties and vectors."""
-        response = yield operations.schema_objects_get.build(self.name)
-        definition = decode_object(response, (yield from reading_context(self.name, response)))
+        definition = yield from read_class(self.name)
         properties = properties_by_name(definition)
         vectors: list[str] = [UNNAMED] if definition.get("vectorIndexType") else []
         vectors += definition.get("vectorConfig") or ()
@@ -165,7 +193,7 @@ class ObjectReader:
             whole = yield from self._search(columns, limit=self._batch_size, after=uuid_text(part.start - 1))
         include = self._include(columns)
         objects = (yield from self._list(part.start, self._batch_size, include)) if whole is None else whole
-        is_last = len(objects) < self._batch_size
+        is_last = len(objects) < min(self._batch_size, self._pager.limit)
         end = part.end if is_last else min(part.end, uuid_number(objects[-1]["id"]) + 1)
         if end == part.end < END:
             limit = uuid_text(end)
@@ -188,11 +216,11 @@ class ObjectReader:
             else:
                 end = boundary(start + (end - start) // 4, start + (end - start) // 2)
         objects = [item for _, item in sorted(found.items()) if item is not None]
-        if self._only_uuids:
+        if self.has_only_uuids:
             objects = [{"id": uuid} for uuid in sorted(found)]
         elif len(objects) < len(found):
             include = self._include(columns)
-            objects = yield from self._read_listed(sorted(found), include)
+            objects = yield from self.read_listed(sorted(found), include)
             objects = yield from self._complete(objects, columns, include)
         step = int((end - start) * min(8, _FILLING * limit / len(found))) if found else END
         return Page(objects, end, step)
@@ -265,9 +293,9 @@ class ObjectReader:
                 complete.append(item | {key: same[key] for key in ("vector", "vectors") if key in same})
             else:
                 changed.append(item["id"])
-        return complete + (yield from self._read_listed(changed, "vector"))
+        return complete + (yield from self.read_listed(changed, "vector"))
 
-    def _read_listed(self, uuids: Sequence[str], include: str | None) -> Flow[list[JsonObject]]:
+    def read_listed(self, uuids: Sequence[str], include: str | None) -> Flow[list[JsonObject]]:
         """Return the objects with these uuids, which are in order. Deleted objects are missing.
 
         It reads the list of the class from one to the next, and the objects between them where they are few.
@@ -285,7 +313,7 @@ class ObjectReader:
     def _list(self, start: int, limit: int, include: str | None) -> Flow[list[JsonObject]]:
         """Return the first objects of the class from a uuid on."""
         after = uuid_text(start - 1) if start else ""
-        return (yield from next_objects(self.name, after, limit=limit, include=include, tenant=self.tenant))
+        return (yield from self._pager.page(after, include, most=limit))
 
     def _selected(self, item: JsonObject) -> JsonObject:
         """Remove what was not selected, because the REST API returns all properties and vectors."""

@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, cast
 from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, split_vectors
 from weaviate._core.definitions import UNNAMED, module_of, omit, vectors_by_name
 from weaviate._core.objects import vectors_of
-from weaviate._server.multi_vectors import fit_vectors
+from weaviate._server.aliases import class_to_ask
+from weaviate._server.catalog import fit_vectors, read_class
+from weaviate._server.error_texts import RACES, is_uuid_taken, lost_race_for_class
 from weaviate._server.objects import found_object, get_object, is_stored, scoped
-from weaviate._server.unfinished_copies import class_to_ask
 from weaviate.connect import operations
 from weaviate.connect.encoding import warn_of_rounded_integers
 from weaviate.connect.json_source import json_object
@@ -225,8 +226,8 @@ def create_object(body: JsonObject, consistency_level: str | None, data_object: 
     object is the same.
     """
     body = yield from fit_vectors(body)
-    response = yield operations.objects_create.build(body=body, consistency_level=consistency_level)
-    if response.status_code >= 400 and "id" in body and "already exists" in response.text:
+    response = yield from _write(operations.objects_create.build(body=body, consistency_level=consistency_level))
+    if response.status_code >= 400 and "id" in body and is_uuid_taken(response.text, body["id"]):
         if response.attempts == 1 or not (yield from is_stored(body, consistency_level)):
             error = ObjectAlreadyExistsException(body["id"])  # its text is the uuid, as in v3
             error.add_note("To change the object with this uuid, use data_object.update or data_object.replace.")
@@ -239,6 +240,15 @@ def create_object(body: JsonObject, consistency_level: str | None, data_object: 
             raise ResponseCannotBeDecodedException("Create object", response)
     mark_stored(data_object, uuid, body.get("tenant"))
     return str(uuid)
+
+
+def _write(operation: Operation[Any]) -> Flow[Response]:
+    """Send a write, and again if auto-schema lost the race for its class: that happens before anything is stored."""
+    for _ in range(RACES):
+        response = yield operation
+        if response.status_code < 400 or not lost_race_for_class(response.text):
+            return response
+    return (yield operation)
 
 
 def update_object(
@@ -254,8 +264,8 @@ def update_object(
     body = yield from fit_vectors(body)
     class_name, uuid, tenant = body["class"], body["id"], body.get("tenant")
     if body["properties"] or "vector" in body or "vectors" in body or not references:
-        response = yield operations.objects_class_patch.build(
-            class_name, uuid, body=body, consistency_level=consistency_level
+        response = yield from _write(
+            operations.objects_class_patch.build(class_name, uuid, body=body, consistency_level=consistency_level)
         )
         _expect_object(response, "Update object", class_name, uuid, tenant, 204)
     for name, beacons in references.items():
@@ -275,8 +285,8 @@ def replace_object(body: JsonObject, consistency_level: str | None, data_object:
         if origin_of(typed).was_read:
             body = yield from _with_own_vectors(body, consistency_level)
     body = yield from fit_vectors(body)
-    response = yield operations.objects_class_put.build(
-        class_name, uuid, body=body, consistency_level=consistency_level
+    response = yield from _write(
+        operations.objects_class_put.build(class_name, uuid, body=body, consistency_level=consistency_level)
     )
     _expect_object(response, "Replace object", class_name, uuid, body.get("tenant"), 200)
     mark_stored(data_object, uuid, body.get("tenant"))
@@ -291,8 +301,7 @@ def _with_own_vectors(body: JsonObject, consistency_level: str | None) -> Flow[J
     kept = omit(vectors_of(stored or {}), *given)
     if stored is None or not kept:
         return body
-    response = yield operations.schema_objects_get.build(stored["class"])
-    vectors = vectors_by_name(decode_object(response, f"Get the vectorizers of class {stored['class']}"))
+    vectors = vectors_by_name((yield from read_class(stored["class"], suggest=False)))
     if UNNAMED in given and UNNAMED not in vectors:  # it stands for the only named vector
         return body
     own = {name: vector for name, vector in kept.items() if module_of(vectors.get(name, {})) == "none"}

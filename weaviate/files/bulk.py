@@ -47,6 +47,7 @@ def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
         engine.connection.run(_outlasting(engine, flow))
 
     rows = run.rows
+    engine.wait_as_import()
     try:
         rows.open()
         ask(rows.find_class())
@@ -94,6 +95,7 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
         await engine.connection.run(_outlasting(engine, flow))
 
     rows = run.rows
+    engine.wait_as_import()
     reads_files = rows.is_file or is_arrow(rows.objects)
     try:
         await _call(rows.open, in_thread=reads_files)
@@ -144,7 +146,7 @@ async def _with_linked_rows(run: BulkImport, function: Callable[[], T]) -> T:
 
 def _outlasting(engine: Engine, flow: Flow[None]) -> Flow[None]:
     """Let the requests for the class and for older uuids wait for a restart, as those with objects do."""
-    return engine.restarts.outlast(flow) if engine.restarts else flow
+    return engine.patience.outlast(flow) if engine.patience else flow
 
 
 def _is_of_the_source(error: BaseException) -> bool:

@@ -18,7 +18,8 @@ from weaviate._core.definitions import (
     without_named_vectors,
     without_references,
 )
-from weaviate._server import schema_calls
+from weaviate._server import catalog, schema_calls
+from weaviate._server.error_texts import is_name_taken, is_not_in_schema
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect
 from weaviate.connect.startup import META
@@ -33,16 +34,17 @@ if TYPE_CHECKING:
     from weaviate.files.import_plan import ImportPlan
     from weaviate.types import JsonObject
 
-_MISSING = ("no such prop", "not found in schema")
 _NOT_ALLOWED = frozenset({403, 404, 405})
 
 
 def find_class(class_name: str) -> Flow[tuple[JsonObject | None, bool]]:
     """Return the definition of a class, and False if the user may only write objects and can't know it."""
-    response = yield operations.schema_objects_get.build(class_name)
-    if response.status_code in {*_NOT_ALLOWED, 422}:
-        return None, response.status_code == 404
-    return decode_object(response, f"Get class {class_name}"), True
+    try:
+        return (yield from catalog.find_class(class_name)), True
+    except UnexpectedStatusCodeException as error:
+        if not catalog.is_hidden(error):
+            raise
+    return None, False
 
 
 def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
@@ -86,7 +88,7 @@ def _lacks_auto_schema(class_name: str, tenant: str | None) -> Flow[bool]:
     """
     item: JsonObject = {"class": class_name, "properties": {"autoSchemaCheck": [True, ""]}}
     response = yield operations.objects_create.build(body=item | {"tenant": tenant} if tenant else item)
-    return response.status_code == 422 and any(text in response.text for text in _MISSING)
+    return response.status_code == 422 and is_not_in_schema(response.text)
 
 
 def _unique(properties: Sequence[JsonObject]) -> list[JsonObject]:
@@ -123,11 +125,7 @@ def _for_this_server(classes: Sequence[JsonObject], say: Callable[[Note], None])
     modules: JsonObject = decode_object((yield META), "Get meta").get("modules") or {}
     nodes = 1
     if any(replication_factor(item) > 1 for item in classes):
-        response = yield operations.nodes_get.build(output="minimal")
-        is_known = response.status_code == 200
-        nodes = (
-            len(decode_object(response, "Get nodes")["nodes"]) if is_known else max(map(replication_factor, classes))
-        )
+        nodes = len((yield from catalog.read_nodes()) or ()) or max(map(replication_factor, classes))
     missing: list[JsonObject] = []
     for item in classes:
         if missing and (yield from find_class(item["class"])) != (None, True):
@@ -155,7 +153,7 @@ def _create_classes(classes: Sequence[JsonObject], tenant: str | None, say: Call
         name = item["class"]
         if tenant and has_tenants(item):
             response = yield operations.tenants_create.build(name, body=[{"name": tenant}])
-            if "exists" not in response.text:
+            if not is_name_taken(response.text):
                 expect(response, f"Add tenant {tenant} to class {name}", 200)
         if without_named_vectors(item) != item:
             yield from schema_calls.add_vectors(name, item)
@@ -170,7 +168,7 @@ def _create_class(definition: JsonObject, say: Callable[[Note], None]) -> Flow[N
         if allowed != definition:
             say(Note(f"{definition['class']}: the server allows no such vector index, and uses its default"))
             yield from _create_class(allowed, say)
-        elif "already exists" not in str(error):  # another import was faster
+        elif not is_name_taken(str(error)):  # another import was faster
             raise
 
 

@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, property_name_of
 from weaviate._core.definitions import ABOUT, UNNAMED, properties_by_name, section
+from weaviate._server.catalog import find_class, read_class, unless_hidden
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
-from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.operations import expect
 from weaviate.data import object_origin, objects
 from weaviate.data.export import ObjectBatch
 from weaviate.data.object_reader import ObjectReader
 from weaviate.data.user_models import plain_object
-from weaviate.data.uuid_ranges import UuidRange
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
 from weaviate.files.object_source import ObjectSource, detached
 from weaviate.files.table_sources import open_table
@@ -24,6 +24,7 @@ from weaviate.types import is_list_or_tuple, is_mapping
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator, Mapping
 
+    from weaviate._server.patience import Patience
     from weaviate.classes.record import Model
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -102,11 +103,8 @@ def _given(vectors: JsonObject) -> Any:
 
 def class_properties(class_name: str, *, may_be_missing: bool) -> Flow[Mapping[str, JsonObject] | None]:
     """Return the definitions of the properties of a class, or None if the user may not read them."""
-    response = yield operations.schema_objects_get.build(class_name)
-    if response.status_code == 403 or (may_be_missing and response.status_code == 404):
-        return None
-    missing = ", which does not exist" if response.status_code == 404 else ""
-    return properties_by_name(decode_object(response, f"Update objects of class {class_name}{missing}"))
+    definition = yield from unless_hidden(find_class(class_name) if may_be_missing else read_class(class_name))
+    return None if definition is None else properties_by_name(definition)
 
 
 @dataclass(frozen=True, slots=True)
@@ -229,7 +227,14 @@ class Matches:
     Each range of uuids is read once, before its objects change. So it does not matter whether they still match.
     """
 
-    def __init__(self, connection: BaseConnection, where: JsonObject | None, change: Change) -> None:
+    def __init__(
+        self,
+        connection: BaseConnection,
+        where: JsonObject | None,
+        change: Change,
+        level: str | None,
+        patience: Patience,
+    ) -> None:
         self.change = change
         self.reader = ObjectReader(
             connection,
@@ -239,20 +244,18 @@ class Matches:
             vectors=False,
             tenant=change.body.get("tenant"),
             batch_size=10_000,  # uuids are small, and after an import each range costs the server much time
+            consistency_level=level,
+            patience=patience,
         )
         self.reader.read_only_uuids()
         # Through a reference, the change of one object can decide whether another one matches.
         self._reads_ahead = where is not None and _follows_references(where)
-        self._rest = UuidRange()
         self._pages = deque[str]()
 
     def next_uuids(self) -> Flow[list[str]]:
         """Return the next uuids, and none at the end."""
-        while self._rest.start < self._rest.end and (self._reads_ahead or not self._pages):
-            page = yield from self.reader.read(self._rest)
-            self._rest = UuidRange(page.end, step=max(page.step, 1))
-            if page.objects:
-                self._pages.append(" ".join(item["id"] for item in page.objects))
+        while (self._reads_ahead or not self._pages) and (page := (yield from self.reader.next_page())):
+            self._pages.append(" ".join(item["id"] for item in page))
         return self._pages.popleft().split() if self._pages else []
 
 

@@ -16,13 +16,11 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import check_count, check_type, class_name_of, count_text, type_name
 from weaviate._core.terminal import is_shown, progress_bar
-from weaviate.batch.rejections import waits_for
+from weaviate._server.patience import Attempts, Patience, outage_of
 from weaviate.batch.results import FailedItem, UpdateResult
 from weaviate.batch.sizing import Pacer
 from weaviate.connect.background import BackgroundTasks, BackgroundThreads
 from weaviate.connect.flow import Pause
-from weaviate.connect.retry import will_pass
-from weaviate.connect.transport import Response
 from weaviate.data.objects import typed_object
 from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseError, WeaviateConnectionError
 from weaviate.files.update_changes import ChangeReader, Matches, apply_change, class_properties, rows_of, try_change
@@ -37,7 +35,6 @@ if TYPE_CHECKING:
     from weaviate.batch.settings import BatchSettings
     from weaviate.connect.connection import AsyncConnection, BaseConnection, Connection
     from weaviate.connect.flow import Flow, Steps
-    from weaviate.connect.retry import Outcome
     from weaviate.files.update_changes import Change
     from weaviate.types import UUID, ClassName, JsonObject
 
@@ -168,11 +165,13 @@ def _prepare(
     connection: BaseConnection, arguments: UpdateArguments, start: Callable[[_Lane, Steps[None]], None]
 ) -> Flow[_Update]:
     where = None if arguments.where is None else plain_where(arguments.where)
-    known = yield from class_properties(class_name_of(arguments.class_name), may_be_missing=arguments.upsert)
+    patience, name = Patience(connection, "the update"), class_name_of(arguments.class_name)
+    known = yield from patience.repeat(lambda: class_properties(name, may_be_missing=arguments.upsert))
     reader = ChangeReader(arguments.class_name, arguments.tenant, connection.tenant, arguments.uuid, known)
-    update = _Update(connection, arguments, reader, start)
+    update = _Update(connection, arguments, reader, start, patience)
     if not arguments.has_rows:
-        update.matches = Matches(connection, where, reader.for_all(arguments.changes))
+        change = reader.for_all(arguments.changes)
+        update.matches = Matches(connection, where, change, arguments.consistency_level, patience)
         update.total = (yield from update.matches.reader.count()) if is_shown(arguments.progress) else None
     elif isinstance(arguments.changes, Sized):
         update.total = len(arguments.changes)
@@ -207,6 +206,7 @@ class _Update:
         arguments: UpdateArguments,
         reader: ChangeReader,
         start: Callable[[_Lane, Steps[None]], None],
+        patience: Patience,
     ) -> None:
         self.matches: Matches | None = None
         self.total: int | None = None
@@ -216,6 +216,7 @@ class _Update:
         self._name = class_name_of(arguments.class_name)
         self._lanes = [_Lane() for _ in range(arguments.parallel)]
         self._pacer = Pacer()
+        self._patience = patience
         self._failed: list[FailedItem] = []
         self._read = self._waiting = self._updated = self._created = self._unchanged = self._outages = 0
         self._room = 1  # the first object goes alone, because auto-schema may have to add its properties
@@ -289,30 +290,26 @@ class _Update:
                 return  # the caller decides whether to go on
 
     def _send(self, change: Change) -> Steps[bool | _Failure]:
-        """Send a change with the retries of the client. Connections repeat no patch, but this one is safe to repeat."""
-        arguments, policy = self._arguments, self._connection.retry_policy
+        """Send a change, again after errors that pass. Connections repeat no patch, but this one is safe to repeat."""
+        arguments, retry = self._arguments, self._connection.retry_policy.settings
         flow = try_change if arguments.dry_run else apply_change
-        retries = 0 if policy.settings is None or arguments.dry_run else policy.settings.attempts
+        attempts = Attempts(self._name, retries=0 if retry is None or arguments.dry_run else retry.attempts)
         attempt, may_be_stored = 0, bool(change.references)  # which take requests of their own
         while True:
             attempt += 1
             try:
-                return (
-                    yield from self._connection.steps(
-                        flow(change, arguments.consistency_level, upsert=arguments.upsert)
-                    )
-                )
+                sending = flow(change, arguments.consistency_level, upsert=arguments.upsert)
+                is_created = yield from self._connection.steps(sending)
             except WeaviateBaseError as error:
                 may_be_stored |= _may_have_arrived(error)
-                failure = _Failure(error, attempt, None if may_be_stored and not arguments.dry_run else False)
+                may_pass = yield from self._connection.steps(self._patience.wait_after(error, attempts))
+                if not may_pass or self.is_stopped:
+                    return _Failure(error, attempt, None if may_be_stored and not arguments.dry_run else False)
             except _CAN_NOT_BE_SENT as error:
                 return _Failure(error, 0, stored=False)
-            outage = _outage(failure.error)
-            wait = None if outage is None or attempt > retries else policy.wait_before(attempt, outage)
-            if wait is not None:
-                yield Pause(wait)
-            if wait is None or self.is_stopped:
-                return failure
+            else:
+                self._patience.saw_response()
+                return is_created
 
     def end_turn(self, lane: _Lane, _result: None, error: BaseException | None) -> int:
         """Count what a lane has sent, and start its next turn. Return the number of objects."""
@@ -335,7 +332,7 @@ class _Update:
                 self._outages = 0
                 continue
             self._fail(change.number, change.whole_body, outcome)
-            self._outages = 0 if _outage(outcome.error) is None else self._outages + 1
+            self._outages = 0 if outage_of(outcome.error) is None else self._outages + 1
             is_hopeless = self.matches is not None and not self._updated and len(self._failed) >= _MOST_REFUSALS
             if is_hopeless or self._outages >= _MOST_OUTAGES or isinstance(outcome.error, UnauthorizedException):
                 self.stop(self.error or outcome.error)
@@ -393,17 +390,6 @@ class _Update:
         failed, seconds = sorted(self._failed, key=lambda item: item.index), time.monotonic() - self._started
         counts = self._read, self._updated, self._created, self._unchanged
         return UpdateResult(*counts, failed, self._arguments.dry_run, seconds)
-
-
-def _outage(error: Exception) -> Outcome | None:
-    """Return the lost connection or the response behind an error, if it may pass."""
-    if isinstance(error, WeaviateConnectionError):
-        return error
-    response = getattr(error, "response", None)
-    if not isinstance(response, Response):
-        return None
-    is_vectorizer_busy = response.status_code == 500 and waits_for(response.text)
-    return response if is_vectorizer_busy or will_pass(response) else None
 
 
 def _may_have_arrived(error: WeaviateBaseError) -> bool:

@@ -8,6 +8,7 @@ from collections import OrderedDict
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
+from weaviate.connect.server_apis import credential_in
 from weaviate.search.query_api import known_names
 
 if TYPE_CHECKING:
@@ -21,11 +22,6 @@ _LIFETIME = 10.0
 """Seconds until the server is asked again whether it accepts a caller."""
 
 _MAX_CALLERS = 1000
-_OF_ONE_REQUEST = frozenset(
-    {"b3", "cf-ray", "content-length", "sentry-trace", "traceparent", "tracestate", "x-amzn-trace-id"}
-    | {"x-b3-parentspanid", "x-b3-spanid", "x-b3-traceid", "x-cloud-trace-context", "x-request-id"}
-)
-"""Any other header may be a credential, for Weaviate or for a proxy in front of it."""
 
 
 @dataclass
@@ -73,6 +69,6 @@ class Callers:
 
 
 def _key(request: Request) -> bytes:
-    headers = [header for header in request.headers if header[0] not in _OF_ONE_REQUEST]
+    headers = credential_in(request.headers)
     parameters = request.target.partition("?")[2]  # servers take a key as `access_token` too
     return hashlib.sha256(ascii((headers, parameters)).encode()).digest()

@@ -12,6 +12,7 @@ from urllib.parse import quote, unquote
 
 import orjson
 
+from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.authentication import cluster_headers
 from weaviate.connect.connection import BaseConnection
 from weaviate.connect.encoding import ServerUrl
@@ -31,7 +32,7 @@ from weaviate.gateway.callers import Caller, Callers
 from weaviate.gateway.limits import Limits, has_more_tokens
 from weaviate.gql.execute import QueryText
 from weaviate.local.http_server import BodyLimit
-from weaviate.search.query_api import answer_by_messages, graphql_refusal
+from weaviate.search.query_api import answer_by_messages
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from graphql import ListValueNode, ObjectValueNode, value_from_ast_untyped
 
+from weaviate._server.catalog import Catalog, multi_vector_names
 from weaviate.gql.document import VectorValueNode, list_node, object_node
 
 if TYPE_CHECKING:
@@ -19,17 +20,17 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
 
+_FIRST_WITH_MULTI_VECTORS = (1, 29)
+
 
 def fitted_searches(
     arguments: Mapping[str, ValueNode], class_name: str, connection: BaseConnection
 ) -> Flow[dict[str, ValueNode]]:
     """Return the arguments of a query that have to change, because their class has multi-vectors."""
     searches = [name for name in ("nearVector", "hybrid") if name in arguments and _has_single_row(arguments[name])]
-    if not searches:
+    if not searches or connection.apis.release < _FIRST_WITH_MULTI_VECTORS:
         return {}
-    from weaviate._server.multi_vectors import remembered_names  # other queries don't load `weaviate.data`
-
-    if not (names := (yield from remembered_names(class_name, connection.apis))):
+    if not (names := multi_vector_names((yield from Catalog.of(connection).recent_class(class_name)))):
         return {}
     return {search: _with_rows(arguments[search], names, [""]) for search in searches}
 

@@ -27,7 +27,7 @@ from weaviate.migration.object_access import ObjectAccess
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
 
-    from weaviate._server.schema_calls import Catalog
+    from weaviate._server.catalog import Inventory
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
@@ -120,18 +120,18 @@ def checkpoint_class(name: str) -> str:
     return f"{name}_migration"
 
 
-def has_checkpoint_class(name: str, catalog: Catalog) -> bool:
+def has_checkpoint_class(name: str, catalog: Inventory) -> bool:
     """Return True if a migration of this class has begun and not ended."""
     return catalog.classes.get(checkpoint_class(name), {}).get("description") == CHECKPOINT_MARK
 
 
-def read_checkpoint(name: str, catalog: Catalog) -> Flow[Checkpoint | None]:
+def read_checkpoint(name: str, catalog: Inventory) -> Flow[Checkpoint | None]:
     """Return the state of the unfinished migration of a class."""
     stored = (yield from _read(checkpoint_class(name))) if has_checkpoint_class(name, catalog) else None
     return None if stored is None else _decoded(stored["state"])
 
 
-def is_source_in_use(checkpoint: Checkpoint, catalog: Catalog) -> Flow[bool]:
+def is_source_in_use(checkpoint: Checkpoint, catalog: Inventory) -> Flow[bool]:
     """Return True if programs still reach the old class. From the moment they don't, only the copy counts."""
     order = checkpoint.order
     found = catalog.classes.get(order.source)

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import has_tenants, reference_targets
 from weaviate._server import schema_calls
+from weaviate._server.catalog import read_inventory
 from weaviate.connect.flow import Together
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import shard_states
@@ -114,7 +115,7 @@ class ClassRefill:
     def _read_target(self) -> Flow[JsonObject]:
         """Go back to the switch if someone deleted the half-filled class, as its objects would be missing."""
         order = self._order
-        found = (yield from schema_calls.read_catalog()).classes.get(order.name)
+        found = (yield from read_inventory()).classes.get(order.name)
         if found is None or (found.get("description") != REFILL_MARK and self._keeper.state.phase != "clean up"):
             yield from self._keeper.save(phase="switch", refilled_to=("", ""), refilled_shards=None)
             raise MigrationError(

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Literal, TypeAlias
 from weaviate._core.definitions import has_tenants
 from weaviate._core.marks import marked_alias, with_marks
 from weaviate._server import schema_calls
+from weaviate._server.catalog import read_inventory
 from weaviate.connect.flow import Pause
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import shard_states
@@ -79,7 +80,7 @@ class ClassReplacement:
         order, state = self.order, self._keeper.state
         if state.format == FORMAT:
             return
-        catalog = yield from schema_calls.read_catalog(self._version)
+        catalog = yield from read_inventory(self._version)
         is_switched = not (yield from is_source_in_use(state, catalog))
         exists = order.copy in catalog.classes and not (yield from delete_if_half_created(order.copy, catalog))
         if exists and (yield from is_unmarked_copy(order, catalog, is_switched=is_switched)):
@@ -184,7 +185,7 @@ class ClassReplacement:
 
     def clean_up(self) -> Flow[None]:
         """Delete what is no longer needed, and give the successor the statuses that the source had."""
-        order, catalog = self.order, (yield from schema_calls.read_catalog(self._version))
+        order, catalog = self.order, (yield from read_inventory(self._version))
         has_old = order.source in catalog.classes and order.source not in {order.name, order.successor}
         is_wanted = self._keeper.state.keeps_source or self._options.keep_old
         if has_old:  # for the gate to read them
@@ -210,7 +211,7 @@ class ClassReplacement:
         yield from self._allow_writes()
         if self._keeper.state.inactive_tenants:
             yield from self._deactivate_tenants(self.order.source)
-            if self.order.is_copy((yield from schema_calls.read_catalog(self._version)).classes.get(self.order.copy)):
+            if self.order.is_copy((yield from read_inventory(self._version)).classes.get(self.order.copy)):
                 yield from self._deactivate_tenants(self.order.copy)
             yield from self._keeper.save(inactive_tenants=())
 
@@ -272,11 +273,11 @@ class ClassReplacement:
         return f"{text} Tenants that were inactive are active until then." if text and state.inactive_tenants else text
 
     def _is_source_in_use(self) -> Flow[bool]:
-        return (yield from is_source_in_use(self._keeper.state, (yield from schema_calls.read_catalog(self._version))))
+        return (yield from is_source_in_use(self._keeper.state, (yield from read_inventory(self._version))))
 
     def _create_copy(self, wanted: JsonObject) -> Flow[None]:
         """Create the copy unless it exists. If the server does not take its definition, nothing is left behind."""
-        order, catalog = self.order, (yield from schema_calls.read_catalog(self._version))
+        order, catalog = self.order, (yield from read_inventory(self._version))
         is_new = (yield from delete_if_half_created(order.copy, catalog)) or order.copy not in catalog.classes
         if is_new and not (yield from is_source_in_use(self._keeper.state, catalog)):
             yield from self._gate.delete_checkpoint()
@@ -287,7 +288,7 @@ class ClassReplacement:
             if is_new:
                 yield from self._keeper.check()
                 yield from schema_calls.create_class(definition)
-            stored = self._gate.own_copy((yield from schema_calls.read_catalog(self._version)))
+            stored = self._gate.own_copy((yield from read_inventory(self._version)))
             if (uncompressed := without_default_compression(definition, stored)) != definition:
                 yield from self._gate.discard_copy()
                 yield from schema_calls.create_class(uncompressed)
@@ -338,7 +339,7 @@ class ClassReplacement:
         )
 
     def _refill(self) -> Steps[None]:
-        state, catalog = self._keeper.state, (yield from self._steps(schema_calls.read_catalog(self._version)))
+        state, catalog = self._keeper.state, (yield from self._steps(read_inventory(self._version)))
         is_compared = state.doubt and self.order.name in catalog.classes
         if state.phase == "clean up" and (is_compared or not self.order.is_copy(catalog.classes.get(self.order.copy))):
             return

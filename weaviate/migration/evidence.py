@@ -22,7 +22,7 @@ from weaviate.migration.value_conversion import ObjectConverter, convert_all
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
 
-    from weaviate._server.schema_calls import Catalog
+    from weaviate._server.catalog import Inventory
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CopyOrder
     from weaviate.types import JsonObject
@@ -125,7 +125,7 @@ def is_refilled(copy: JsonObject, refilled: JsonObject) -> Flow[bool]:
     )
 
 
-def is_late_copy(order: CopyOrder, catalog: Catalog) -> Flow[bool]:
+def is_late_copy(order: CopyOrder, catalog: Inventory) -> Flow[bool]:
     """Return True if a run created the copy, or auto-schema did for its batch, and the refilled class has it all."""
     copy, refilled = catalog.classes.get(order.copy), catalog.classes.get(order.name)
     if copy is None or refilled is None or order.copy in catalog.aliases.values():
@@ -144,7 +144,7 @@ def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict
     return {new: old} if "none" in {module_of(found[old]), module_of(wanted[new])} else {}
 
 
-def is_unmarked_copy(order: CopyOrder, catalog: Catalog, *, is_switched: bool) -> Flow[bool]:
+def is_unmarked_copy(order: CopyOrder, catalog: Inventory, *, is_switched: bool) -> Flow[bool]:
     """Return True if the class with the name of the copy is the one that version 0.3.0 made without a mark.
 
     It has the planned definition. Objects that the source lacks were deleted there, so they were written along with

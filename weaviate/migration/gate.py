@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import has_tenants, reference_targets
 from weaviate._server import schema_calls
+from weaviate._server.catalog import read_inventory
 from weaviate.connect import operations
 from weaviate.connect.operations import expect
 from weaviate.exceptions import MigrationError
@@ -26,7 +27,7 @@ from weaviate.migration.checkpoints import (
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from weaviate._server.schema_calls import Catalog
+    from weaviate._server.catalog import Inventory
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper
     from weaviate.migration.class_mirror import ClassMirror
@@ -210,31 +211,31 @@ class Gate:
 
     def delete_late_copy(self) -> Flow[None]:
         """Delete the copy that this run created again after another run had finished the migration."""
-        catalog = yield from schema_calls.read_catalog(self._version)
+        catalog = yield from read_inventory(self._version)
         if not has_checkpoint_class(self._keeper.name, catalog) and (
             yield from evidence.is_late_copy(self._order, catalog)
         ):
             yield from _delete_class(self._order.copy)
 
-    def own_copy(self, catalog: Catalog) -> JsonObject:
+    def own_copy(self, catalog: Inventory) -> JsonObject:
         """Return the definition of the copy, which must have our mark."""
         name = self._order.copy
         if not self._order.is_copy(catalog.classes.get(name)):
             raise MigrationError(f"the copy {name} was deleted or replaced by another class: apply the schema again")
         return catalog.classes[name]
 
-    def _catalog(self) -> Flow[Catalog]:
+    def _catalog(self) -> Flow[Inventory]:
         yield from self._keeper.check()
-        return (yield from schema_calls.read_catalog(self._version))
+        return (yield from read_inventory(self._version))
 
 
-def delete_empty_checkpoint(name: str, catalog: Catalog) -> Flow[None]:
+def delete_empty_checkpoint(name: str, catalog: Inventory) -> Flow[None]:
     """Delete the class for the state of a run that ended before it stored any."""
     if has_checkpoint_class(name, catalog) and not (yield from read_checkpoint(name, catalog)):
         yield from _delete_class(checkpoint_class(name))
 
 
-def delete_if_half_created(name: str, catalog: Catalog) -> Flow[bool]:
+def delete_if_half_created(name: str, catalog: Inventory) -> Flow[bool]:
     """Delete a class that can't hold objects, and return True if there was one."""
     if is_half_created := (yield from schema_calls.is_half_created(name, catalog)):
         yield from _delete_class(name)

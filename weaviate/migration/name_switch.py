@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import has_tenants, vectors_by_name
 from weaviate._server import schema_calls
+from weaviate._server.catalog import read_inventory
 from weaviate.connect.flow import Pause, Together
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration.checkpoints import REFILL_MARK
@@ -22,7 +23,7 @@ from weaviate.migration.outages import IncompleteError
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
 
 if TYPE_CHECKING:
-    from weaviate._server.schema_calls import Catalog
+    from weaviate._server.catalog import Inventory
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
     from weaviate.migration.checkpoints import CheckpointKeeper
@@ -85,7 +86,7 @@ class NameSwitch:
         """Go on until the successor has the name, and all aliases of the source."""
         order, refusal = self._order, None
         for _ in range(_ATTEMPTS):
-            catalog = yield from self._steps(schema_calls.read_catalog(self._version))
+            catalog = yield from self._steps(read_inventory(self._version))
             copy = self._gate.own_copy(catalog)
             if (yield from self._steps(delete_if_half_created(order.name, catalog))):
                 continue
@@ -139,7 +140,7 @@ class NameSwitch:
         if order.refills or order.name != order.source:
             return False
         yield from schema_calls.move_alias(order.name, order.copy)  # changes nothing, but waits for that queue
-        return order.name in (yield from schema_calls.read_catalog(self._version)).classes
+        return order.name in (yield from read_inventory(self._version)).classes
 
     def _remove_stray(self, stray: JsonObject, *, is_hidden: bool) -> Steps[None]:
         name = self._order.name
@@ -207,7 +208,7 @@ class NameSwitch:
             failed |= (yield from target.write_verified({uuid: content}))[1]
         return failed
 
-    def _move_aliases(self, catalog: Catalog) -> Flow[None]:
+    def _move_aliases(self, catalog: Inventory) -> Flow[None]:
         order, successor = self._order, self._order.successor
         for alias, target in catalog.aliases.items():
             if alias == self._order.spare_alias:

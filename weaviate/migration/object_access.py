@@ -16,12 +16,10 @@ from weaviate._core.definitions import (
     vectors_by_name,
 )
 from weaviate._core.objects import ObjectContent, differences, vector_fields
-from weaviate._server.objects import next_objects
+from weaviate._server.pages import Pager
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object, expect
-from weaviate.connect.server_apis import ServerApis
 from weaviate.data.uuid_ranges import uuid_number, uuid_text
-from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.migration.value_conversion import ObjectConverter
 
 if TYPE_CHECKING:
@@ -72,20 +70,16 @@ class ObjectAccess:
         self._definition = definition
         self._references = reference_targets(definition)
         self.level = "ALL" if replication_factor(definition) > 1 else None
-        self.limit = _PAGE
+        self._pager = Pager(self.name, tenant, _PAGE)
+
+    @property
+    def limit(self) -> int:
+        """The size of a page."""
+        return self._pager.limit
 
     def page(self, after: str, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
         """Return the next objects by uuid, in order. The first ones follow ""."""
-        include = "vector" if vectors else None
-        while True:
-            try:
-                items = yield from next_objects(self.name, after, limit=self.limit, include=include, tenant=self.tenant)
-            except UnexpectedStatusCodeException as error:
-                if (lower := ServerApis.lower_limit(self.limit, error)) is None:
-                    raise
-                self.limit = lower
-            else:
-                return {item["id"]: item for item in items}
+        return {item["id"]: item for item in (yield from self._pager.page(after, "vector" if vectors else None))}
 
     def read(self, uuids: Collection[str]) -> Flow[dict[str, JsonObject]]:
         """Return those of the objects of one page that exist, with their vectors."""

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from weaviate._core.definitions import has_tenants, reference_targets
 from weaviate._core.terminal import progress_bar
 from weaviate._server import schema_calls
+from weaviate._server.catalog import read_inventory
 from weaviate.exceptions import MigrationError, WeaviateBaseError
 from weaviate.migration import gate
 from weaviate.migration.checkpoints import (
@@ -31,7 +32,7 @@ from weaviate.migration.planning import read_plan, under_aliases
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from weaviate._server.schema_calls import Catalog
+    from weaviate._server.catalog import Inventory
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
     from weaviate.migration.migration_plan import ApplyOptions, ClassPlan, MigrationPlan
@@ -42,7 +43,7 @@ def apply_schema(
     connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions
 ) -> Steps[MigrationPlan]:
     """Make a plan, carry it out if it is confirmed, and return it."""
-    catalog = yield from connection.steps(schema_calls.read_catalog())
+    catalog = yield from connection.steps(read_inventory())
     classes = under_aliases(classes, catalog)
     plan = yield from _read_plan(connection, classes, options, catalog)
     if plan.obstacles:
@@ -56,13 +57,13 @@ def apply_schema(
             PLAN_LOG.warning("%s: %s", each.name, text)
     if not plan:
         return plan
-    catalog = yield from connection.steps(schema_calls.read_catalog())
+    catalog = yield from connection.steps(read_inventory())
     again = yield from _Execution(connection, classes, options, catalog).run([each for each in plan.classes if each])
     return plan if again is None else (yield from apply_schema(connection, again, options)) or plan
 
 
 def _read_plan(
-    connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Catalog
+    connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Inventory
 ) -> Steps[MigrationPlan]:
     """Wait for the server only if an interrupted run may have left a class read-only or incomplete."""
 
@@ -86,7 +87,7 @@ class _Execution:
     """One run of a plan."""
 
     def __init__(
-        self, connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Catalog
+        self, connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Inventory
     ) -> None:
         self._connection = connection
         self._steps = connection.steps
@@ -178,7 +179,7 @@ class _Execution:
             yield from earlier.discard()
 
     def _begin(self, plan: ClassPlan) -> Flow[None]:
-        order, catalog = plan.order, (yield from schema_calls.read_catalog(self._version))
+        order, catalog = plan.order, (yield from read_inventory(self._version))
         assert order is not None
         if order.copy in catalog.classes or catalog.resolve(order.name) != order.source:
             raise MigrationError(f"the classes have changed since the plan for {plan.name}: apply the schema again")

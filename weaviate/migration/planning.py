@@ -16,7 +16,8 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.marks import CHECKPOINT_MARK, is_later_version, marked_alias, split_version, under_alias
 from weaviate._server import schema_calls
-from weaviate._server.aliases import FIRST_WITH_ALIASES, resolve_all
+from weaviate._server.aliases import resolve_all
+from weaviate._server.catalog import FIRST_WITH_ALIASES, read_inventory
 from weaviate.data.object_reader import ObjectReader
 from weaviate.exceptions import MigrationError
 from weaviate.migration.checkpoints import (
@@ -40,7 +41,7 @@ from weaviate.migration.wanted_schema import WantedClass, has_path
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
 
-    from weaviate._server.schema_calls import Catalog
+    from weaviate._server.catalog import Inventory
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import Checkpoint
@@ -52,7 +53,7 @@ if TYPE_CHECKING:
 
 def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions) -> Flow[MigrationPlan]:
     """Return the plan for these classes. Changes nothing."""
-    catalog = yield from schema_calls.read_catalog()
+    catalog = yield from read_inventory()
     classes = under_aliases(classes, catalog)
     if catalog.version >= FIRST_WITH_ALIASES:  # a role may hide an alias from the list
         found = yield from resolve_all({each.name for each in classes} - {*catalog.classes, *catalog.aliases})
@@ -98,7 +99,7 @@ def _converts_values(order: CopyOrder) -> bool:
     )
 
 
-def under_aliases(classes: Sequence[WantedClass], catalog: Catalog) -> list[WantedClass]:
+def under_aliases(classes: Sequence[WantedClass], catalog: Inventory) -> list[WantedClass]:
     """Give definitions from `schema.get` the names of our aliases, so that these move and no second one is made.
 
     A class keeps its name if references need it, or if the user has taken the alias from it.
@@ -117,7 +118,7 @@ class _Planner:
     """Plans the classes of one wanted schema."""
 
     def __init__(
-        self, connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Catalog
+        self, connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Inventory
     ) -> None:
         self._connection = connection
         self._classes = classes
@@ -247,7 +248,7 @@ def _unknown_drops(wanted: WantedClass, stored: JsonObject, *, is_applied: bool)
                 yield f"There is no {path} to drop.{''.join(hints)}"
 
 
-def _wrong_names(wanted: WantedClass, classes: Sequence[WantedClass], catalog: Catalog) -> Iterator[str]:
+def _wrong_names(wanted: WantedClass, classes: Sequence[WantedClass], catalog: Inventory) -> Iterator[str]:
     source = catalog.resolve(wanted.name)
     if source != wanted.name and source not in catalog.classes:
         yield f"it is an alias of {source}, which does not exist: delete the alias"
@@ -260,7 +261,7 @@ def _wrong_names(wanted: WantedClass, classes: Sequence[WantedClass], catalog: C
             yield f"{name} has the type {target}, which is no data type or class: correct it, or add that class"
 
 
-def _copy_obstacles(wanted: WantedClass, order: CopyOrder, catalog: Catalog) -> Iterator[str]:
+def _copy_obstacles(wanted: WantedClass, order: CopyOrder, catalog: Inventory) -> Iterator[str]:
     for name, targets in reference_targets(order.definition).items():
         if not has_path(wanted.definition, name) and (gone := sorted(set(targets) - catalog.classes.keys())):
             yield f"{name} refers to {gone[0]}, which was deleted: create that class, or --drop {wanted.name}.{name}"
@@ -274,7 +275,7 @@ def _copy_obstacles(wanted: WantedClass, order: CopyOrder, catalog: Catalog) -> 
         yield f"a class has the name {checkpoint_class(wanted.name)}, which the migration needs for its state"
 
 
-def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, catalog: Catalog) -> Flow[ClassPlan]:
+def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, catalog: Inventory) -> Flow[ClassPlan]:
     """Add to a plan what becomes of a run that stopped before its switch."""
     if checkpoint is None:
         if plan.order or not has_checkpoint_class(plan.name, catalog):
@@ -295,7 +296,7 @@ def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, catalog:
     return replace(plan, changes=(*plan.changes, change), interrupted=checkpoint)
 
 
-def _can_continue(old: CopyOrder, new: CopyOrder, catalog: Catalog) -> bool:
+def _can_continue(old: CopyOrder, new: CopyOrder, catalog: Inventory) -> bool:
     """Return True if the same is asked for, and calls can give the copy what has changed in the source since."""
     difference = compare_class(WantedClass(new.definition, {}), old.definition, catalog.version)
     return (old.request, old.name, old.refills) == (new.request, new.name, new.refills) and not difference.taking(
@@ -303,7 +304,7 @@ def _can_continue(old: CopyOrder, new: CopyOrder, catalog: Catalog) -> bool:
     )
 
 
-def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Catalog) -> ClassPlan:
+def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Inventory) -> ClassPlan:
     """Return the plan for a run that stopped when the old class was out of use. It can only be finished."""
     order, name = checkpoint.order, wanted.name
     if checkpoint.phase == "copy" and catalog.resolve(order.name) == order.copy:

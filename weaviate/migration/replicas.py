@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.arguments import count_text, release_numbers
 from weaviate._core.definitions import has_tenants, replication_factor, section
 from weaviate._server import schema_calls
+from weaviate._server.replicas import read_replicas
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_object
@@ -25,7 +26,6 @@ from weaviate.data.uuid_ranges import uuid_text
 from weaviate.exceptions import MigrationError
 from weaviate.gql.get import GetQuery
 from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.shard_states import read_replicas
 from weaviate.search.query_api import QueryApi
 
 if TYPE_CHECKING:

@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 import math
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import has_tenants, section, vectors_by_name
 from weaviate._server import schema_calls
-from weaviate.connect import operations
+from weaviate._server.replicas import Replica, read_replicas
 from weaviate.connect.flow import Pause
-from weaviate.connect.operations import decode_object
 from weaviate.exceptions import MigrationError
 
 if TYPE_CHECKING:
@@ -25,32 +24,6 @@ _PATIENCE_SECONDS = 1_800
 
 _START_SECONDS = 60
 """The time in which a compression has to begin."""
-
-
-class Replica(NamedTuple):
-    """A shard on one node."""
-
-    shard: str
-    status: str
-    is_compressed: bool = False
-    queue: int = 0
-
-
-def read_replicas(name: str) -> Flow[list[Replica] | None]:
-    """Return the shards of a class on all healthy nodes, or None if the caller's role may not read them."""
-    response = yield operations.nodes_get_class.build(name, output="verbose")
-    if response.status_code == 403:
-        return None
-    nodes: list[JsonObject] = decode_object(response, f"Get the nodes of class {name}").get("nodes") or []
-    shards: list[JsonObject] = [
-        item for node in nodes if node.get("status") == "HEALTHY" for item in node.get("shards") or ()
-    ]
-    return [
-        Replica(
-            item["name"], item["vectorIndexingStatus"], bool(item.get("compressed")), item.get("vectorQueueLength") or 0
-        )
-        for item in shards
-    ]
 
 
 def is_read_only(definition: JsonObject, version: tuple[int, ...]) -> Flow[bool]:

@@ -16,13 +16,20 @@ from weaviate._core.definitions import (
     references_of,
     without_references,
 )
-from weaviate._core.marks import is_later_version, marks_of, with_marks
-from weaviate._server.aliases import FIRST_WITH_ALIASES, send_to_class, with_aliases
+from weaviate._core.marks import marks_of, with_marks
+from weaviate._server.aliases import (
+    delete_behind_alias,
+    delete_own_alias,
+    delete_tenants,
+    send_to_class,
+    update_class,
+    with_aliases,
+)
+from weaviate._server.catalog import FIRST_WITH_ALIASES, find_class, read_class, read_schema
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object
 from weaviate.connect.operations import decode_list, decode_object, expect, is_not_found
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
-from weaviate.schema.alias_deletes import delete_behind_alias, delete_own_alias, delete_tenants, update_class
 from weaviate.schema.properties.crud_properties import Property, add_property, check_data_types
 from weaviate.schema.types import CLASS_KEYS, PROPERTY_KEYS
 from weaviate.schema.unknown_keys import warn_of_unknown_keys
@@ -140,23 +147,21 @@ class Schema:
 
     def exists(self, class_name: ClassName) -> bool:
         """Return True if the class exists."""
-        return self._connection.run(_exists(class_name_of(class_name)))
+        return self._connection.run(find_class(class_name_of(class_name))) is not None
 
     def contains(self, schema: Mapping[str, Any] | str | PathLike[str] | None = None) -> bool:
         """Return True if the server has these classes with at least these properties, or without an argument any class.
 
-        `schema` is `{"classes": [...]}` or one class. Only names are compared, no data types.
+        `schema` is `{"classes": [...]}` or one class. Only names are compared, and an alias counts as its class.
         """
         wanted = None if schema is None else json_object(schema, "schema")
         stored = self.get()
         if wanted is None:
             return bool(stored.get("classes"))
-        if is_contained(wanted, stored):
-            return True
-        names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
-        listed = [item.get("class", "") for item in stored.get("classes") or ()]
-        moved = [name for name in names if any(is_later_version(each, name) for each in listed)]
-        return is_contained(wanted, self._connection.run(with_aliases(stored, moved)))
+        if release_numbers(self._connection.server_version) >= FIRST_WITH_ALIASES and not is_contained(wanted, stored):
+            names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
+            stored = self._connection.run(with_aliases(stored, names))
+        return is_contained(wanted, stored)
 
     def update_config(self, class_name: ClassName, config: ClassSettings | Mapping[str, Any]) -> None:
         """Change settings of a class. Settings that `config` does not have stay as they are.
@@ -251,7 +256,9 @@ class Schema:
 
         Raises `UnexpectedStatusCodeException` with status 404 if the class does not exist.
         """
-        return self._connection.run(_get(None if class_name is None else class_name_of(class_name)))
+        if class_name is None:
+            return self._connection.run(read_schema())
+        return self._connection.run(read_class(class_name_of(class_name), suggest=False))
 
     def get_class_shards(self, class_name: ClassName) -> responses.ListOf[responses.ShardStatusGetResponse]:
         """Return the shards of a class with their names and statuses."""
@@ -378,20 +385,6 @@ def _create_class(definition: JsonObject) -> Flow[None]:
 def _delete_class(class_name: str) -> Flow[None]:
     response = yield operations.schema_objects_delete.build(class_name)
     expect(response, f"Delete class {class_name}", 200)
-
-
-def _exists(class_name: str) -> Flow[bool]:
-    response = yield operations.schema_objects_get.build(class_name)
-    return expect(response, f"Check if class {class_name} exists", 200, 404).status_code == 200
-
-
-def _get(class_name: str | None) -> Flow[JsonObject]:
-    if class_name is None:
-        response = yield operations.schema_dump.build()
-        return decode_object(response, "Get schema")
-    response = yield operations.schema_objects_get.build(class_name)
-    missing = ", which does not exist" if response.status_code == 404 else ""
-    return decode_object(response, f"Get class {class_name}{missing}")
 
 
 def _get_shards(class_name: str) -> Flow[list[Any]]:

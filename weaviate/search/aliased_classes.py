@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING, Any
 
 from graphql import DirectiveNode, FieldNode, FragmentDefinitionNode, Visitor, visit
 
 from weaviate._core.definitions import section
 from weaviate._server.aliases import resolve_all
+from weaviate._server.error_texts import alias_in_filter
 from weaviate.gql.document import argument_node, boolean_node, name_node
 from weaviate.gql.execute import QueryDocument
 from weaviate.types import is_list, is_object
@@ -19,8 +19,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.gql.execute import QueryLike
     from weaviate.types import JsonObject
-
-_UNKNOWN_CLASS = re.compile(r'class "([A-Z]\w*)" does not exist in schema')
 
 
 def complete_for_aliases(
@@ -47,8 +45,7 @@ def complete_for_aliases(
 def _unknown_class(error: object) -> str | None:
     if not is_object(error) or len(error.get("path") or ()) != 2:
         return None
-    match = _UNKNOWN_CLASS.search(str(error.get("message")))
-    return match[1] if match else None
+    return alias_in_filter(str(error.get("message")))
 
 
 class _FailedFields(Visitor):

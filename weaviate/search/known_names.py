@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from graphql import FieldNode, NamedTypeNode, Visitor, visit
 
 from weaviate._core.definitions import reference_targets
-from weaviate.connect import operations
+from weaviate._server.catalog import Catalog, find_class, read_classes
 from weaviate.connect.operations import decode_object
 from weaviate.connect.startup import META
 from weaviate.gql.validation import document_shape, is_about_addition
@@ -25,8 +25,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.connect.server_apis import ServerApis
     from weaviate.types import JsonObject
-
-_CACHE_SIZE = 256
 
 
 @dataclass(frozen=True)
@@ -62,42 +60,41 @@ class KnownNames:
     expires or the client changes the schema. Safe for use by several threads.
     """
 
-    def __init__(self, apis: ServerApis) -> None:
-        self._apis = apis
+    def __init__(self, apis: ServerApis, catalog: Catalog | None = None) -> None:
         self.tables = apis.message_tables
-        self._valid: dict[tuple[Any, ...], tuple[tuple[int, float], _Classes]] = {}
+        self._catalog = catalog or Catalog(apis)
 
     def errors(self, document: DocumentNode, *, fresh: bool = False) -> Flow[list[JsonObject]]:
         """Return the errors that GraphQL has for unknown names. Raises the error of a look-up that fails.
 
         `fresh` fetches the definitions even if the query was valid a moment ago.
         """
-        shape, stamp = document_shape(document), self._apis.stamp()
-        since, before = self._valid.get(shape, (stamp, None))
-        if before is not None and not fresh and self._apis.is_current(since):
+        shape = document_shape(document)
+        before, is_current = self._catalog.recall(shape)
+        if is_current and not fresh:
             return []
-        names = _ClassNames.of(document)
-        definitions = yield from _fetch(names)
-        if before is None or before.definitions != definitions or not self._apis.is_current(since):
-            self._valid.pop(shape, None)
-            classes = _Classes(definitions, decode_object((yield META), "Get meta"))
-            errors = [] if classes == before else (yield from _explained_errors(document, classes, names))
-            if errors := [error for error in errors if not is_about_addition(error["message"], self.tables)]:
-                return errors
-            if len(self._valid) >= _CACHE_SIZE:
-                self._valid.clear()
-            self._valid[shape] = stamp, _Classes(definitions, classes.meta)  # without the schema, which is large
-        return []
+        errors: list[JsonObject] = []
+
+        def check() -> Flow[_Classes | None]:
+            names = _ClassNames.of(document)
+            definitions = yield from _fetch(names)
+            is_same = is_current and before.definitions == definitions
+            classes = before if is_same else _Classes(definitions, decode_object((yield META), "Get meta"))
+            found = [] if classes == before else (yield from _explained_errors(document, classes, names))
+            errors.extend(error for error in found if not is_about_addition(error["message"], self.tables))
+            return None if errors else _Classes(definitions, classes.meta)  # without the schema, which is large
+
+        yield from self._catalog.learn(shape, check())
+        return errors
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return type(self), (self._apis,)
+        return type(self), (self._catalog.apis,)
 
 
 def _fetch(names: Iterable[str]) -> Flow[dict[str, JsonObject]]:
     found: dict[str, JsonObject] = {}
     for name in names:
-        response = yield operations.schema_objects_get.build(name)
-        if response.status_code != 404 and "class" in (definition := decode_object(response, f"Get class {name}")):
+        if "class" in (definition := (yield from find_class(name)) or {}):
             found[name] = definition
     return found
 
@@ -111,8 +108,7 @@ def _explained_errors(document: DocumentNode, classes: _Classes, names: list[str
         errors = name_errors(document, classes.schema)
     if classes.definitions and not any(map(is_unknown_class, errors)):
         return errors
-    listed: list[JsonObject] = decode_object((yield operations.schema_dump.build()), "Get schema").get("classes") or []
-    by_name = {item["class"]: item for item in listed}
+    by_name = yield from read_classes()
     similar = [match for name in names or [""] for match in difflib.get_close_matches(name, by_name, cutoff=0)]
     definitions = {name: by_name[name] for name in similar} | classes.definitions
     return name_errors(document, _Classes(definitions, classes.meta).schema)

@@ -9,10 +9,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, TypeAlias
 
 from weaviate._core.definitions import properties_by_name, reference_targets
-from weaviate.connect import operations
+from weaviate._server.catalog import read_class
 from weaviate.connect.flow import concurrently
 from weaviate.connect.message_api import RefusedCall
-from weaviate.connect.operations import decode_object
 from weaviate.search.filters import uuid_filter
 from weaviate.search.generative import add_generated, prompt_properties
 from weaviate.search.ordering import distinguishing, ordering_boost
@@ -116,9 +115,7 @@ class ModuleCalls:
         references = {item["referenceProperty"]: item for item in self._selected.get("refProperties", ())}
         others = [name for name in names if name not in plain and name not in references]
         if others:
-            class_name = self._scope["collection"]
-            response = yield operations.schema_objects_get.build(class_name)
-            definition = decode_object(response, f"Get class {class_name}, for the property {others[0]!r} of a prompt")
+            definition = yield from read_class(self._scope["collection"], suggest=False)
             for name, targets in reference_targets(definition).items():
                 only_uuids = {"targetCollection": targets[0], "properties": {}, "metadata": {"uuid": True}}
                 references.setdefault(name, {"referenceProperty": name, **only_uuids})

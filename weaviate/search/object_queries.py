@@ -6,10 +6,10 @@ from copy import copy
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, Unpack, cast
 
+from weaviate._server.error_texts import lower_limit
 from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
 from weaviate.connect.message_tables import INSTALLED
 from weaviate.connect.protobuf import Constant
-from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import GraphQLRequiredError, QueryValueError
 from weaviate.search.fields import Content
 from weaviate.search.filters import filter_message, uuid_filter
@@ -267,7 +267,7 @@ class GetTranslation:
             try:
                 reply = yield from self._reply(_with_limit(message, limit) | new)  # also those that are 0
             except RefusedCall as refused:
-                total = ServerApis.lower_limit(limit + offset, refused) if self._asks_for_all else None
+                total = lower_limit(limit + offset, refused) if self._asks_for_all else None
                 if total is None or total <= offset:
                     raise
                 untried = [total - offset] if total - offset > len(reply.get("results", ())) else []

@@ -7,6 +7,8 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from graphql import GraphQLError
 
+from weaviate._server.catalog import Catalog
+from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.flow import Blocking, Concurrent, Pause, intercept
 from weaviate.connect.message_api import (
     FIRST_WITH_MESSAGES,
@@ -85,7 +87,7 @@ class QueryApi:
         self._apis = connection.apis
         self._is_in_process = connection.is_in_process  # then all objects within a distance come at once
         self._arrays = connection.returns_arrays
-        self._names = known_names(connection.apis)
+        self._names = KnownNames(connection.apis, Catalog.of(connection))
 
     def execute(self, query: QueryLike, operation_name: str | None = None) -> Flow[JsonObject]:
         """Send a query and return the server's answer: `{"data": ..., "errors": [...]}`."""
@@ -217,15 +219,6 @@ def _selected_vectors(query: QueryLike, operation_name: str | None) -> list[KeyP
         return [*vector_paths(selected_fields(query.ast(), {}, operation_name).every_field())]
     except (GraphQLError, RecursionError, WeaviateQueryError):
         return []  # only the server can read this query
-
-
-def graphql_refusal(response: Response) -> str | None:
-    """Return why the GraphQL API answers no queries of this client, None if it does."""
-    if response.status_code in {410, 422} and "graphql api is " in response.text:  # 410 on clusters with namespaces
-        return "the GraphQL API is off"
-    if response.status_code == 403 and "due to GraphQL introspection" in response.text:
-        return "the GraphQL API needs the permission to read all classes"
-    return None
 
 
 def known_names(apis: ServerApis | None = None) -> KnownNames:

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from graphql import GraphQLError
 
-from weaviate.connect.server_apis import ServerApis
+from weaviate._server.error_texts import lower_limit
 from weaviate.exceptions import WeaviateQueryError
 from weaviate.gql.execute import QueryDocument
 from weaviate.search.argument_types import check_query
@@ -170,7 +170,7 @@ class _Search:
             try:
                 rows = yield from self._rows(field, limit=total - offset)
             except _FailedRequestError as failed:
-                lower = ServerApis.lower_limit(total, failed.answer["errors"])
+                lower = lower_limit(total, failed.answer["errors"])
                 if lower is None or (lower <= offset and first is None):
                     raise
                 total, was_refused = lower, True

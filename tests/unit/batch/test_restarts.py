@@ -61,13 +61,31 @@ def test_a_batch_outlasts_each_restart_without_sending_its_objects_all_the_time(
 @pytest.mark.parametrize("fault", FAULTS)
 def test_an_import_outlasts_a_restart_while_it_reads_the_class(fault):
     server = Restarting(fault)
-    batch = server.batch()
-    store_one(batch)
-
     server.go_down(120)
-    result = batch.import_objects([{"title": "Tides"}], "Article")
+
+    result = server.batch().import_objects([{"title": "Tides"}], "Article")
 
     assert (server.missed[0], result.stored) == ("GET", 1)
+
+
+def store_two(batch, between):
+    with batch:
+        batch.add_data_object({"n": 1}, "Article")
+        batch.flush()
+        between()
+        batch.add_data_object({"n": 2}, "Article")
+
+
+def test_a_block_does_not_wait_for_the_responses_of_earlier_ones():
+    server = Restarting()
+    batch = server.batch()
+    store_one(batch)
+    server.go_down(60)
+
+    with pytest.raises(WeaviateBaseError, match="refused"):
+        store_one(batch)
+
+    assert server.clock.slept == USUAL_WAITS
 
 
 def test_a_server_that_never_responded_is_not_waited_for():
@@ -83,12 +101,11 @@ def test_a_server_that_never_responded_is_not_waited_for():
 def test_a_server_that_stays_down_is_waited_for_once():
     server = Restarting()
     batch = server.batch()
-    store_one(batch)
-    server.go_down(10_000)
 
-    for _ in range(2):
-        with pytest.raises(WeaviateBaseError, match="refused"):
-            store_one(batch)
+    with pytest.raises(WeaviateBaseError, match="refused"):
+        store_two(batch, lambda: server.go_down(10_000))
+    with pytest.raises(WeaviateBaseError, match="refused"):
+        store_one(batch)
 
     assert sum(server.clock.slept) == 180 + 3 * sum(USUAL_WAITS)
     assert [item.stored for item in batch.failed_objects] == [False, False]
@@ -106,11 +123,9 @@ def test_a_server_that_stays_down_is_waited_for_once():
 def test_retries_that_the_program_chose_are_all_that_it_gets(settings, fault, waits):
     server = Restarting(fault)
     batch = server.batch(**settings)
-    store_one(batch)
-    server.go_down(60)
 
     with pytest.raises(WeaviateBaseError):
-        store_one(batch)
+        store_two(batch, lambda: server.go_down(60))
 
     assert server.clock.slept == waits
 
@@ -119,10 +134,8 @@ def test_settings_that_were_sent_to_another_process_still_wait():
     server = Restarting()
     settings = pickle.loads(pickle.dumps(server.batch().settings))
     batch = server.batch(connection_error_retries=settings.connection_error_retries)
-    store_one(batch)
 
-    server.go_down(60)
-    store_one(batch)
+    store_two(batch, lambda: server.go_down(60))
 
     assert len(server.objects) == 2
 
@@ -130,24 +143,22 @@ def test_settings_that_were_sent_to_another_process_still_wait():
 def test_a_server_that_is_up_gets_no_more_retries():
     server = Restarting()
     batch = server.batch()
-    store_one(batch)
-    server.plan.extend(["502 html"] * 9)
 
     with pytest.raises(WeaviateBaseError, match="502"):
-        store_one(batch)
+        store_two(batch, lambda: server.plan.extend(["502 html"] * 9))
 
     assert server.clock.slept == USUAL_WAITS
 
 
 def test_a_request_that_crashes_the_server_is_given_up():
     server = Restarting()
-    batch = server.batch()
-    store_one(batch)
-    server.plan.extend(["reset"] * 9)
-    server.before_batch = lambda items: server.go_down(20)
+
+    def crash_at_each_request():
+        server.plan.extend(["reset"] * 9)
+        server.before_batch = lambda items: server.go_down(20)
 
     with pytest.raises(WeaviateBaseError, match="reset"):
-        store_one(batch)
+        store_two(server.batch(), crash_at_each_request)
 
     assert len(server.batches) == 1 + 3
 
@@ -155,9 +166,10 @@ def test_a_request_that_crashes_the_server_is_given_up():
 def test_the_timeout_of_a_flush_ends_the_wait():
     server = Restarting()
     batch = server.batch()
-    store_one(batch)
+    batch.add_data_object({"n": 1}, "Article")
+    batch.flush()
     server.go_down(100)
-    batch.start().add_data_object({"n": 2}, "Article")
+    batch.add_data_object({"n": 2}, "Article")
 
     assert (batch.flush(timeout=31), sum(server.clock.slept)) == (1, 31)
     assert (batch.flush(), len(server.objects)) == (None, 2)

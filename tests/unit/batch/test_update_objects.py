@@ -259,7 +259,7 @@ def test_requests_run_in_parallel_until_the_task_is_canceled():
 def test_only_an_upsert_takes_a_class_that_does_not_exist(client):
     rows = [{"id": A, "title": "new"}]
 
-    with pytest.raises(UnexpectedStatusCodeException, match="Note, which does not exist"):
+    with pytest.raises(UnexpectedStatusCodeException, match="Note does not exist"):
         client.batch.update_objects("Note", rows)
     client.batch.update_objects("Note", rows, upsert=True)
 

@@ -133,10 +133,14 @@ def test_pages_of_large_objects_stay_small():
 
 
 @pytest.mark.parametrize(
-    "refusal", [lambda: httpx.Response(500, text="query maximum results exceeded"), lambda: httpx.Response(200)]
+    ("refusal", "later"),
+    [
+        (lambda: httpx.Response(500, text="query maximum results exceeded"), [800, 400, 400]),
+        (lambda: httpx.Response(200), [100, 100, 100]),
+    ],
 )
-def test_iterate_goes_on_with_small_pages_if_a_large_one_fails(refusal):
-    assert page_sizes(700, refusal=refusal) == [100, 400, 1600, 100, 100, 100]
+def test_iterate_goes_on_with_smaller_pages_if_a_large_one_fails(refusal, later):
+    assert page_sizes(700, refusal=refusal) == [100, 400, 1600, *later]
 
 
 def test_iterate_requests_pages_when_they_are_needed():

@@ -1,5 +1,6 @@
 """Calls without a class name don't reach the copy of an unfinished migration."""
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -15,7 +16,7 @@ class PrefersTheCopy(LocalTransport):
     """Real servers choose by chance among the classes that have a uuid."""
 
     def send(self, request, deadline):
-        target = request.target.replace("/objects/0000", "/objects/Article_v2/0000")
+        target = re.sub(f"/objects/({ONE}|{TWO})", r"/objects/Article_v2/\1", request.target)
         return super().send(replace(request, target=target), deadline)
 
 

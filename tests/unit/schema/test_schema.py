@@ -402,7 +402,7 @@ def test_classes(wanted, there):
     client, server = client_of(httpx.Response(200, json=STORED))
 
     assert client.schema.contains(wanted) is there
-    assert server.lines == ["GET /v1/schema"]
+    assert [line for line in server.lines if there or "/aliases/" not in line] == ["GET /v1/schema"]
 
 
 @pytest.mark.parametrize(

@@ -9,8 +9,8 @@ import pytest
 import weaviate
 from tests.unit.search.proxy import FAULTS, first_times, is_message
 from tests.unit.support import URL, answer, client_by, client_of
+from weaviate._server.error_texts import lower_limit
 from weaviate.connect.grpc_web import unframed
-from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 
 RERANK = 'rerank(property: "title", query: "PAID") { score }'
@@ -246,7 +246,7 @@ def test_the_error_of_a_second_request_replaces_the_objects_that_were_cut_off():
     ],
 )
 def test_a_refused_limit_is_lowered(refused, error, lower):
-    assert ServerApis.lower_limit(refused, error) == lower
+    assert lower_limit(refused, error) == lower
 
 
 @pytest.mark.parametrize("status", [429, 500])

@@ -7,9 +7,10 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import class_name_of
 from weaviate._server.aliases import send_to_class
+from weaviate._server.catalog import read_classes
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object
-from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.operations import expect
 from weaviate.exceptions import SchemaValidationException
 from weaviate.schema.unknown_keys import warn_of_unknown_keys
 
@@ -79,8 +80,7 @@ def check_data_types(properties: Iterable[Mapping[str, Any]], new_classes: Colle
     ]
     if not mistakes:
         return
-    schema = decode_object((yield operations.schema_dump.build()), "Get schema")
-    stored = {item["class"] for item in schema.get("classes") or ()}
+    stored = yield from read_classes()
     for owner, name, correct in mistakes:
         if name not in stored:
             raise SchemaValidationException(

@@ -1,0 +1,219 @@
+"""The server's classes, aliases and nodes. Every call that needs to know one of them asks here.
+
+The functions read afresh. `Catalog` remembers for the callers that can bear an old answer.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
+
+from weaviate._core.arguments import SingleRow, release_numbers
+from weaviate._core.definitions import section
+from weaviate._core.hints import did_you_mean
+from weaviate.connect import operations
+from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.startup import META, READY
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Hashable, Mapping
+
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.connect.server_apis import ServerApis
+    from weaviate.connect.transport import Response
+    from weaviate.types import JsonObject
+
+T = TypeVar("T")
+
+FIRST_WITH_ALIASES = (1, 32)
+
+_MOST_ENTRIES = 256
+
+
+# Classes. Status 404 means that a class is missing. A role, or a proxy, may also hide it from a client.
+
+
+def find_class(name: str) -> Flow[JsonObject | None]:
+    """Return the definition of a class, also by its alias. None if it does not exist."""
+    response = expect((yield operations.schema_objects_get.build(name)), f"Get class {name}", 200, 404)
+    return None if response.status_code == 404 else decode_object(response, f"Get class {name}")
+
+
+def read_class(name: str, *, suggest: bool = True) -> Flow[JsonObject]:
+    """`find_class`, but a missing class is an error. With `suggest`, it names the most similar class."""
+    response = yield operations.schema_objects_get.build(name)
+    if suggest:
+        return decode_object(response, (yield from reading_context(name, response)))
+    return decode_object(response, f"Get class {name}{', which does not exist' * (response.status_code == 404)}")
+
+
+def unless_hidden(look_up: Flow[T]) -> Flow[T | None]:
+    """Return the result of a look-up, or None if the client may not know it. For calls that can do without."""
+    try:
+        return (yield from look_up)
+    except UnexpectedStatusCodeException as error:
+        if not is_hidden(error):
+            raise
+    return None
+
+
+def is_hidden(error: UnexpectedStatusCodeException) -> bool:
+    """Return True if a look-up failed because the client may not make it."""
+    return error.status_code in {403, 405, 422}
+
+
+def read_schema() -> Flow[JsonObject]:
+    """Return `{"classes": [...]}`."""
+    return decode_object((yield operations.schema_dump.build()), "Get schema")
+
+
+def read_classes() -> Flow[dict[str, JsonObject]]:
+    """Return all classes by their names."""
+    classes: list[JsonObject] = (yield from read_schema()).get("classes") or []
+    return {item["class"]: item for item in classes}
+
+
+def reading_context(name: str, response: Response) -> Flow[str]:
+    """Return the context for errors in the response to a read. It says if the class does not exist."""
+    context = f"Read class {name}"
+    if response.status_code != 404:
+        return context
+    try:
+        classes = yield from read_classes()
+    except WeaviateBaseError:
+        return context
+    if name in classes:  # the tenant is missing, or the node is starting
+        return context
+    return f"The class {name} does not exist{did_you_mean(name, classes) or '.'} {context}"
+
+
+@dataclass(frozen=True)
+class Inventory:
+    """The version, the classes and the aliases of a server at one moment."""
+
+    version: tuple[int, ...]
+    classes: Mapping[str, JsonObject]
+    aliases: Mapping[str, str]
+
+    def resolve(self, name: str) -> str:
+        """Return the class that a name stands for."""
+        return self.aliases.get(name, name)
+
+
+def read_inventory(version: tuple[int, ...] = ()) -> Flow[Inventory]:
+    """Read the classes and aliases, and the version unless it is given."""
+    version = version or release_numbers(decode_object((yield META), "Get meta")["version"])
+    aliases = yield from read_aliases(version)
+    return Inventory(version, (yield from read_classes()), aliases)
+
+
+def read_aliases(version: tuple[int, ...]) -> Flow[dict[str, str]]:
+    """Return the class of each alias that the client may see."""
+    if version < FIRST_WITH_ALIASES or (response := (yield operations.aliases_get.build())).status_code in {403, 404}:
+        return {}
+    return {item["alias"]: item["class"] for item in decode_object(response, "Get aliases").get("aliases") or ()}
+
+
+# Nodes
+
+
+def read_nodes(class_name: str | None = None) -> Flow[list[JsonObject] | None]:
+    """Return the nodes, with the shards of a class if one is given. None if the client may not read them."""
+    if class_name is None:
+        response = yield operations.nodes_get.build(output="minimal")
+    else:
+        response = yield operations.nodes_get_class.build(class_name, output="verbose")
+    if response.status_code == 403:
+        return None
+    return decode_object(response, f"Get the nodes{f' of class {class_name}' if class_name else ''}").get("nodes") or []
+
+
+def is_loading(name: str) -> Flow[bool | None]:
+    """Return True if a node has not loaded a class, and so finds none of its objects. None if the class is gone.
+
+    The leader answers for the definition, and all nodes for their status. So a load balancer can't hide the node:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/nodes.go#L45
+    """
+    try:
+        status = (yield operations.nodes_get_class.build(name, output="minimal")).status_code
+        if status != 404:
+            return status != 200 and (yield READY).status_code >= 500
+        if (definition := (yield from unless_hidden(find_class(name)))) is None:
+            return None
+        return definition["class"] == name or (yield from is_loading(definition["class"]))  # behind an alias
+    except WeaviateBaseError:
+        return True
+
+
+# What a client remembers
+
+
+class Recalled(NamedTuple):
+    """A remembered value. It is not current if it has expired, or if the client has changed the schema since."""
+
+    value: Any = None
+    is_current: bool = False
+
+
+class Catalog:
+    """What one credential has learned from the server's classes. Safe for use by several threads."""
+
+    def __init__(self, apis: ServerApis) -> None:
+        self.apis = apis
+        self._entries: dict[Hashable, tuple[tuple[int, float], Any]] = {}
+
+    @classmethod
+    def of(cls, connection: BaseConnection) -> Catalog:
+        """Return the catalog that a connection shares with those of `with_options` that have its credentials."""
+        return connection.apis.for_credential(connection.headers, cls)
+
+    def recall(self, key: Hashable) -> Recalled:
+        """Return what `learn` has kept under a key."""
+        entry = self._entries.get(key)
+        return Recalled() if entry is None else Recalled(entry[1], self.apis.is_current(entry[0]))
+
+    def learn(self, key: Hashable, look_up: Flow[T]) -> Flow[T]:
+        """Run a look-up, and keep its result under a key. A result of None, or an error, leaves nothing there."""
+        stamp = self.apis.stamp()
+        self._entries.pop(key, None)
+        if (value := (yield from look_up)) is not None:
+            if len(self._entries) >= _MOST_ENTRIES:
+                self._entries.clear()
+            self._entries[key] = stamp, value
+        return value
+
+    def recent_class(self, name: str) -> Flow[JsonObject | None]:
+        """Return a definition that may be a minute old, and must not be changed. None if it is missing or hidden."""
+        known = self.recall(name)
+        return known.value if known.is_current else (yield from self.learn(name, unless_hidden(find_class(name))))
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.apis,)
+
+
+# Named vectors that came as an array with one row. Only their class knows if that is a vector or a multi-vector.
+# Trying one form first is no option: servers store an object before its index refuses the vector.
+
+
+def multi_vector_names(definition: JsonObject | None) -> set[str]:
+    """Return the names of a class's multi-vectors, with "" if a search without a target uses one."""
+    definition = definition or {}
+    indexes = {name: section(each, "vectorIndexConfig") for name, each in section(definition, "vectorConfig").items()}
+    names = {name for name, index in indexes.items() if section(index, "multivector").get("enabled")}
+    return names | {""} if names and len(indexes) == 1 and not definition.get("vectorIndexType") else names
+
+
+def with_rows(body: JsonObject, names: Collection[str]) -> JsonObject:
+    """Return an object in which the vectors with these names are lists of rows."""
+    vectors: dict[str, list[Any]] = body["vectors"]
+    flat = [name for name in names if vectors.get(name) and not isinstance(vectors[name][0], list)]
+    return {**body, "vectors": vectors | {name: [vectors[name]] for name in flat}}
+
+
+def fit_vectors(body: JsonObject) -> Flow[JsonObject]:
+    """Return an object whose single rows have the form that its class needs. Asks the server only if it has one."""
+    if "vectors" in body and SingleRow in map(type, body["vectors"].values()):
+        return with_rows(body, multi_vector_names((yield from unless_hidden(find_class(body["class"])))))
+    return body

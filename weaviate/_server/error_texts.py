@@ -1,0 +1,166 @@
+"""What the server's errors mean. Servers give only a text, and that of a vectorizer has the words of its provider.
+
+Callers ask these predicates and read no text themselves. `tests/server/test_error_texts.py` provokes each error on
+real servers. Errors of the connection itself, such as overload, are known to `weaviate.connect`.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+if TYPE_CHECKING:
+    from weaviate.connect.transport import Response
+
+LONG_WAITS = 8
+"""Retries for a rate limit or a restart. By default they take about two minutes, twice the window of most limits."""
+
+SHORT_WAITS = 2
+"""Retries for a provider's error that the object itself or a wrong address may have caused."""
+
+RACES = 3
+"""Retries for a write that lost the race for its class. They need no wait."""
+
+
+# Objects, classes and tenants
+
+
+def is_uuid_taken(text: str, uuid: str) -> bool:
+    """Return True if an object was not created because one with this uuid exists."""
+    return _has(rf"\bid \W*{uuid}\W* already exists", text)
+
+
+def is_name_taken(text: str) -> bool:
+    """Return True if a class or tenant was not created because it exists."""
+    return _has(r"\b(class|tenant)( name)?( \S+)? already exists", text)
+
+
+def lost_race_for_class(text: str) -> bool:
+    """Return True if a write failed because another one created its class at the same time. Servers from 1.30 do so."""
+    return _has(r"auto-schema: .*class name \S+ already exists", text)
+
+
+def is_unknown_class(response: Response) -> bool:
+    """Return True if a change of a class did not find it, as happens for the name of an alias."""
+    return response.status_code == 404 or (response.status_code == 422 and _has("not found|not exist", response.text))
+
+
+def is_not_in_schema(text: str) -> bool:
+    """Return True if an object was refused for its class or a property, which auto-schema would have created."""
+    return _has("no such prop|not found in schema", text)
+
+
+def is_tenant_missing(text: str) -> bool:
+    """Return True if a class does not have the tenant of a request."""
+    return _has("tenant not found|has no tenant ", text)
+
+
+def takes_no_tenant(text: str) -> bool:
+    """Return True if a request names a tenant for a class without multi-tenancy."""
+    return _has("multi-tenancy disabled|but the request has the tenant", text)
+
+
+def is_target_missing(text: str, uuid: str) -> bool:
+    """Return True if a reference was refused because the object with this uuid does not exist."""
+    return uuid in text and _has("not found|does not exist|no object with id", text)
+
+
+def has_no_index(text: str) -> bool:
+    """Return True if a node has a class in its schema, and has not loaded or created its data."""
+    return _has("non-existing index|could not find index for class", text)
+
+
+def has_too_many_classes(text: str) -> bool:
+    """Return True if a class was not created because the server has reached its limit."""
+    return _has("maximum number of collections|USAGE_LIMIT_EXCEEDED", text)
+
+
+def is_after_storing(text: str) -> bool:
+    """Return True for errors that servers can report after storing an item, because an index or another node failed."""
+    return _has(
+        r"insert to (multi )?vector index|inconsistent vector lengths|^(target vector|geo prop) |prop-specific indices"
+        r"|inverted ind|in hashtree|end store object|queue not found|unexpected error occurred"
+        r"|context (deadline|canceled)|enough replicas|^replica ",
+        text,
+    )
+
+
+# Queries
+
+
+def alias_in_filter(text: str) -> str | None:
+    """Return the name under which GraphQL looked for the properties of a filter in vain. It may be an alias."""
+    found = re.search(r'class "([A-Z]\w*)" does not exist in schema', text)
+    return found[1] if found else None
+
+
+def graphql_refusal(response: Response) -> str | None:
+    """Return why the GraphQL API answers no queries of this client, None if it does."""
+    if response.status_code in {410, 422} and "graphql api is " in response.text:  # 410 on clusters with namespaces
+        return "the GraphQL API is off"
+    if response.status_code == 403 and "due to GraphQL introspection" in response.text:
+        return "the GraphQL API needs the permission to read all classes"
+    return None
+
+
+def lower_limit(refused: int, error: object) -> int | None:
+    """Return the limit to try after an error for one above QUERY_MAXIMUM_RESULTS. None for other errors.
+
+    The limits include the offset. The REST API and servers before 1.39 don't name their maximum. It is not
+    remembered, because a number that is out of date would cut results off.
+    """
+    found = re.search(r"(?s)query maximum results exceeded(?:.*QUERY_MAXIMUM_RESULTS '(\d+)')?", str(error))
+    if found is None:
+        return None
+    return (int(found[1]) if found[1] and int(found[1]) < refused else refused // 2) or None
+
+
+# Providers, and nodes that start or stop
+
+_STATUS = r"(?:with status|\(status|StatusCode|embed API error):? (\d{3})\b"
+"""The ways in which the modules of 1.24 to 1.40 write the status of their provider."""
+
+_IMPLIED_STATUSES = {
+    r"Ollama API failed with error: server busy": 503,
+    r"Ollama API failed with error: .*(context length|too (long|large))": 400,
+    r"failed with error code: (REQUEST_LIMIT_EXCEEDED|RESOURCE_EXHAUSTED)": 429,  # Databricks
+    r"failed with error code: TEMPORARILY_UNAVAILABLE": 503,
+    r"failed with error code: INTERNAL_ERROR": 500,
+    r"failed with error code: (BAD_REQUEST|INVALID_PARAMETER_VALUE)": 400,
+    r"send POST request.*(connection refused|connection reset|EOF|TLS handshake timeout|dial tcp)": 500,
+}
+"""Texts without a status: these two modules leave it out if the provider explains its error, or there was none."""
+
+# A server that has just started takes requests before it has loaded its classes:
+# https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/batch.go#L76
+_NOT_READY = (
+    "shard is not ready|is shutting down|already shut or dropped|leader not found|store not open"
+    "|rate limit exceeded and will not refresh|wait for rate limit quota"
+)
+_USED_UP = r"(?i)limit: 0\b|(per|/)[ _]?(day|month)|daily|monthly"
+_NO_CREDIT = r"(?i)quota|credit|balance"
+# Google and Azure also call their limits per minute a quota.
+_SOON = r"(?i)per[ _]?min|(retry|try again) (in|after|later)|check quota|rate-limits|requests_per_base_model"
+
+
+def provider_status(text: str) -> int | None:
+    """Return the status with which a vectorizer's provider refused a request. None for errors of the server itself."""
+    if found := re.search(_STATUS, text):
+        return int(found[1])
+    return next((status for pattern, status in _IMPLIED_STATUSES.items() if _has(pattern, text)), None)
+
+
+def waits_for(text: str) -> int:
+    """Return how often to wait and send an item again. It is 0 for a wrong value or key, and for a used-up quota."""
+    if text.startswith("invalid "):  # quotes the value, which may be any text
+        return 0
+    status = provider_status(text)
+    if status is None:
+        return LONG_WAITS if has_no_index(text) or _has(_NOT_READY, text) else 0
+    if status == 429 and (_has(_USED_UP, text) or (_has(_NO_CREDIT, text) and not _has(_SOON, text))):
+        return 0
+    return LONG_WAITS if status in {429, 502, 503, 529} else SHORT_WAITS if status == 408 or status >= 500 else 0
+
+
+def _has(pattern: str, text: str) -> bool:
+    return re.search(pattern, text) is not None

@@ -1,0 +1,149 @@
+"""Find out if the replicas of a class agree, and let the server repair them.
+
+A list of objects comes from one replica, and a count from one or from the majority. Three requests ask all of them:
+
+* The dry run of a batch delete at ALL finds the objects that any replica has:
+  https://github.com/weaviate/weaviate/blob/v1.24.26/usecases/replica/finder.go#L130
+* A query at ALL tells for each object that it lists if all replicas have the same version.
+* Reading an object at ALL gives all replicas its newest version.
+"""
+
+from __future__ import annotations
+
+from collections import Counter
+from typing import TYPE_CHECKING, NamedTuple
+
+from weaviate._core.arguments import release_numbers
+from weaviate._core.definitions import has_tenants, replication_factor, section
+from weaviate._server.catalog import read_nodes
+from weaviate.connect import operations
+from weaviate.connect.flow import Pause
+from weaviate.connect.operations import decode_object
+from weaviate.exceptions import WeaviateBaseError
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Sequence
+
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+_FIRST_THAT_ASKS_ALL = (1, 24, 26)
+"""The oldest release whose dry run is known to ask all replicas."""
+
+_REPAIR_PAUSES = (0.0, 0.2, 1.0)
+"""A repair fails while another program writes the same object."""
+
+_UUIDS_PER_QUERY = 500
+_FIRST_UUID = "00000000-0000-0000-0000-000000000000"
+
+
+class ReplicasUnknownError(WeaviateBaseError):
+    """The replicas of a class can't be compared. `may_pass` is True if a node that returns would change that."""
+
+    def __init__(self, message: str = "", *, may_pass: bool = False) -> None:
+        super().__init__(message)
+        self.may_pass = may_pass
+
+
+class Replica(NamedTuple):
+    """A shard on one node."""
+
+    shard: str
+    status: str
+    is_compressed: bool = False
+    queue: int = 0
+
+
+class Found(NamedTuple):
+    """The result of a dry run. Uuids from read-only shards are "". `is_cut` is True if the response was full."""
+
+    total: int
+    uuids: list[str]
+    is_cut: bool
+
+
+def read_replicas(name: str) -> Flow[list[Replica] | None]:
+    """Return the shards of a class on all healthy nodes, or None if the caller's role may not read them."""
+    if (nodes := (yield from read_nodes(name))) is None:
+        return None
+    shards: list[JsonObject] = [
+        item for node in nodes if node.get("status") == "HEALTHY" for item in node.get("shards") or ()
+    ]
+    return [
+        Replica(
+            item["name"], item["vectorIndexingStatus"], bool(item.get("compressed")), item.get("vectorQueueLength") or 0
+        )
+        for item in shards
+    ]
+
+
+def check_nodes(definition: JsonObject, version: str) -> Flow[None]:
+    """Raise `ReplicasUnknownError` unless all replicas answer. A dry run leaves out nodes that are down, silently."""
+    name, factor = definition["class"], replication_factor(definition)
+    if release_numbers(version) < _FIRST_THAT_ASKS_ALL:
+        raise ReplicasUnknownError(f"the replicas of {name} can't be compared on Weaviate {version}: upgrade it")
+    for seconds in _REPAIR_PAUSES:  # nodes create shards one after the other
+        yield Pause(seconds)
+        replicas = yield from read_replicas(name)
+        if replicas is None:
+            raise ReplicasUnknownError(f"comparing the replicas of {name} needs the permission read_nodes (verbose)")
+        counts = Counter(each.shard for each in replicas if each.status != "LOADING")
+        if (counts or has_tenants(definition)) and all(count >= factor for count in counts.values()):
+            return
+    raise ReplicasUnknownError(
+        f"not all {factor} replicas of {name} answer: try again when all nodes are healthy", may_pass=True
+    )
+
+
+def repair(
+    name: str, tenant: str | None, where: JsonObject | None, consistent: Callable[[Sequence[str]], Flow[set[str]]]
+) -> Flow[dict[str, str]]:
+    """Give all replicas the newest version of each object that matches on any. Return the reasons where that fails.
+
+    `consistent` returns those of some uuids on which all replicas agree.
+    """
+    failed: dict[str, str] = {}
+    prefixes = [""]
+    while prefixes:
+        prefix = prefixes.pop()
+        _, uuids, is_cut = yield from find_on_any(name, tenant, where, prefix)
+        if is_cut and len(prefix) < 36:
+            hyphen = "-" * (len(prefix) in {8, 13, 18, 23})
+            prefixes += [f"{prefix}{hyphen}{digit:x}" for digit in range(16)]
+            continue
+        if not all(uuids):
+            raise ReplicasUnknownError(f"the replicas of {name} can't be compared while a shard is read-only")
+        for start in range(0, len(uuids), _UUIDS_PER_QUERY):
+            part = uuids[start : start + _UUIDS_PER_QUERY]
+            failed |= yield from _read_at_all(name, tenant, sorted(set(part) - (yield from consistent(part))))
+    return failed
+
+
+def find_on_any(name: str, tenant: str | None, where: JsonObject | None = None, prefix: str = "") -> Flow[Found]:
+    """Return the matches that any replica has, of those whose uuids begin with `prefix`."""
+    operator, value = ("Like", f"{prefix}*") if prefix else ("GreaterThanEqual", _FIRST_UUID)
+    by_uuid: JsonObject = {"path": ["id"], "operator": operator, "valueText": value}
+    if where is not None:
+        by_uuid = {"operator": "And", "operands": [where, by_uuid]} if prefix else where
+    body = {"dryRun": True, "output": "verbose", "match": {"class": name, "where": by_uuid}}
+    response = yield operations.batch_objects_delete.build(body=body, consistency_level="ALL", tenant=tenant)
+    if response.status_code == 403:
+        raise ReplicasUnknownError(f"comparing the replicas of {name} needs the permission delete_data, for a dry run")
+    results = section(decode_object(response, f"Find the objects on all replicas of {name}"), "results")
+    objects: list[JsonObject] = results.get("objects") or []
+    total, uuids = results.get("matches") or 0, [item.get("id") or "" for item in objects]
+    return Found(total, uuids, total > len(uuids) or len(uuids) == results.get("limit"))
+
+
+def _read_at_all(name: str, tenant: str | None, uuids: Sequence[str]) -> Flow[dict[str, str]]:
+    failed = dict.fromkeys(uuids, "")
+    for seconds in _REPAIR_PAUSES:
+        if failed:
+            yield Pause(seconds)
+        for uuid in list(failed):
+            response = yield operations.objects_class_get.build(name, uuid, consistency_level="ALL", tenant=tenant)
+            if response.status_code in {200, 404}:
+                del failed[uuid]
+            else:
+                failed[uuid] = response.text.strip()
+    return failed
