@@ -135,7 +135,7 @@ class AsyncSchema:
     async def contains(self, schema: Mapping[str, Any] | str | PathLike[str] | None = None) -> bool:
         """Return True if the server has these classes with at least these properties, or without an argument any class.
 
-        `schema` is `{"classes": [...]}` or one class. Only names are compared, no data types. An alias counts as its class.
+        `schema` is `{"classes": [...]}` or one class. Only names are compared, and an alias counts as its class.
         """
         wanted = None if schema is None else await json_object_async(schema, "schema")
         stored = await self.get()
