@@ -158,6 +158,10 @@ class Translation:
         """True if messages are the first choice on a server that has both APIs."""
         return next((api for trait, api in FIRST_CHOICE.items() if trait in self._traits), "messages") == "messages"
 
+    def refusals(self) -> list[QueryValueError]:
+        """Return the errors of the queries that are invalid. The others of the document are still answered."""
+        return [each for root in self._queries.values() for each in root.values() if isinstance(each, QueryValueError)]
+
     def only_query(self) -> tuple[Field, AggregateTranslation | GetTranslation | None]:
         """Return the first root field, and its query if that is valid, free, and needs nothing special."""
         root = self._roots[0]
