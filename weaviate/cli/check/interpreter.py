@@ -1,0 +1,376 @@
+"""Follow one way through the function around a query, on its syntax tree. None of the program's code is executed.
+
+Calls, branches, loops and names of other scopes give a `Computed` that names them as its cause. They are followed only
+if they are in `Way.followed`, so that a function with many branches costs only those that its query depends on.
+"""
+
+from __future__ import annotations
+
+import ast
+from typing import TYPE_CHECKING, Any
+
+from weaviate.cli.check import known_values as values
+from weaviate.cli.check.known_values import Defined, Imported, Step, Trace, computed, forget, is_unknown, snapshot
+from weaviate.cli.check.name_lookup import Frame, NameLookup, decorators
+from weaviate.cli.check.project_files import SCOPES, body_of, bound_by, name_of, own_nodes
+from weaviate.cli.check.query_calls import SENDS, query_kind
+from weaviate.cli.check.ways import TooLongError
+from weaviate.types import is_list, is_list_or_tuple, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from weaviate.cli.check.project_files import Project, Scope
+    from weaviate.cli.check.ways import Way
+
+_MOST_STATEMENTS, _MOST_ITEMS, _MOST_CALLS = 20_000, 20, 5
+_PLAIN_DECORATORS = frozenset({"cache", "classmethod", "lru_cache", "staticmethod"})
+
+
+class _Exit(Exception):
+    """A `return`, `raise`, `break` or `continue` was reached."""
+
+    def __init__(self, node: ast.stmt, value: Any = None) -> None:
+        self.node, self.value = node, value
+
+
+class Interpreter:
+    """Follows one way, and records in it the queries that start at its call."""
+
+    def __init__(self, project: Project, way: Way) -> None:
+        self._way = way
+        self._lookup = NameLookup(project, way, self.run)
+        self._stack: list[Frame] = []
+        self._statements = 0
+
+    @property
+    def _frame(self) -> Frame:
+        return self._stack[-1]
+
+    def run(self, scope: Scope, arguments: dict[str, Any] | None = None) -> Any:
+        """Follow a module, class or function, and return its result. Parameters without `arguments` are unknown."""
+        frame = self._lookup.frames[scope] = Frame(scope, dict(arguments or {}))
+        if scope.parent and isinstance(scope.parent.node, ast.ClassDef):
+            for name in scope.bound & {"self", "cls"}:
+                frame.names.setdefault(name, Defined(scope.parent, is_instance=name == "self"))
+        self._stack.append(frame)
+        try:
+            self._block(body_of(scope.node))
+        except _Exit as end:
+            return end.value
+        finally:
+            self._stack.pop().is_running = False
+        return computed()  # code that uses a result does not get here
+
+    # Statements
+
+    def _block(self, statements: Sequence[ast.stmt]) -> None:
+        for node in statements:
+            self._statements += 1
+            if self._statements > _MOST_STATEMENTS:
+                raise TooLongError
+            self._statement(node)
+
+    def _statement(self, node: ast.stmt) -> None:  # noqa: C901, PLR0912 - a table of cases
+        match node:
+            case ast.Expr(value=value) | ast.Assert(test=value):
+                self._value(value)
+            case ast.Assign() | ast.AnnAssign() if node.value is not None:
+                result = self._value(node.value)
+                for target in node.targets if isinstance(node, ast.Assign) else [node.target]:
+                    self._assign(target, result, node.value)
+            case ast.AugAssign():
+                old = self._value(node.target)
+                new = values.operate(node.op, old, self._value(node.value))
+                if is_list(old) and is_list(new):
+                    old[:], new = new, old
+                else:
+                    forget(old, node)
+                self._assign(node.target, new)
+            case ast.If():
+                holds = self._decide(node)
+                self._skip(node) if holds is None else self._block(node.body if holds else node.orelse)
+            case ast.With() | ast.AsyncWith():
+                for item in node.items:
+                    self._assign(item.optional_vars, computed(self._value(item.context_expr)))
+                self._block(node.body)
+            case ast.For() | ast.AsyncFor() | ast.While() if self._way.follows(node):
+                self._loop(node)
+            case ast.Try() | ast.TryStar():
+                self._try(node)
+            case ast.Match() if self._way.follows(node):
+                self._match(node)
+            case ast.Return() | ast.Raise() | ast.Break() | ast.Continue():
+                results = [self._value(child) for child in ast.iter_child_nodes(node)]
+                raise _Exit(node, results[0] if isinstance(node, ast.Return) and results else computed())
+            case ast.Import() | ast.ImportFrom():
+                self._import(node)
+            case ast.FunctionDef() | ast.AsyncFunctionDef() | ast.ClassDef():
+                self._bind(node.name, Defined(self._frame.scope.source.scopes[node]))
+            case _:
+                self._skip(node)
+
+    def _skip(self, node: ast.AST) -> Any:
+        """Make all unknown that a statement or an expression may change."""
+        names = self._frame.names
+        for inner in own_nodes(node):
+            if name := name_of(inner):
+                forget(names.get(name), node)
+            if name := bound_by(inner):
+                names[name] = computed(cause=node)
+                self._way.note_binding(name, node)
+        return computed(cause=node)
+
+    def _decide(self, node: ast.If | ast.IfExp) -> bool | None:
+        """Return whether a test holds on this way, None if the branches are not followed."""
+        holds = self._truth(node.test)
+        return self._way.decide(node) if holds is None else holds
+
+    def _truth(self, test: ast.expr) -> bool | None:
+        if isinstance(test, ast.UnaryOp) and isinstance(test.op, ast.Not):
+            holds = self._truth(test.operand)
+            return None if holds is None else not holds
+        if not isinstance(test, ast.BoolOp):
+            return values.truth(self._value(test))
+        decisive, results = isinstance(test.op, ast.Or), [*map(self._truth, test.values)]
+        return decisive if decisive in results else None if None in results else not decisive
+
+    def _loop(self, node: ast.For | ast.AsyncFor | ast.While) -> None:
+        given = self._value(node.test if isinstance(node, ast.While) else node.iter)
+        is_listed = (is_list_or_tuple(given) or is_object(given)) and len(given) <= _MOST_ITEMS
+        if is_listed and not isinstance(node, ast.While):
+            items = [*given]
+        else:  # any round, where a variable may have its value from the round before
+            names = self._frame.names
+            has_query = any(isinstance(names.get(name_of(inner) or ""), Trace) for inner in own_nodes(node))
+            items = [computed(given)] * (2 if has_query and self._way.choose(node) else 1)
+            for name in filter(None, map(bound_by, own_nodes(node))):
+                if not isinstance(names.get(name), (Trace, list)):
+                    names[name] = computed()
+            if not isinstance(node, ast.While):
+                forget(given, node)
+        for item in items:
+            self._assign(getattr(node, "target", None), item)
+            try:
+                self._block(node.body)
+            except _Exit as end:
+                if isinstance(end.node, ast.Break):
+                    return
+                if not isinstance(end.node, ast.Continue):
+                    raise
+        self._block(node.orelse)
+
+    def _try(self, node: ast.Try | ast.TryStar) -> None:
+        """Take the way without an error, unless the query is in a handler."""
+        handler = next((handler for handler in node.handlers if handler in self._way.around), None)
+        try:
+            if handler is None:
+                self._block([*node.body, *node.orelse])
+            else:
+                self._skip(ast.Module(node.body, []))
+                self._frame.names[handler.name or ""] = computed()
+                self._block(handler.body)
+        finally:
+            self._block(node.finalbody)
+
+    def _match(self, node: ast.Match) -> None:
+        forget(self._value(node.subject), node)
+        for case in [case for case in node.cases if case in self._way.around] or node.cases:
+            if self._way.choose(case, node.subject):
+                self._skip(case.pattern)
+                self._block(case.body)
+                return
+
+    def _import(self, node: ast.Import | ast.ImportFrom) -> None:
+        source = self._frame.scope.source
+        for alias in node.names:
+            name = bound_by(alias) or ""
+            if isinstance(node, ast.Import):
+                self._bind(name, Imported(source, alias.name if alias.asname else name))
+            else:
+                self._bind(name, Imported(source, node.module or "", node.level, alias.name))
+
+    def _bind(self, name: str, value: Any) -> None:
+        self._frame.names[name] = computed() if name in self._frame.scope.changed_inside else value
+
+    def _assign(self, target: ast.expr | None, value: Any, origin: ast.expr | None = None) -> None:
+        if isinstance(target, (ast.Tuple, ast.List)):
+            fits = is_list_or_tuple(value) and len(value) == len(target.elts) and not any(map(is_unknown, value[:-1]))
+            if fits and not any(isinstance(item, ast.Starred) for item in target.elts):
+                for item, part in zip(target.elts, value, strict=True):
+                    self._assign(item, part)
+            else:
+                for item in target.elts:
+                    self._assign(
+                        getattr(item, "value", item) if isinstance(item, ast.Starred) else item, computed(value)
+                    )
+                forget(value, target)
+        elif isinstance(target, ast.Subscript):
+            container, key = self._value(target.value), self._value(target.slice)
+            if is_object(container) and (isinstance(key, str) or is_unknown(key)):
+                container[key if values.is_known(key) else computed(key)] = value
+            else:
+                forget([container, value], target)
+        elif target is not None and (name := name_of(target)):
+            self._bind(name, value)
+            self._way.note_binding(name, origin or target)
+            if isinstance(value, Trace) and name[0] == ".":  # other methods may go on with it
+                forget(value, name)
+        elif target is not None:
+            forget(value, target)
+
+    # Expressions
+
+    def _value(self, node: ast.AST) -> Any:  # noqa: C901, PLR0912 - a table of cases
+        match node:
+            case ast.Constant():
+                return node.value
+            case ast.Name():
+                return self._lookup.name(self._frame.scope, node.id, self._frame.names)
+            case ast.Attribute():
+                return self._lookup.attribute(self._value(node.value), node.attr)
+            case ast.Call():
+                return self._call(node)
+            case ast.List() | ast.Tuple():
+                items = self._items(node.elts)
+                return items if isinstance(node, ast.List) else tuple(items)
+            case ast.Dict():
+                keys = [key and [self._value(key)] for key in node.keys]
+                return self._entries(list(zip(keys, node.values, strict=True)))
+            case ast.JoinedStr():
+                return values.attempt("".join, [self._value(part) for part in node.values])
+            case ast.FormattedValue():
+                value = values.as_text(self._value(node.value))
+                return computed(value) if node.format_spec or node.conversion > 0 else values.attempt(format, value)
+            case ast.BinOp():
+                return values.operate(node.op, self._value(node.left), self._value(node.right))
+            case ast.Compare(ops=[kind], comparators=[right]):
+                return values.operate(kind, self._value(node.left), self._value(right))
+            case ast.UnaryOp(op=ast.Not()):
+                return computed() if (holds := self._truth(node)) is None else holds
+            case ast.UnaryOp(op=ast.USub(), operand=ast.Constant(value=int(number) | float(number))):
+                return -number
+            case ast.BoolOp():
+                parts = self._items(node.values)
+                first = next((part for part in parts if values.truth(part) != isinstance(node.op, ast.And)), parts[-1])
+                if values.truth(first) is not None:
+                    return first
+            case ast.IfExp():
+                holds = self._decide(node)
+                return self._skip(node) if holds is None else self._value(node.body if holds else node.orelse)
+            case ast.Await():
+                return self._value(node.value)
+            case ast.NamedExpr():
+                self._assign(node.target, value := self._value(node.value))
+                return value
+            case ast.ListComp() | ast.GeneratorExp() | ast.SetComp() | ast.DictComp() if self._way.follows(node):
+                return self._comprehension(node)
+            case ast.Subscript():
+                parts = [self._value(node.value), self._value(node.slice)]
+                if (item := values.item_of(*parts)) is not NotImplemented:
+                    return item
+            case _ if node in self._way.around and not isinstance(node, SCOPES):
+                parts = [self._value(child) for child in ast.iter_child_nodes(node)]
+            case _:
+                return self._skip(node)
+        result = computed(parts)
+        forget(parts, node)
+        return result
+
+    def _items(self, nodes: Sequence[ast.expr]) -> list[Any]:
+        items: list[Any] = []
+        for node in nodes:
+            if isinstance(node, ast.Starred):
+                value = self._value(node.value)
+                items += value if is_list_or_tuple(value) else [computed(value)]
+            else:
+                items.append(self._value(node))
+        return items
+
+    def _entries(self, pairs: Sequence[tuple[Any, ast.expr]]) -> dict[Any, Any]:
+        """Return a dict. Each key is in a list, and None stands for `**`."""
+        entries: dict[Any, Any] = {}
+        for key, node in pairs:
+            value = self._value(node)
+            if key is None:
+                entries |= value if is_object(value) else {computed(value): computed()}
+            else:
+                entries[key[0] if values.is_known(key) and not is_list(key[0]) else computed(key)] = value
+        return entries
+
+    def _comprehension(self, node: ast.ListComp | ast.GeneratorExp | ast.SetComp | ast.DictComp) -> Any:
+        """Return one item, and a hole for the others."""
+        before = dict(self._frame.names)
+        for loop in node.generators:
+            self._assign(loop.target, computed(self._value(loop.iter)))
+            self._items(loop.ifs)
+        items = self._items([node.key, node.value] if isinstance(node, ast.DictComp) else [node.elt])
+        self._frame.names = before
+        return [*items, computed()] if isinstance(node, (ast.ListComp, ast.GeneratorExp)) else computed()
+
+    # Calls
+
+    def _call(self, node: ast.Call) -> Any:
+        function = node.func
+        name = function.attr if isinstance(function, ast.Attribute) else name_of(function) or ""
+        owner = self._value(function.value if isinstance(function, ast.Attribute) else function)
+        args = self._items(node.args)
+        keywords = self._entries([(item.arg and [item.arg], item.value) for item in node.keywords])
+        if any(isinstance(item, ast.Starred) for item in node.args):  # the positions are not known
+            keywords[computed()] = computed()
+        if query_kind(node) or (isinstance(owner, Trace) and isinstance(function, ast.Attribute)):
+            return self._record(
+                owner, Step(name, snapshot(args), snapshot(keywords), (self._frame.scope.source, node)), args
+            )
+        result = (
+            values.call_method(owner, name, args, keywords) if isinstance(function, ast.Attribute) else NotImplemented
+        )
+        if result is NotImplemented and self._way.follows(node):
+            callee = self._lookup.attribute(owner, name) if isinstance(function, ast.Attribute) else owner
+            result, owner = self._enter(callee, args, keywords), [owner, callee]
+        if result is NotImplemented:
+            result = values.call_function(name, args, keywords)
+        if result is NotImplemented:
+            result = computed(owner, cause=node)
+            forget([owner, args, keywords], node)
+            self._way.needs.setdefault(node, set()).update(result.causes)
+        return result
+
+    def _record(self, owner: Any, step: Step, args: list[Any]) -> Any:
+        assert step.place is not None
+        if query_kind(step.place[1]):
+            trace = Trace([step])
+            for inner in values.leaves(args):
+                if isinstance(inner, Trace):  # multi_get sends it
+                    inner.steps.append(Step("do", [], {}))
+        elif step.name == "copy":
+            trace = snapshot(owner)
+        else:
+            owner.steps.append(step)
+            return computed() if step.name in SENDS else owner
+        self._way.note_query(trace)
+        return computed() if step.name in {"raw", "delete_objects"} else trace
+
+    def _enter(self, callee: Any, args: list[Any], keywords: dict[str, Any]) -> Any:
+        """Return the result of a function or class of the project, `NotImplemented` if it can't be followed."""
+        if not isinstance(callee, Defined) or callee.is_instance:
+            return NotImplemented
+        node, running = callee.scope.node, self._lookup.frames.get(callee.scope)
+        if isinstance(node, ast.ClassDef):
+            forget([args, keywords], node)
+            return Defined(callee.scope, is_instance=True)
+        if not isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)) or not values.is_known([*keywords]):
+            return NotImplemented
+        is_generator = any(isinstance(inner, (ast.Yield, ast.YieldFrom)) for inner in ast.walk(node))
+        is_nested = len(self._stack) > _MOST_CALLS or (running is not None and running.is_running)
+        if is_generator or is_nested or decorators(node) - _PLAIN_DECORATORS or node.args.vararg or node.args.kwarg:
+            return NotImplemented
+        names = [item.arg for item in (*node.args.posonlyargs, *node.args.args)]
+        defaults = [*zip(names[::-1], node.args.defaults[::-1], strict=False)]
+        defaults += [
+            (item.arg, value) for item, value in zip(node.args.kwonlyargs, node.args.kw_defaults, strict=True) if value
+        ]
+        if callee.receiver and "staticmethod" not in decorators(node):
+            args = [callee.receiver, *args]
+        given = {name: value.value for name, value in defaults if isinstance(value, ast.Constant)}
+        return self.run(callee.scope, given | dict(zip(names, args, strict=False)) | keywords)

@@ -1,0 +1,232 @@
+"""The values of a program that is read and not run: Python's own for what is written out, and `Computed` for the rest."""
+
+from __future__ import annotations
+
+import ast
+import json
+import operator
+import re
+import textwrap
+from contextlib import suppress
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from weaviate.gql.selection import AdditionalProperties, LinkTo
+from weaviate.types import is_list, is_list_or_tuple, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+
+    from weaviate.cli.check.project_files import Scope, Source
+
+HOLE = "\ue000"
+"""Stands for an unknown value, also inside of a string. It is a character for private use."""
+
+Cause: TypeAlias = ast.AST | str
+"""Why a value is unknown: a statement or call that was not followed, or a name that was not looked up."""
+
+
+class Computed(str):
+    """An unknown value, which equals `HOLE`, or a string with unknown parts. In a list, it is any number of items."""
+
+    __slots__ = ("causes",)
+    causes: frozenset[Cause]
+
+
+@dataclass(frozen=True, eq=False)
+class Step:
+    """A call that starts or changes a query. Without a name, it is code that may have done anything to the query."""
+
+    name: str
+    args: list[Any]
+    keywords: dict[str, Any]
+    place: tuple[Source, ast.Call] | None = None
+
+
+@dataclass(eq=False)
+class Trace:
+    """A query builder, as the calls that made it."""
+
+    steps: list[Step] = field(default_factory=list[Step])
+
+
+@dataclass(frozen=True)
+class Defined:
+    """A module, function or class of the project, or with `is_instance` an object of that class."""
+
+    scope: Scope
+    is_instance: bool = False
+    receiver: Defined | None = None
+
+
+@dataclass(frozen=True)
+class Imported:
+    """A module, or a name in it, whose file is not read yet."""
+
+    importer: Source
+    module: str
+    level: int = 0
+    name: str | None = None
+
+
+def computed(*parts: Any, cause: Cause | None = None, text: str = HOLE) -> Computed:
+    """Return an unknown value that was made from `parts`."""
+    value = Computed(text if text.strip(HOLE) else HOLE)
+    value.causes = frozenset(causes_of(parts) | ({cause} if cause else set[Cause]()))
+    return value
+
+
+def leaves(value: Any) -> Iterator[Any]:
+    """Yield all that is not a container in a value, also the arguments of a query."""
+    if is_object(value):
+        value = [*value, *value.values()]
+    if isinstance(value, Trace):
+        yield value
+        value = [(step.args, step.keywords) for step in value.steps]
+    if is_list_or_tuple(value):
+        for item in value:
+            yield from leaves(item)
+    else:
+        yield value
+
+
+def causes_of(value: Any) -> set[Cause]:
+    """Return what would have to be followed to know more of a value."""
+    return {cause for leaf in leaves(value) if isinstance(leaf, Computed) for cause in leaf.causes}
+
+
+def is_unknown(value: Any) -> bool:
+    """Return True if not even the type of a value is known."""
+    return isinstance(value, (Trace, Defined, Imported)) or (isinstance(value, Computed) and value == HOLE)
+
+
+def is_known(value: Any) -> bool:
+    """Return True if all of a value is known."""
+    return not any(isinstance(leaf, (Computed, Trace, Defined, Imported)) for leaf in leaves(value))
+
+
+def truth(value: Any) -> bool | None:
+    """Return `bool(value)`, None if that is not known."""
+    if is_list_or_tuple(value) or is_object(value):
+        return None if value and all(map(is_unknown, value)) else bool(value)
+    return None if is_unknown(value) else bool(value)
+
+
+def forget(value: Any, cause: Cause) -> None:
+    """Make the content of lists, dicts and queries unknown, because code that is not followed may have changed them."""
+    if isinstance(value, Trace):
+        value.steps.append(Step("", [computed(cause=cause)], {}))
+    elif is_list_or_tuple(value) or is_object(value):
+        for item in [*(value.values() if is_object(value) else value)]:
+            forget(item, cause)
+        if is_list(value):
+            value[:] = [computed(cause=cause)]
+        elif is_object(value):
+            value.clear()
+            value[computed(cause=cause)] = computed()
+
+
+def snapshot(value: Any) -> Any:
+    """Return a deep copy."""
+    if is_object(value):
+        return {key: snapshot(item) for key, item in value.items()}
+    if is_list_or_tuple(value):
+        return (list if is_list(value) else tuple)(map(snapshot, value))
+    return Trace([*value.steps]) if isinstance(value, Trace) else value
+
+
+def attempt(function: Callable[..., Any], *args: Any, **keywords: Any) -> Any:
+    """Call a function of Python or of this package. The result is unknown if the call fails."""
+    with suppress(ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
+        result = function(*args, **keywords)
+        return computed(args, keywords, text=result) if type(result) is str and HOLE in result else result
+    return computed(args, keywords)
+
+
+def as_text(value: Any) -> Any:
+    """Return a value that is put into a string, or a hole for it."""
+    return value if isinstance(value, str) or is_known(value) else computed(value)
+
+
+def operate(kind: ast.operator | ast.cmpop, left: Any, right: Any) -> Any:
+    """Return the result of a binary operator or a comparison."""
+    if isinstance(kind, ast.Mod) and isinstance(left, str) and not is_unknown(right):
+        return _formatted(left, right)
+    if isinstance(kind, ast.Mod) and isinstance(left, str) and not is_unknown(left):
+        return _formatted(left, (right,) * len(re.findall("%[^%]", left.replace("%%", ""))))
+    if isinstance(kind, ast.Add):
+        sides = [
+            [side] if is_unknown(side) and is_list(other) else side for side, other in ((left, right), (right, left))
+        ]
+        return attempt(operator.add, *sides)
+    if isinstance(kind, (ast.Is, ast.IsNot)) and right is None and not is_unknown(left):
+        return (left is None) == isinstance(kind, ast.Is)
+    function = _OPERATORS.get(type(kind))
+    return attempt(function, left, right) if function and is_known([left, right]) else computed(left, right)
+
+
+def _formatted(template: Any, values: Any) -> Any:
+    given: Any = {key: as_text(item) for key, item in values.items()} if is_object(values) else as_text(values)
+    if type(values) is tuple:
+        given = tuple(map(as_text, values))  # pyright: ignore[reportUnknownArgumentType]
+    if not is_known(values):  # a hole is no number
+        template = computed(template, text=re.sub(r"(?<!%)%(\(\w+\))?[\d.]*[dfir]", r"%\1s", template))
+    return attempt(operator.mod, template, given)
+
+
+def item_of(container: Any, key: Any) -> Any:
+    """Return `container[key]`, or `NotImplemented` if a hole hides which item that is."""
+    is_clear = is_known(key) and not is_unknown(container) and not isinstance(container, Computed)
+    if is_clear and (is_list_or_tuple(container) or is_object(container)):
+        is_clear = not any(map(is_unknown, container))
+    return attempt(operator.getitem, container, key) if is_clear else NotImplemented
+
+
+def call_method(receiver: Any, name: str, args: list[Any], keywords: dict[str, Any]) -> Any:
+    """Return the result of a method of a string, list or dict, `NotImplemented` if the method is not followed."""
+    if isinstance(receiver, str) and not is_unknown(receiver) and name in _TEXT_METHODS:
+        if name == "format":
+            args, keywords = [*map(as_text, args)], {key: as_text(value) for key, value in keywords.items()}
+        elif name != "join" and not is_known(args[:1]):
+            return NotImplemented
+        return attempt(getattr(str, name), receiver, *args, **keywords)
+    if name in {"extend", "update"} and args and is_unknown(args[0]):
+        args = [[args[0]] if name == "extend" else {computed(args[0]): computed()}]
+    if is_list(receiver) and name in {"append", "copy", "extend", "insert"} and is_known(args[:-1]):
+        return attempt(getattr(receiver, name), *args)
+    if is_object(receiver) and name in {"copy", "items", "keys", "update", "values"}:
+        result = attempt(getattr(receiver, name), *args, **keywords)
+        return result if name in {"copy", "update"} or is_unknown(result) else [*result]
+    if is_object(receiver) and name in {"get", "setdefault"} and is_known([*receiver, *args[:1]]):
+        return attempt(getattr(receiver, name), *args)
+    return NotImplemented
+
+
+def call_function(name: str, args: list[Any], keywords: dict[str, Any]) -> Any:
+    """Return the result of a well-known function, `NotImplemented` for one that may change its arguments."""
+    if name == "deepcopy" and args:
+        return snapshot(args[0])
+    if name in {"dict", "list", "tuple", "dedent"} and not any(map(is_unknown, args)):
+        return attempt(_FUNCTIONS[name], *args, **keywords)
+    if name in _FUNCTIONS and is_known([args, keywords]):
+        return attempt(_FUNCTIONS[name], *args, **keywords)
+    return computed(args, keywords) if name in _FUNCTIONS or name in _READERS else NotImplemented
+
+
+_TEXT_METHODS = frozenset({"capitalize", "format", "join", "lower", "replace", "strip", "upper"})
+_READERS = frozenset({"debug", "error", "info", "isinstance", "pprint", "print", "repr", "warning"})
+_FUNCTIONS: dict[str, Callable[..., Any]] = {
+    function.__name__: function
+    for function in (dict, len, list, str, tuple, json.dumps, textwrap.dedent, AdditionalProperties, LinkTo)
+}
+_OPERATORS: dict[type[ast.AST], Callable[[Any, Any], Any]] = {
+    ast.BitOr: operator.or_,
+    ast.Eq: operator.eq,
+    ast.Gt: operator.gt,
+    ast.GtE: operator.ge,
+    ast.In: lambda item, items: item in items,
+    ast.Lt: operator.lt,
+    ast.LtE: operator.le,
+    ast.NotEq: operator.ne,
+    ast.NotIn: lambda item, items: item not in items,
+}

@@ -1,0 +1,279 @@
+"""Find and parse the Python files and notebooks of a project, and index their scopes."""
+
+from __future__ import annotations
+
+import ast
+import os
+import re
+from collections import defaultdict
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import cached_property
+from importlib.util import decode_source
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+import orjson
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Sequence
+
+SCOPES = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef, ast.Lambda)
+MUTATORS = frozenset({"append", "clear", "extend", "insert", "pop", "remove", "setdefault", "update"})
+
+_INSTALLED = frozenset({"node_modules", "site-packages"})
+_MAGIC = re.compile(r"(?m)^([ \t]*)(\w+ *= *)?[!%].*")
+_CHANGED_ATTRIBUTE = re.compile(
+    rf"\.(?<!self\.)(?<!cls\.)(\w+)(?:\[[^\]\n]*\])*(?: *[+|]?=[^=]|\.(?:{'|'.join(MUTATORS)})\()"
+)
+_BASES = re.compile(r"class \w+\(([^)]*)")
+
+
+class UnreadableError(Exception):
+    """A file is no Python source or notebook."""
+
+
+@dataclass(eq=False)
+class Scope:
+    """A module, class or function. A name is a variable, or an attribute of `self` or `cls`, written as ".name"."""
+
+    source: Source
+    node: ast.AST
+    parent: Scope | None
+    changes: dict[str, set[ast.AST]] = field(default_factory=lambda: defaultdict(set))
+    """For each name, the outermost statements that bind it or change its content."""
+    bound: set[str] = field(default_factory=set[str])
+    changed_inside: set[str] = field(default_factory=set[str])
+    """Names that inner functions change, which can happen at any time."""
+    children: list[Scope] = field(default_factory=list["Scope"])
+
+
+class Source:
+    """A parsed file. The cells of a notebook form one module."""
+
+    def __init__(self, path: Path, cells: dict[int, str]) -> None:
+        self.path = path
+        self.skipped: list[str] = []
+        self.lines: list[str] = []
+        self._starts: dict[int, int] = {}
+        self.tree = ast.Module([], [])
+        for number, text in cells.items():
+            self._add_cell(number, text)
+
+    def _add_cell(self, number: int, text: str) -> None:
+        offset = len(self.lines)
+        self._starts[offset] = number
+        self.lines += text.split("\n")
+        problem = ""
+        for code in (text, _MAGIC.sub(r"\1\2magic()", text)) if number else (text,):
+            try:
+                self.tree.body += ast.parse("\n" * offset + code).body
+            except (SyntaxError, ValueError, RecursionError, MemoryError) as error:
+                place = self.place(getattr(error, "lineno", None) or offset + 1)
+                problem = f"{place}: skipped, because it does not parse: {getattr(error, 'msg', error)}"
+            else:
+                return
+        self.skipped.append(problem)
+
+    def place(self, line: int) -> str:
+        """Return "app.py:12", or "tour.ipynb:cell 3:2"."""
+        start = max(start for start in self._starts if start < line)
+        cell = self._starts[start]
+        return f"{self.path}:cell {cell}:{line - start}" if cell else f"{self.path}:{line}"
+
+    @cached_property
+    def parents(self) -> dict[ast.AST, ast.AST]:
+        """The parent of each node."""
+        return {child: node for node in ast.walk(self.tree) for child in ast.iter_child_nodes(node)}
+
+    def ancestors(self, node: ast.AST) -> Iterator[ast.AST]:
+        """Yield the nodes around one, from the inside out."""
+        while node is not self.tree:
+            node = self.parents[node]
+            yield node
+
+    def scope_of(self, node: ast.AST) -> Scope:
+        """Return the innermost scope around a node."""
+        return self.scopes[next((each for each in self.ancestors(node) if isinstance(each, SCOPES)), self.tree)]
+
+    @cached_property
+    def calls(self) -> list[ast.Call]:
+        """All calls in the file."""
+        return [node for node in self.parents if isinstance(node, ast.Call)]
+
+    @cached_property
+    def scopes(self) -> dict[ast.AST, Scope]:
+        """The scope that the module and each function and class opens."""
+        return {scope.node: scope for scope in _indexed(Scope(self, self.tree, None))}
+
+
+def body_of(node: ast.AST) -> list[ast.stmt]:
+    """Return the statements of a module, class or function."""
+    return [ast.Expr(node.body)] if isinstance(node, ast.Lambda) else getattr(node, "body", [])
+
+
+def own_nodes(root: ast.AST) -> Iterator[ast.AST]:
+    """Yield a node and all below it, without entering functions and classes."""
+    waiting = [root]
+    while waiting:
+        yield (node := waiting.pop())
+        if not isinstance(node, SCOPES):
+            waiting += ast.iter_child_nodes(node)
+
+
+def name_of(node: ast.AST) -> str | None:
+    """Return the name that an expression reads, or of which it reads an item."""
+    match node:
+        case ast.Name(id=name):
+            return name
+        case ast.Attribute(value=ast.Name(id="self" | "cls"), attr=name):
+            return f".{name}"
+        case ast.Subscript(value=container):
+            return name_of(container)
+        case _:
+            return None
+
+
+def bound_by(node: ast.AST) -> str | None:
+    """Return the name that a node binds."""
+    if isinstance(node, (ast.Name, ast.Attribute)):
+        return None if isinstance(node.ctx, ast.Load) else name_of(node)
+    if isinstance(node, ast.alias):
+        return node.asname or node.name.partition(".")[0]
+    name = getattr(node, "name", None)  # of a function, a class, an exception or a pattern
+    return name if isinstance(name, str) else None
+
+
+def _mutated_by(node: ast.AST) -> str | None:
+    if isinstance(node, ast.Subscript) and not isinstance(node.ctx, ast.Load):
+        return name_of(node)
+    return name_of(node.value) if isinstance(node, ast.Attribute) and node.attr in MUTATORS else None
+
+
+def _indexed(scope: Scope) -> Iterator[Scope]:
+    """Fill in a scope, and yield it after its inner scopes."""
+    shared: set[str] = set()
+    for statement in body_of(scope.node):
+        for node in own_nodes(statement):
+            if name := bound_by(node):
+                scope.bound.add(name)
+            if name := name or _mutated_by(node):
+                scope.changes[name].add(statement)
+            if isinstance(node, (ast.Global, ast.Nonlocal)):
+                shared.update(node.names)
+            elif isinstance(node, SCOPES):
+                scope.children.append(Scope(scope.source, node, scope))
+    if arguments := getattr(scope.node, "args", None):
+        scope.bound.update(node.arg for node in ast.walk(arguments) if isinstance(node, ast.arg))
+    scope.bound -= shared
+    for child in scope.children:
+        yield from _indexed(child)
+        scope.changed_inside |= {*child.changes, *child.changed_inside} - child.bound
+    yield scope
+
+
+class Project:
+    """The files below some paths, and the modules that they import."""
+
+    def __init__(self, paths: Sequence[Path]) -> None:
+        self.unreadable: list[str] = []
+        self._cells: dict[Path, dict[int, str]] = {}
+        self._sources: dict[Path, Source] = {}
+        self._modules: dict[tuple[Path, str, int], Source | None] = {}
+        self.texts: dict[Path, str] = {}
+        for path in {path.resolve(): path for given in paths for path in _files(given)}.values():
+            try:
+                self._cells[path] = _read_cells(path)
+                self.texts[path] = "\n".join(self._cells[path].values())
+            except UnreadableError as error:
+                self.unreadable.append(f"{path}: skipped, because it can't be read: {error}")
+
+    def source(self, path: Path, *, keep: bool = True) -> Source:
+        """Return a parsed file. Raises `UnreadableError` for one that is not among `texts`, and can't be read."""
+        key = path.resolve()
+        source = self._sources.get(key) or Source(path, self._cells.get(path) or _read_cells(path))
+        if path in self.texts:
+            source.path = path
+        if keep:
+            self._sources[key] = source
+        return source
+
+    def module(self, name: str, level: int, importer: Source) -> Source | None:
+        """Return the file that an import means, None if it is not part of the project."""
+        key = importer.path.absolute().parent, name, level
+        if key not in self._modules:
+            self._modules[key] = None
+            if path := next(filter(os.path.isfile, _module_paths(*key)), None):
+                with suppress(UnreadableError):
+                    self._modules[key] = self.source(path)
+        return self._modules[key]
+
+    @cached_property
+    def changed_attributes(self) -> frozenset[str]:
+        """The attributes that some code changes from outside of their class or module."""
+        return frozenset(name for text in self.texts.values() for name in _CHANGED_ATTRIBUTE.findall(text))
+
+    @cached_property
+    def _files_by_base(self) -> dict[str, set[Path]]:
+        found: dict[str, set[Path]] = defaultdict(set)
+        for path, text in self.texts.items():
+            for name in re.findall(r"\w+", " ".join(_BASES.findall(text))):
+                found[name].add(path)
+        return found
+
+    def subclasses(self, name: str) -> list[Scope]:
+        """Return the classes that inherit from a class of this name, directly or not."""
+        names, found = [name], list[Scope]()
+        for base in names:
+            for path in self._files_by_base.get(base, ()):
+                for node, scope in self.source(path).scopes.items():
+                    is_new = isinstance(node, ast.ClassDef) and scope not in found
+                    if is_new and any(re.search(rf"\b{base}\b", ast.unparse(each)) for each in vars(node)["bases"]):
+                        found.append(scope)
+                        names.append(vars(node)["name"])
+        return found
+
+
+def _module_paths(folder: Path, name: str, level: int) -> Iterator[Path]:
+    """Yield where a module may be. Programs run from some folder above their files, which is rarely a package."""
+    above = [folder, *folder.parents]
+    if level:
+        roots = above[level - 1 : level]
+    else:
+        roots = sorted(above, key=lambda root: os.path.isfile(root / "__init__.py"))  # noqa: PTH113 - never raises
+        roots += [root / "src" for root in roots]
+    for root in roots:
+        path = root.joinpath(*name.split("."))
+        yield path / "__init__.py"
+        if name:
+            yield path.with_suffix(".py")
+
+
+def _files(path: Path) -> Iterator[Path]:
+    if not path.is_dir():
+        yield path
+        return
+    for folder, folders, names in os.walk(path):
+        if "pyvenv.cfg" in names or "conda-meta" in folders:
+            if Path(folder) != path:
+                folders.clear()
+                continue
+            folders[:] = {*folders} - {"bin", "Scripts", "lib", "Lib"}  # `python -m venv .` in the project itself
+        folders[:] = sorted(name for name in folders if not name.startswith(".") and name not in _INSTALLED)
+        yield from (Path(folder, name) for name in sorted(names) if name.endswith((".py", ".ipynb")))
+
+
+def _read_cells(path: Path) -> dict[int, str]:
+    """Return the code of a notebook by the numbers of its cells, or that of a Python file as cell 0."""
+    try:
+        content = path.read_bytes()
+        if path.suffix != ".ipynb":
+            return {0: decode_source(content)}
+        cells = enumerate(orjson.loads(content)["cells"], 1)
+        texts = {number: "".join(cell["source"]) for number, cell in cells if cell["cell_type"] == "code"}
+    except (OSError, SyntaxError, ValueError) as error:
+        raise UnreadableError(str(error)) from None
+    except (LookupError, TypeError):
+        raise UnreadableError("it has no cells of a notebook") from None
+    # Other magics for a whole cell, such as %%bash, hold no Python.
+    return {number: text for number, text in texts.items() if not re.match(r"\s*%%(?!time|capture)", text)}

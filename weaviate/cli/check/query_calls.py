@@ -1,0 +1,74 @@
+"""Tell the calls that start a query from those of other libraries, such as `request.query.get("page")`."""
+
+from __future__ import annotations
+
+import ast
+import re
+from typing import TYPE_CHECKING
+
+from weaviate.gql.aggregate import AggregateBuilder
+from weaviate.gql.get import GetBuilder
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from weaviate.cli.check.known_values import Trace
+    from weaviate.cli.check.project_files import Source
+
+SENDS = frozenset({"ast", "build", "do"})
+"""The methods that end a query."""
+
+MAY_HAVE_QUERY = re.compile(r"query[\s\\)]*\.\s*(?:get|aggregate|multi_get|raw)\b|delete_objects")
+_DOCUMENT = re.compile(r"\{\s*(?:Get|Aggregate|Explore)\s*[({]")
+
+
+def query_kind(call: ast.Call) -> str | None:
+    """Return the method of a call that has the form of a query."""
+    match call.func:
+        case ast.Attribute(
+            attr="get" | "aggregate" | "multi_get" | "raw" as kind,
+            value=ast.Attribute(attr="query") | ast.Name(id="query"),
+        ):
+            return kind
+        case ast.Attribute(attr="delete_objects"):
+            return "delete_objects"
+        case _:
+            return None
+
+
+def is_ours(source: Source, call: ast.Call, traces: Sequence[Trace]) -> bool:
+    """Return True if what is done with a call, its arguments or its receiver show that it is one of this client."""
+    assert isinstance(call.func, ast.Attribute)
+    kind, receiver = call.func.attr, ast.unparse(call.func.value)
+    arguments = [value for trace in traces for value in (*trace.steps[0].args, *trace.steps[0].keywords.values())]
+    if kind == "delete_objects":
+        if any(is_object(value) and {"operator", "path"} & value.keys() for value in arguments):
+            return True
+        return receiver.endswith(".batch") and _is_client(source, receiver.removesuffix(".batch"))
+    if kind == "raw" and any(isinstance(value, str) and _DOCUMENT.search(value) for value in arguments):
+        return True
+    methods = {step.name for trace in traces for step in trace.steps[1:]}
+    methods |= {node.attr for node in source.ancestors(call) if isinstance(node, ast.Attribute)}
+    if kind != "raw" and any(name == "do" or is_clause(name) for name in methods):
+        return True
+    return receiver.endswith(".query") and _is_client(source, receiver.removesuffix(".query"))
+
+
+def is_clause(name: str) -> bool:
+    """Return True for a method of the builders, such as `with_limit`, whose name strings and dicts don't have."""
+    return "_" in name.strip("_") and (hasattr(GetBuilder, name) or hasattr(AggregateBuilder, name))
+
+
+def _is_client(source: Source, expression: str) -> bool:
+    if "weaviate" in expression.lower():
+        return True
+    name, text = expression.rpartition(".")[2], "\n".join(source.lines)
+    is_made = re.search(rf"\b{re.escape(name)}\s*[:=]\s*(?:weaviate\w*\.)?(?:Async)?(?:Typed)?Client\b", text)
+    return "weaviate" in text.lower() and (name.strip("_") == "client" or is_made is not None)
+
+
+def is_wrong_on_purpose(source: Source, call: ast.Call) -> bool:
+    """Return True for a call in a test that expects an error or a warning."""
+    items = [item for node in source.ancestors(call) if isinstance(node, ast.With) for item in node.items]
+    return any(re.match(r"[\w.]*(raises|warns|assertRaises|assertWarns)", ast.unparse(item)) for item in items)

@@ -1,0 +1,240 @@
+"""Replay the calls of a query on the real builder, and collect what it, the translation and the schema check say."""
+
+from __future__ import annotations
+
+import inspect
+import re
+import warnings
+from dataclasses import dataclass, field
+from itertools import combinations, count
+from typing import TYPE_CHECKING, Any, cast
+
+from graphql import GraphQLError
+
+from weaviate.cli.check.known_values import Step, Trace, is_known, is_unknown
+from weaviate.cli.check.query_calls import SENDS
+from weaviate.cli.check.stand_ins import ABOUT_STAND_IN, NoStandInError, StandIns
+from weaviate.exceptions import GraphQLRequiredError, QueryAttributeError, WeaviateBaseError
+from weaviate.gql.aggregate import AggregateBuilder
+from weaviate.gql.argument_checker import did_you_mean
+from weaviate.gql.execute import QueryText
+from weaviate.gql.get import GetBuilder
+from weaviate.gql.multi_get import MultiGetBuilder
+from weaviate.gql.where import refuse_misspelled_keys
+from weaviate.gql.wrong_answers import warn_of_text
+from weaviate.search.graphql_errors import is_unknown_class
+from weaviate.search.translation import Translation
+from weaviate.types import is_list_or_tuple
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Sequence
+
+    from graphql import DocumentNode
+
+    from weaviate.gql.argument_checker import Where
+
+_ERRORS = (WeaviateBaseError, GraphQLError, KeyError, TypeError, ValueError)
+_ABOUT_A_NAME = re.compile("Cannot query field|Unknown (argument|type)|is not defined|has no (property|key)")
+_MOST_HOLES = 5
+
+
+@dataclass(frozen=True)
+class Problem:
+    """What is wrong with a call. A conflict is an error that other calls cause, such as a second search."""
+
+    step: Step
+    message: str
+    is_conflict: bool = False
+
+
+@dataclass
+class Judge:
+    """Checks whole queries, each text once. `may_have_tenant`: the program gives some client a tenant."""
+
+    schema_errors: Callable[[DocumentNode], list[str]] | None = None
+    may_have_tenant: bool = False
+    _known: dict[str, tuple[list[str], list[str]]] = field(default_factory=dict[str, Any])
+
+    def errors(self, query: Any, *, is_complete: bool) -> list[str]:
+        """Return the errors of a query. If it may have more clauses, only those that no clause can repair."""
+        text = query.build()
+        if text not in self._known:
+            self._known[text] = self._errors(query.ast())
+        sure, if_complete = self._known[text]
+        return [*sure, *if_complete] if is_complete else sure
+
+    def _errors(self, document: DocumentNode) -> tuple[list[str], list[str]]:
+        found = self.schema_errors(document) if self.schema_errors else []
+        sure = [error for error in found if "use with_tenant" not in error]
+        others = [] if self.may_have_tenant else [error for error in found if error not in sure]
+        try:
+            refused = Translation(document).refusals()
+        except GraphQLRequiredError as error:
+            return [*sure, str(error)], others
+        except _ERRORS as error:
+            refused = [error]
+        # The schema says the same in other words, but nothing about the inside of an unknown class.
+        is_explained = any(not ABOUT_STAND_IN.search(each) and not is_unknown_class({"message": each}) for each in sure)
+        return sure, others if is_explained else [*others, *map(str, refused)]
+
+
+def _get(class_name: str, properties: str | Sequence[str] | None = None) -> GetBuilder:
+    return GetBuilder(class_name, properties, None)
+
+
+def _aggregate(class_name: str) -> AggregateBuilder:
+    return AggregateBuilder(class_name, None)
+
+
+def _raw(gql_query: str) -> QueryText:
+    (query := QueryText(gql_query)).ast()
+    warn_of_text(gql_query)
+    return query
+
+
+def _delete_objects(class_name: str, where: Where) -> GetBuilder:
+    refuse_misspelled_keys(where)
+    return _get(class_name, "__typename").with_where(where)
+
+
+class Replay:
+    """The replay of one query on one way. `is_whole` and `is_checked` say how much of it was written out."""
+
+    def __init__(self, trace: Trace, judge: Judge) -> None:
+        self.problems: list[Problem] = []
+        self.is_whole, self.is_checked = True, False
+        self.builder: Any = None
+        self._judge, self._numbers, self._hides_syntax = judge, count(1), False
+        start, *steps = trace.steps
+        if start.name == "multi_get":
+            self._replay_several(start)
+            return
+        if start.name == "delete_objects":
+            keywords = {key: value for key, value in start.keywords.items() if key in {"class_name", "where"}}
+            start = Step(start.name, start.args[:2], keywords, start.place)
+        # A builder that was sent, or given to unknown code, is used again with new clauses: each use is one query.
+        ends = [index for index, step in enumerate(steps) if step.name in SENDS or not step.name]
+        for first, end in zip([0, *(index + 1 for index in ends)], [*ends, len(steps)], strict=True):
+            if first == 0 or first < end:
+                is_sent = start.name in {"raw", "delete_objects"} or (end < len(steps) and steps[end].name in SENDS)
+                self.is_whole &= is_sent
+                self._replay(start, steps[first:end], is_complete=first == 0 and start.name != "delete_objects")
+
+    def _replay(self, start: Step, steps: Sequence[Step], *, is_complete: bool) -> None:
+        starts = {"get": _get, "aggregate": _aggregate, "raw": _raw, "delete_objects": _delete_objects}
+        builder = self._call(starts[start.name], start)
+        if builder is None:
+            return
+        states = [(start, builder)]
+        for step in steps:
+            builder = builder.copy()
+            method = getattr(builder, step.name, None)
+            if not callable(method) or not _returns_builder(method):
+                self._unknown_method(builder, step)
+                break
+            if self._call(method, step, may_conflict=is_complete) is not None:
+                states.append((step, builder))
+        self.builder = builder
+        # Clauses that are missing here may be in a computed part, or in code that is not followed.
+        errors = self._errors(builder, is_complete=is_complete and self.is_whole)
+        for message in errors:
+            step = next((step for step, state in states if message in self._errors(state, is_complete=True)), start)
+            self.problems.append(Problem(step, message))
+
+    def _errors(self, builder: Any, *, is_complete: bool) -> list[str]:
+        errors: list[str] = []
+        try:
+            errors = self._judge.errors(builder, is_complete=is_complete or isinstance(builder, QueryText))
+        except QueryAttributeError as error:  # it selects nothing
+            fork = builder.copy()
+            fork = fork.with_meta_count() if isinstance(fork, AggregateBuilder) else fork.with_additional("id")
+            errors = [*self._judge.errors(fork, is_complete=False), *([str(error)] if is_complete else [])]
+        except _ERRORS as error:
+            errors = [str(error)]
+        if self._hides_syntax:
+            errors = [error for error in errors if _ABOUT_A_NAME.search(error) or "needs the GraphQL API" in error]
+        return [error for error in errors if not ABOUT_STAND_IN.search(error)]
+
+    def _unknown_method(self, builder: Any, step: Step) -> None:
+        from weaviate.classes.queries import TypedAggregate, TypedGet
+
+        self.is_whole = False
+        known = {name for kind in (type(builder), TypedGet, TypedAggregate) for name in dir(kind) if name[0] != "_"}
+        is_typed = isinstance(builder, (GetBuilder, AggregateBuilder)) and ABOUT_STAND_IN.search(builder._class_name)  # pyright: ignore[reportPrivateUsage]
+        if step.name not in (known if is_typed else dir(builder)):
+            hint = did_you_mean(step.name, [name for name in dir(builder) if name[0] != "_"])
+            self.problems.append(Problem(step, f"{type(builder).__name__} has no method {step.name}{hint}"))
+
+    def _replay_several(self, start: Step) -> None:
+        """Check the names of the queries of `multi_get`. The queries are checked where they start."""
+        given = [*start.args, *start.keywords.values(), None][0]
+        traces = [item for item in given if isinstance(item, Trace)] if is_list_or_tuple(given) else []
+        parts = [Replay(Trace([*trace.steps, Step("do", [], {})]), self._judge) for trace in traces]
+        self.is_checked = bool(parts)
+        self.is_whole = bool(parts) and len(parts) == len(given) and all(part.is_whole for part in parts)
+        if self.is_whole:
+            try:
+                MultiGetBuilder([part.builder for part in parts], None)
+            except _ERRORS as error:
+                self.problems.append(Problem(start, str(error)))
+
+    def _call(self, method: Callable[..., Any], step: Step, *, may_conflict: bool = True) -> Any:
+        """Return the result of a call with stand-ins, None if it fails or can't be made.
+
+        A computed value may be None, so a call is wrong only if it also fails without some of them.
+        """
+        first = StandIns(self._numbers)
+        try:
+            return self._attempt(method, step, first)
+        except NoStandInError:
+            failure = None
+        except _ERRORS as error:
+            failure = error
+        holes = range(min(first.holes, _MOST_HOLES))
+        for omitted in (each for size in holes for each in combinations(holes, size + 1)):
+            try:
+                result = self._attempt(method, step, StandIns(self._numbers, omitted))
+            except (NoStandInError, *_ERRORS):
+                continue
+            self.is_whole = False
+            return result
+        self.is_whole = False
+        message = str(getattr(failure, "message", None) or failure or "")
+        is_conflict = isinstance(failure, QueryAttributeError)
+        is_doubtful = first.hides_syntax or first.holes > _MOST_HOLES and "has no" not in message
+        if message and not ABOUT_STAND_IN.search(message) and not is_doubtful and (may_conflict or not is_conflict):
+            self.problems.append(Problem(step, message, is_conflict))
+            self.is_checked = True
+        return None
+
+    def _attempt(self, method: Callable[..., Any], step: Step, stand_ins: StandIns) -> Any:
+        if not is_known([*step.keywords]) or (step.name == "raw" and any(map(is_unknown, step.args))):
+            raise NoStandInError
+        signature = inspect.signature(method)
+        try:
+            bound = signature.bind(*step.args, **step.keywords)
+        except TypeError as error:
+            raise TypeError(f"{step.name}(): {error}") from None
+        for name, value in bound.arguments.items():
+            parameter = signature.parameters[name]
+            types = None if parameter.kind is parameter.VAR_KEYWORD else str(parameter.annotation)
+            bound.arguments[name] = stand_ins.entry(name, value, types)
+        if "encode" in signature.parameters:  # the file that it names is not opened
+            bound.apply_defaults()
+            bound.arguments["encode"] = False
+        with warnings.catch_warnings(record=True) as caught:
+            warnings.simplefilter("ignore")
+            warnings.simplefilter("always", UserWarning)
+            result = method(*bound.args, **bound.kwargs)
+        messages = [str(warning.message) for warning in caught]
+        self.problems += [Problem(step, message) for message in messages if not ABOUT_STAND_IN.search(message)]
+        self.is_whole &= not stand_ins.hides_names
+        self._hides_syntax |= stand_ins.hides_syntax
+        self.is_checked |= not (step.args or step.keywords) or not all(
+            map(is_unknown, [*step.args, *step.keywords.values()])
+        )
+        return result
+
+
+def _returns_builder(method: Callable[..., Any]) -> bool:
+    return cast("dict[str, Any]", getattr(method, "__annotations__", {})).get("return") == "Self"
