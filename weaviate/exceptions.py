@@ -97,11 +97,12 @@ class WeaviateConnectionError(WeaviateBaseError, ConnectionError):
     """There is no complete response: the connection failed, was refused or was closed.
 
     `sent` is False if the request did not reach the server. `is_lasting` is True if a retry can't help, because the
-    URL has the wrong scheme or the certificate is not trusted.
+    URL has the wrong scheme or the certificate is not trusted. `attempts` is the number of times that it was tried.
     """
 
     sent: bool = True
     is_lasting: bool = False
+    attempts: int = 1
 
 
 RequestsConnectionError = WeaviateConnectionError
@@ -109,7 +110,9 @@ RequestsConnectionError = WeaviateConnectionError
 
 
 class WeaviateTimeoutError(WeaviateConnectionError, TimeoutError):
-    """The request timed out."""
+    """The request timed out. `is_total` is True if the total timeout of the call is over."""
+
+    is_total: bool = False
 
 
 def _decoded_or_none(response: HasStatusAndBody) -> Any:
@@ -144,7 +147,8 @@ class UnexpectedStatusCodeException(WeaviateBaseError):
         if shown is None and response.text:
             shown = repr(response.text[:SNIPPET_LENGTH])
         text = f"{message}! Unexpected status code: {response.status_code}, with response body: {shown}."
-        if explanation := redirect_advice(response) or ERROR_CODE_EXPLANATION.get(response.status_code):
+        note: str = getattr(response, "note", "")
+        if explanation := note or redirect_advice(response) or ERROR_CODE_EXPLANATION.get(response.status_code):
             text += f" {explanation}"
         super().__init__(with_advice(text))
 

@@ -6,6 +6,8 @@ import sys
 import threading
 from tempfile import SpooledTemporaryFile
 
+import anyio
+import httpx
 import pytest
 
 import weaviate
@@ -117,3 +119,26 @@ def test_a_search_by_media_keeps_what_the_file_had_at_the_call(tmp_path):
     image.write_bytes(b"sky")
 
     assert "c2Vh" in query.build()
+
+
+def test_an_import_that_a_cancel_scope_of_anyio_ends_has_its_result():
+    async def main():
+        async def handle(request):
+            if request.method == "GET":
+                return httpx.Response(200, json={"version": "1.39.0", "class": "Article"})
+            scope.cancel()
+            return await asyncio.Future()
+
+        transport = httpx.MockTransport(handle)
+        async with weaviate.AsyncClient("http://server", weaviate.AuthApiKey("key"), transport=transport) as client:
+            with anyio.CancelScope() as scope:
+                try:
+                    await client.batch.import_objects([{"number": 1}], "Article")
+                except asyncio.CancelledError as error:
+                    errors.append(error)
+                    raise
+
+    errors = []
+    asyncio.run(main())
+
+    assert [(error.result.read, error.result.stored) for error in errors] == [(1, 0)]

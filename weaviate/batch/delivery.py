@@ -29,7 +29,7 @@ from weaviate.connect.flow import Pause, Together, respond
 from weaviate.connect.message_api import may_have_stored, needs_rest
 from weaviate.connect.operations import unexpected_status
 from weaviate.connect.retry import TRANSIENT_STATUSES, RetryPolicy, will_pass
-from weaviate.connect.transport import Timeouts
+from weaviate.connect.transport import Timeouts, extend_message
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
@@ -403,6 +403,8 @@ class Delivery:
         outcome = error if isinstance(error, WeaviateConnectionError) else cast("Response", error.response)
         number = chunk.timeouts + chunk.connection_errors
         wait = None if exhausted else self._retries.wait_before(number, outcome)
+        if wait is None and not exhausted:
+            extend_message(error, self._retries.budget_note())
         # The REST API gets its turn also where retries are off.
         return 0.0 if exhausted and number == 1 and outcome is chunk.failed_message else wait
 
@@ -497,11 +499,6 @@ def _retries_for(reason: str, conf: WeaviateErrorRetryConf | None) -> int:
 def _still_sent(items: Sequence[Item]) -> list[Item]:
     """Return the items that have no result yet, and were not given up in the meantime."""
     return [item for item in items if item.state is SENT]
-
-
-def extend_message(error: WeaviateBaseError, text: str) -> None:
-    """Add a sentence to the message of an error."""
-    error.message = f"{error.message.rstrip('.')}. {text}"
 
 
 def _doubt(items: Iterable[Item]) -> None:

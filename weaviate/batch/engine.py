@@ -17,11 +17,11 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self
 
 from weaviate._server.patience import Patience
-from weaviate.batch.delivery import NO_RETRIES, Delivery, Result, extend_message
+from weaviate.batch.delivery import NO_RETRIES, Delivery, Result
 from weaviate.batch.queue import Item, ItemQueue, State
 from weaviate.batch.settings import DefaultRetries
 from weaviate.batch.sizing import POLL_SECONDS, Pacer, Sizer, queue_seconds
-from weaviate.connect.transport import Timeouts
+from weaviate.connect.transport import Timeouts, extend_message
 from weaviate.exceptions import WeaviateBaseError, item_error
 from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings

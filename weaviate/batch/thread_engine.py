@@ -45,6 +45,7 @@ class ThreadEngine(Engine):
         self._depth = _Depth()
         self._callback_lock = threading.RLock()
         self._threads: set[threading.Thread] = set()
+        self._caller = Context()
         self._is_crowded = False
         super().reset()
 
@@ -159,10 +160,11 @@ class ThreadEngine(Engine):
         """Start the worker threads that are missing, and wake up the others."""
         with self.queue.changed:
             self._stopped = False
+            # Workers outlive blocks, so each request takes the span of the caller who last had something sent.
+            self._caller = copy_context() if self._in_background else self.connection.trace_context()
             self.queue.changed.notify_all()
             while len(self._threads) < self.settings.num_workers:
-                context = copy_context() if self._in_background else Context()  # the span of an import's caller
-                thread = threading.Thread(target=context.run, args=(self._work,), name="weaviate-batch", daemon=True)
+                thread = threading.Thread(target=self._work, name="weaviate-batch", daemon=True)
                 try:
                     thread.start()
                 except RuntimeError:  # the interpreter is shutting down
@@ -179,4 +181,5 @@ class ThreadEngine(Engine):
                         changed.notify_all()
                         return
                 changed.notify_all()  # there is room in the queue
-            self._deliver(items)
+                context = self._caller.copy()
+            context.run(self._deliver, items)

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import logging
+import math
 import re
 import sys
 import time
+from contextvars import Context
 from copy import copy
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self, TypeVar
@@ -13,19 +15,21 @@ from urllib.parse import urljoin, urlsplit
 
 from weaviate._core.arguments import release_numbers
 from weaviate.connect.encoding import ServerUrl, check_headers, encode_json, encode_query, render_path
-from weaviate.connect.flow import Blocking, Concurrent, Pause, Send, Together
+from weaviate.connect.flow import Blocking, Concurrent, OneDeadline, Pause, Send, Together
 from weaviate.connect.grpc_web import framed, unframed
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_HEADERS, is_from_message_api, with_rest_status
 from weaviate.connect.protobuf import encode
 from weaviate.connect.repeatable import is_paid, is_repeatable, may_be_timeout, may_have_run, timeout_error
+from weaviate.connect.retry import will_pass
 from weaviate.connect.server_apis import ServerApis
 from weaviate.connect.startup import wait_until_ready
-from weaviate.connect.transport import Request, Timeouts, connection_error
+from weaviate.connect.transport import Request, Timeouts, connection_error, extend_message
 from weaviate.exceptions import (
     QueryValueError,
     UnexpectedStatusCodeException,
     WeaviateBaseError,
     WeaviateConnectionError,
+    WeaviateTimeoutError,
 )
 
 if TYPE_CHECKING:
@@ -43,6 +47,9 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 _LOG = logging.getLogger("weaviate")
+_QUIET_SECONDS = 10.0
+"""The least time between two log lines for the same kind of failure."""
+
 _MAX_REDIRECTS = 5
 _REDIRECTS = frozenset({307, 308})
 _UNKNOWN_ENDPOINT = re.compile(r'"message": ?"(path /v1/\S+ was not found|method [A-Z]+ is not allowed)')
@@ -81,6 +88,7 @@ class BaseConnection:
         self.is_in_process = False  # True for local mode inside this process, which no other program can reach
         self.has_user_transport = True
         self.apis = ServerApis(clock)
+        self._logged: dict[str, tuple[float, int]] = {}  # by kind of failure: its last line, and the number since
         self._owns_transport = True
         self._origin: Self | None = None
         self._has_own_authorization = False
@@ -155,24 +163,38 @@ class BaseConnection:
             fork.login, fork._has_own_authorization = None, True
         return fork
 
+    def trace_context(self) -> Context:
+        """Return a context for another thread. It has the current span of OpenTelemetry, and nothing else."""
+        if not self.tracing or "opentelemetry.trace" not in sys.modules:
+            return Context()
+        from weaviate.connect.tracing import span_context
+
+        return span_context()
+
     def steps(self, flow: Flow[T], *, batch_size: int | None = None) -> Steps[T]:
         """Turn a flow into steps. If the program uses OpenTelemetry, they are a span."""
         if self.tracing and "opentelemetry.trace" in sys.modules:
             from weaviate.connect.tracing import traced
 
             flow = traced(flow, self.url, batch_size, with_queries=self.trace_queries)
+        return self._steps(flow)
+
+    def _steps(self, flow: Flow[T]) -> Steps[T]:
+        deadline = None
         try:
             step = next(flow)
             while True:
-                if isinstance(step, Pause):
-                    yield step
-                    step = next(flow)
-                    continue
+                response: Any = None
                 try:
-                    if isinstance(step, Concurrent):
+                    if isinstance(step, OneDeadline):
+                        deadline = deadline or self.timeouts.deadline(self.clock)
+                    elif isinstance(step, (Pause, Blocking)):
+                        response = yield step
+                    elif isinstance(step, Concurrent):  # any number of them, so their time does not count
                         response = yield Together([self.steps(each) for each in step.flows], step.limit)
+                        deadline = deadline and self.timeouts.deadline(self.clock)
                     else:
-                        response = (yield step) if isinstance(step, Blocking) else (yield from self.request(step))
+                        response = yield from self.request(step, deadline)
                 except (WeaviateBaseError, OSError) as error:
                     step = flow.throw(error)
                 else:
@@ -187,7 +209,7 @@ class BaseConnection:
         finally:
             flow.close()
 
-    def request(self, request: Request | Operation[Any]) -> Steps[Response]:
+    def request(self, request: Request | Operation[Any], deadline: Deadline | None = None) -> Steps[Response]:
         """Return the steps of `Connection.send`."""
         send, is_paid_query = self._attempt, False
         if isinstance(request, Request):
@@ -197,7 +219,7 @@ class BaseConnection:
             is_paid_query = not request.repeatable and is_paid(operation)
             if operation.path.startswith("/grpc-web/"):
                 send = self._attempt_message
-        deadline = self.timeouts.deadline(self.clock)
+        deadline = deadline or self.timeouts.deadline(self.clock)
         attempt = 0
         while True:
             attempt += 1
@@ -205,19 +227,35 @@ class BaseConnection:
             if request.method != "GET" and request.target.startswith(_SCHEMA_PATHS):
                 self.apis.saw_schema_change()
             if is_paid_query and may_be_timeout(outcome):
+                self._log_failure(request, outcome, None)
                 raise timeout_error(outcome)
+            if not isinstance(outcome, WeaviateConnectionError) and not will_pass(outcome):
+                self.retry_policy.refund()
+                return outcome if attempt == 1 else replace(outcome, attempts=attempt)
             judged = replace(request, repeatable=True) if is_paid_query and not may_have_run(outcome) else request
-            is_lasting = isinstance(outcome, WeaviateConnectionError) and outcome.is_lasting
-            wait = None if is_lasting else self.retry_policy.wait_after(attempt, judged, outcome, deadline)
+            wait, note = self._next_wait(judged, outcome, deadline, attempt)
+            self._log_failure(request, outcome, wait)
             if wait is not None:
                 yield Pause(wait)
             elif isinstance(outcome, WeaviateConnectionError):
                 try:
-                    raise outcome
+                    raise _final_error(outcome, deadline, attempt, note)
                 finally:
                     del outcome
             else:
-                return outcome if attempt == 1 else replace(outcome, attempts=attempt)
+                return replace(outcome, attempts=attempt, note=note)
+
+    def _next_wait(
+        self, request: Request, failure: Outcome, deadline: Deadline, attempt: int
+    ) -> tuple[float | None, str]:
+        """Return the seconds until the next attempt. If there is none, return None and a sentence for the error."""
+        policy = self.retry_policy
+        if isinstance(failure, WeaviateConnectionError) and failure.is_lasting:
+            return None, ""
+        if request.template.startswith("/grpc-web/") and self.apis.leaves_time_to_fallback(failure):
+            return None, ""
+        wait = policy.wait_after(attempt, request, failure, deadline)
+        return wait, policy.budget_note() if policy.allows(attempt, request) and not deadline.is_over else ""
 
     def ask_over_tls(self, request: Request) -> Steps[Response | None]:
         """Send a request without headers to the same port by https. Return None if the server does not speak it."""
@@ -312,6 +350,37 @@ class BaseConnection:
         result = type(outcome).__name__ if isinstance(outcome, WeaviateConnectionError) else outcome.status_code
         milliseconds = (self.clock() - started) * 1000
         _LOG.debug("%s %s %s %.1f ms attempt %d", request.method, request.template, result, milliseconds, attempt)
+
+    def _log_failure(self, request: Request, failure: Outcome, wait: float | None) -> None:
+        """Log a failure that may pass. Others of its kind are only counted for a while."""
+        if not _LOG.isEnabledFor(logging.INFO):
+            return
+        kind = (
+            type(failure).__name__ if isinstance(failure, WeaviateConnectionError) else f"status {failure.status_code}"
+        )
+        now = self.clock()
+        last, others = self._logged.get(kind, (-math.inf, 0))
+        if 0 <= now - last < _QUIET_SECONDS:
+            self._logged[kind] = last, others + 1
+            return
+        self._logged[kind] = now, 0
+        retry = "" if wait is None else f", retry in {wait:.1f} s"
+        more = f" ({others} more of this kind since the last line)" if others else ""
+        _LOG.info("%s %s of %s: %s%s%s", request.method, request.template, self.url, kind, retry, more)
+
+
+def _final_error(
+    error: WeaviateConnectionError, deadline: Deadline, attempts: int, note: str
+) -> WeaviateConnectionError:
+    """Add to an error how long its call took, if that is more than the one wait that it names."""
+    error.attempts = attempts
+    if isinstance(error, WeaviateTimeoutError):
+        error.is_total = deadline.is_over
+    if attempts > 1 and deadline.total is not None:
+        seconds = deadline.total - (deadline.remaining() or 0)
+        extend_message(error, f"The call ended after {attempts} attempts and {seconds:.1f} s.")
+    extend_message(error, note)
+    return error
 
 
 def _is_unknown_endpoint(response: HasStatusAndBody) -> bool:

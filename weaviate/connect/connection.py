@@ -149,13 +149,13 @@ class AsyncConnection(BaseConnection):
         vars(fork).update(vars(self), _origin=self.origin)
         return fork
 
-    def request(self, request: Request | Operation[Any]) -> Steps[Response]:
+    def request(self, request: Request | Operation[Any], deadline: Deadline | None = None) -> Steps[Response]:
         """Return the steps of `send`. A connection of `with_options` follows its origin, which may connect later."""
         if (origin := self._origin) is not None:
             self._transport, self._server_version = origin._transport, origin._server_version
             if origin.login is not None and origin.login is not self.login and not self._has_own_authorization:
                 self.use_login(origin.login)
-        return super().request(request)
+        return super().request(request, deadline)
 
     @property
     def is_open(self) -> bool:

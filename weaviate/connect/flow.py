@@ -13,6 +13,7 @@ a thread, `drive_async` in an asyncio task, so that every rule exists once for b
 from __future__ import annotations
 
 import time
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar, cast
@@ -33,6 +34,10 @@ class Pause:
     """Wait before the next request."""
 
     seconds: float
+
+
+class OneDeadline:
+    """Let the following requests of the flow share the total timeout, which each has for itself otherwise."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -83,7 +88,7 @@ class Concurrent:
     limit: int
 
 
-FlowStep: TypeAlias = "Operation[Any] | Request | Pause | Blocking | Concurrent"
+FlowStep: TypeAlias = "Operation[Any] | Request | Pause | OneDeadline | Blocking | Concurrent"
 Flow: TypeAlias = "Generator[FlowStep, Response, T]"
 Steps: TypeAlias = "Generator[Send | Pause | Blocking | Together | Detached, Any, T]"
 
@@ -192,7 +197,9 @@ async def finish_in_thread(function: Callable[[], T]) -> T:
     try:
         return await asyncio.shield(call)
     except asyncio.CancelledError:
-        await asyncio.wait([call])
+        while not call.done():
+            with suppress(asyncio.CancelledError):  # a cancel scope of anyio cancels each wait
+                await asyncio.wait([call])
         raise
 
 

@@ -137,7 +137,7 @@ class IdentityProvider:
 
     def _send(self, endpoint: Endpoint, request: Request) -> Steps[Response]:
         started = self.clock()
-        limits = Deadline(_READ_TIMEOUT, _READ_TIMEOUT, started + _TOTAL_TIMEOUT, self.clock)
+        limits = Deadline(_READ_TIMEOUT, _READ_TIMEOUT, started + _TOTAL_TIMEOUT, self.clock, _TOTAL_TIMEOUT)
         response: Response | None
         try:
             response = yield Send(self.transports(endpoint.origin), request, limits)

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.message_api import is_from_message_api
 from weaviate.connect.operations import unexpected_status
-from weaviate.connect.transport import QUERY_PATHS
+from weaviate.connect.transport import QUERY_PATHS, extend_message
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
 from weaviate.types import is_object
 
@@ -96,5 +96,5 @@ def may_be_timeout(outcome: Outcome) -> bool:
 def timeout_error(outcome: Outcome) -> WeaviateBaseError:
     """Return the error for a paid query that got no answer in time, with the settings to raise."""
     error = outcome if isinstance(outcome, WeaviateConnectionError) else unexpected_status(outcome, "Query")
-    error.message = f"{error.message.rstrip('.')}. {_TIMEOUT_ADVICE}"
+    extend_message(error, _TIMEOUT_ADVICE)
     return error

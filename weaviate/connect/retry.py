@@ -52,15 +52,23 @@ class RetryPolicy:
 
     def wait_after(self, attempt: int, request: Request, outcome: Outcome, deadline: Deadline) -> float | None:
         """Return the seconds until the next attempt, or None if `outcome` is final. `attempt` counts from 1."""
-        settings = self.settings
-        if settings is None:
-            return None
         if not isinstance(outcome, WeaviateConnectionError) and not will_pass(outcome):
             self.refund()
             return None
-        if not request.repeatable or attempt > settings.attempts:
-            return None
-        return self.wait_before(attempt, outcome, deadline.remaining())
+        return self.wait_before(attempt, outcome, deadline.remaining()) if self.allows(attempt, request) else None
+
+    def allows(self, attempt: int, request: Request) -> bool:
+        """Return True if the settings allow a retry after this attempt."""
+        return self.settings is not None and request.repeatable and attempt <= self.settings.attempts
+
+    def budget_note(self) -> str:
+        """Return a sentence for the error of a request whose retry was allowed. Empty unless the budget is used up."""
+        if self.settings is None or not self._budget.is_used_up:
+            return ""
+        return (
+            f"It was not sent again, because the client has used up its retry budget of {self.settings.budget}, which "
+            "successes give back. To allow more, set Config(retry=Retry(budget=...))."
+        )
 
     def wait_before(self, number: int, outcome: Outcome, left: float | None = None) -> float | None:
         """Return the seconds until retry `number`, or None if that is too long or the budget is used up."""
@@ -90,10 +98,15 @@ class RetryBudget:
         self._left = float(size)
         self._lock = threading.Lock()
 
+    @property
+    def is_used_up(self) -> bool:
+        """True if no retry is left."""
+        return self._left < 1
+
     def take(self) -> bool:
         """Take one retry from the budget. Return False if it is used up."""
         with self._lock:
-            if self._left < 1:
+            if self.is_used_up:
                 return False
             self._left -= 1
             return True

@@ -91,6 +91,11 @@ class ServerApis:
         """Return True if a message that failed is not worth a retry: none has arrived yet, or two in a row did not."""
         return self._doubts > 1 and _is_lost(failure)
 
+    def leaves_time_to_fallback(self, failure: Outcome) -> bool:
+        """Return True if a message that timed out is not retried, so that the fallback gets the rest of the time."""
+        has_fallback = self.choice == "auto" and self.has_graphql
+        return has_fallback and isinstance(failure, WeaviateTimeoutError) and self.needs_fallback(failure)
+
     def needs_other_framing(self, outcome: Outcome, *, repeatable: bool) -> bool:
         """Return True if a message is worth sending by gRPC-Web in place of Connect, or the other way around."""
         if not _is_lost(outcome) or isinstance(outcome, WeaviateTimeoutError):

@@ -5,16 +5,20 @@ Spans contain no properties of objects, and queries only with `Config(trace_quer
 
 from __future__ import annotations
 
+from contextlib import suppress
+from contextvars import Context
+from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 from urllib.parse import urlsplit
 
-from opentelemetry import trace
+from opentelemetry import context, trace
 
 from weaviate.connect.encoding import encode_json
-from weaviate.connect.flow import Blocking, Concurrent, Pause, intercept
+from weaviate.connect.flow import Blocking, Concurrent, OneDeadline, Pause, intercept
+from weaviate.connect.message_api import batch_errors
 from weaviate.connect.transport import Request
-from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.types import is_object
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, item_error
+from weaviate.types import is_list, is_object
 from weaviate.version import __version__
 
 if TYPE_CHECKING:
@@ -29,37 +33,82 @@ _TRACER = trace.get_tracer("weaviate", __version__)
 
 def traced(flow: Flow[T], url: str, batch_size: int | None = None, *, with_queries: bool = False) -> Flow[T]:
     """Run a flow in a span that is named after its first request."""
-    span: trace.Span = trace.INVALID_SPAN
-    status, queries = 0, list[str]()
-
-    def send(step: FlowStep) -> Flow[Response]:
-        nonlocal span, status
-        if isinstance(step, (Pause, Blocking, Concurrent)):
-            return (yield step)
-        if span is trace.INVALID_SPAN:
-            span = _start(step, url, batch_size)
-        if with_queries and (query := _query_text(step)):
-            queries.append(query)
-            span.set_attribute("db.query.text", "; ".join(queries))
-        response = yield step
-        status = response.status_code
-        span.set_attribute("db.response.status_code", str(status))
-        return response
-
+    call = _Call(url, batch_size, with_queries)
     try:
-        result = yield from intercept(flow, send)
+        result = yield from intercept(flow, call.send)
     except UnexpectedStatusCodeException as error:
-        _fail(span, str(error.status_code))
+        _fail(call.span, str(error.status_code))
         raise
     except BaseException as error:
-        _fail(span, "cancelled" if isinstance(error, GeneratorExit) else type(error).__qualname__)
+        _fail(call.span, "cancelled" if isinstance(error, GeneratorExit) else type(error).__qualname__)
         raise
     else:
-        if status >= 400 and status != 404:  # 404 is the answer to questions such as "does it exist?"
-            _fail(span, str(status))
+        if call.last and call.span.is_recording() and (error_type := _error_type(call.last, result, batch_size)):
+            _fail(call.span, error_type)
         return result
     finally:
-        span.end()
+        call.span.end()
+
+
+@dataclass
+class _Call:
+    """Starts the span of a flow with its first request, and adds what the others show."""
+
+    url: str
+    batch_size: int | None
+    with_queries: bool
+    span: trace.Span = trace.INVALID_SPAN
+    last: Response | None = None
+    retries: int = 0
+    queries: tuple[str, ...] = ()
+
+    def send(self, step: FlowStep) -> Flow[Response]:
+        if isinstance(step, (Pause, OneDeadline, Blocking, Concurrent)):
+            return (yield step)
+        if self.span is trace.INVALID_SPAN:
+            self.span = _start(step, self.url, self.batch_size)
+        if self.with_queries and (query := _query_text(step)):
+            self.queries += (query,)
+            self.span.set_attribute("db.query.text", "; ".join(self.queries))
+        try:
+            self.last = response = yield step
+        except WeaviateConnectionError as error:
+            self._count(error.attempts)
+            raise
+        self._count(response.attempts)
+        self.span.set_attribute("db.response.status_code", str(response.status_code))
+        return response
+
+    def _count(self, attempts: int) -> None:
+        if attempts > 1:
+            self.retries += attempts - 1
+            self.span.set_attribute("http.request.resend_count", self.retries)
+
+
+def span_context() -> Context:
+    """Return a new context in which the current span is current too."""
+    fresh = Context()
+    fresh.run(context.attach, trace.set_span_in_context(trace.get_current_span(), context.Context()))
+    return fresh
+
+
+def _error_type(last: Response, result: object, batch_size: int | None) -> str | None:
+    """Return `error.type` for an operation that raised nothing, by its last response and its result."""
+    if last.status_code >= 400 and last.status_code != 404:  # 404 answers questions such as "does it exist?"
+        return str(last.status_code)
+    if (batch_size is not None and batch_errors(last)) or (is_object(result) and result.get("errors")):
+        return "errors"
+    with suppress(ValueError):
+        return "errors" if b'"errors"' in last.content and _has_errors(last.json()) else None
+    return None
+
+
+def _has_errors(answer: object) -> bool:
+    """Return True for an answer with the errors of a query, of a batch's items, or of a delete by a filter."""
+    if is_list(answer):
+        return any(is_object(item) and "result" in item and item_error(item) for item in answer)
+    results = answer.get("results") if is_object(answer) else None
+    return is_object(answer) and bool(answer.get("errors") or (is_object(results) and results.get("failed")))
 
 
 def _start(step: Operation[Any] | Request, url: str, batch_size: int | None) -> trace.Span:

@@ -14,7 +14,7 @@ from functools import cache
 from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, cast, runtime_checkable
 
 from weaviate._core.arguments import check_type
-from weaviate.exceptions import SNIPPET_LENGTH, WeaviateConnectionError, WeaviateTimeoutError
+from weaviate.exceptions import SNIPPET_LENGTH, WeaviateBaseError, WeaviateConnectionError, WeaviateTimeoutError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -25,6 +25,8 @@ LARGE_BODY = 2**17
 
 QUERY_PATHS = ("/graphql", "/grpc-web/weaviate.v1.Weaviate/Search", "/grpc-web/weaviate.v1.Weaviate/Aggregate")
 """The paths that take a query by POST."""
+
+_TIMER_SECONDS = 0.02
 
 _MAX_TIMEOUT = 10**9
 """Seconds. Operating systems refuse to wait much longer."""
@@ -56,13 +58,14 @@ class Request:
 class Response:
     """An HTTP response with its whole body. The names of `headers` are lower-case.
 
-    `attempts` is the number of times that the request was sent.
+    `attempts` is the number of times that the request was sent. `note` is a sentence for the text of its error.
     """
 
     status_code: int
     headers: Mapping[str, str] = field(default_factory=dict[str, str], repr=False)
     content: bytes = field(default=b"", repr=False)
     attempts: int = 1
+    note: str = field(default="", repr=False)
 
     @property
     def text(self) -> str:
@@ -80,13 +83,19 @@ class Response:
 class Deadline:
     """The timeouts of a request: seconds for connecting, seconds for each read, and the time when everything must end.
 
-    `at` is a time of `clock`. None means no limit.
+    `at` is a time of `clock`, `total` seconds after the start. None means no limit.
     """
 
     connect: float | None = None
     read: float | None = None
     at: float | None = None
     clock: Callable[[], float] = field(default=time.monotonic, repr=False)
+    total: float | None = field(default=None, compare=False)
+
+    @property
+    def is_over(self) -> bool:
+        """True at the end, and at the moment before it at which timers may wake up."""
+        return self.at is not None and self.at - self.clock() < _TIMER_SECONDS
 
     def remaining(self) -> float | None:
         """Return the seconds until the end, at least 0. None if there is no limit."""
@@ -98,7 +107,7 @@ class Deadline:
             return seconds
         left = self.at - self.clock()
         if left <= 0:
-            raise TimeoutError("the total timeout of the call is over")
+            raise TimeoutError
         return left if seconds is None or left < seconds else seconds
 
 
@@ -131,7 +140,7 @@ class Timeouts:
     def deadline(self, clock: Callable[[], float]) -> Deadline:
         """Return the deadline of a call that starts now."""
         total = 3 * self.read if self.total is None else self.total
-        return Deadline(self.connect, self.read, clock() + total, clock)
+        return Deadline(self.connect, self.read, clock() + total, clock, total)
 
 
 @runtime_checkable
@@ -224,10 +233,18 @@ def request_error(
         )
         return connection_error(message, "ConnectionError", sent)
     if reason in {"", "timed out"}:
-        reason = f"no response within {deadline.read} s" if sent else f"no connection within {deadline.connect} s"
+        seconds = f"{deadline.read if sent else deadline.connect} s"
+        limit = f"the total timeout of {deadline.total:g} s" if deadline.total and deadline.is_over else seconds
+        reason = f"no {'response' if sent else 'connection'} within {limit}"
     return connection_error(
         f"{operation} of {url} timed out: {reason}", "ReadTimeout" if sent else "ConnectTimeout", sent
     )
+
+
+def extend_message(error: WeaviateBaseError, text: str) -> None:
+    """Add a sentence to the message of an error."""
+    if text:
+        error.message = f"{error.message.rstrip('.')}. {text}"
 
 
 RequestsName: TypeAlias = Literal["ConnectionError", "ConnectTimeout", "ReadTimeout"]

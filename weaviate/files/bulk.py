@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import sys
 import time
 import warnings
 from contextlib import suppress
@@ -12,9 +13,9 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from weaviate._core.arguments import count_text
 from weaviate._core.terminal import progress_bar
-from weaviate.batch.delivery import extend_message
 from weaviate.batch.results import ImportResult
 from weaviate.connect.flow import finish_in_thread
+from weaviate.connect.transport import extend_message
 from weaviate.exceptions import BatchError, WeaviateBaseError
 from weaviate.files.notes import Note
 from weaviate.files.object_source import ObjectSource
@@ -23,7 +24,7 @@ from weaviate.files.row_queue import LINKED_ROWS, RowQueue
 from weaviate.files.table_sources import is_arrow
 
 if TYPE_CHECKING:
-    from collections.abc import AsyncIterator, Callable, Iterator
+    from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
     from contextlib import AbstractContextManager
 
     from weaviate.batch.engine import Engine
@@ -119,13 +120,22 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
         if _is_of_the_source(error):
             with suppress(Exception):
                 await ask(rows.settle(is_last=True))
-        await _with_linked_rows(run, partial(run.queue_rest, error))
+        await _clean_up(_with_linked_rows(run, partial(run.queue_rest, error)), error)
         await engine.flush_after(error)
-        await _with_linked_rows(run, partial(run.explain, error))
+        await _clean_up(_with_linked_rows(run, partial(run.explain, error)), error)
         raise
     finally:
-        await engine.stop(engine.connection.clock())
+        await _clean_up(engine.stop(engine.connection.clock()), sys.exception())
     return run.report()
+
+
+async def _clean_up(step: Awaitable[None], error: BaseException | None) -> None:
+    """Keep the first `CancelledError`, which gets the `result`. A cancel scope of anyio cancels each later wait too."""
+    try:
+        await step
+    except asyncio.CancelledError:
+        if not isinstance(error, asyncio.CancelledError):
+            raise
 
 
 async def _end_round_async(engine: TaskEngine, run: BulkImport) -> None:

@@ -19,6 +19,7 @@ from graphql.language import (
 )
 
 from weaviate._core.imports import optional_package
+from weaviate.connect.flow import OneDeadline
 from weaviate.gql.argument_checker import json_value
 from weaviate.gql.execute import QueryDocument, send_query
 from weaviate.gql.validation import fetch_server_schema
@@ -111,6 +112,7 @@ def _async_transport(connection: AsyncConnection, settings: QuerySettings) -> As
 
 def _execute(request: GraphQLRequest, settings: QuerySettings) -> Flow[ExecutionResult]:
     query = QueryDocument(inline_variables(request.document, request.variable_values or {}))
+    yield OneDeadline()
     answer = yield from send_query(query, settings, request.operation_name)
     errors: list[dict[str, Any]] = answer.get("errors") or []
     return ExecutionResult(

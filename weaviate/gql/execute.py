@@ -9,6 +9,7 @@ from functools import cache
 from typing import TYPE_CHECKING, Any, Protocol, cast
 
 from weaviate.connect import operations
+from weaviate.connect.flow import OneDeadline
 from weaviate.connect.operations import decode_object
 from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import (
@@ -144,6 +145,7 @@ def run_query(query: QueryLike, settings: QuerySettings, *, raise_errors: bool =
 
     Errors in the answer are logged, or raised if `raise_errors` is set here or in the settings.
     """
+    yield OneDeadline()
     validation = None if isinstance(query, QueryText) else settings.validation
     if validation is not None:
         _refuse((yield from validation.errors(query.ast())))

@@ -9,7 +9,7 @@ from graphql import GraphQLError
 
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import graphql_refusal
-from weaviate.connect.flow import Blocking, Concurrent, Pause, intercept
+from weaviate.connect.flow import Concurrent, intercept
 from weaviate.connect.message_api import (
     FIRST_WITH_MESSAGES,
     MESSAGE_PATH,
@@ -18,10 +18,9 @@ from weaviate.connect.message_api import (
     call,
     is_from_message_api,
 )
-from weaviate.connect.operations import decode_object, unexpected_status
+from weaviate.connect.operations import Operation, decode_object, unexpected_status
 from weaviate.connect.repeatable import is_paid, may_have_run
 from weaviate.connect.server_apis import ServerApis
-from weaviate.connect.transport import Request
 from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WeaviateBaseError,
@@ -71,7 +70,7 @@ class _Spending:
 
     def _send(self, step: FlowStep) -> Flow[Response]:
         before = self.has_paid or isinstance(step, Concurrent)  # only generations run concurrently
-        self.has_paid = before or (not isinstance(step, (Blocking, Concurrent, Pause, Request)) and is_paid(step))
+        self.has_paid = before or (isinstance(step, Operation) and is_paid(step))
         response = yield step
         self.has_paid = before or (self.has_paid and may_have_run(response))
         return response
@@ -105,8 +104,7 @@ class QueryApi:
                     raise _unavailable(error.response, "a search message failed") from None
                 failure = error.response
             except WeaviateConnectionError as error:
-                is_slow = isinstance(error, WeaviateTimeoutError) and not apis.needs_fallback(error)
-                if spending.has_paid or translation.needs_messages or is_slow or not error.sent:
+                if spending.has_paid or translation.needs_messages or not self._falls_back_after(error):
                     raise
                 failure = error.with_traceback(None)
             else:
@@ -116,6 +114,14 @@ class QueryApi:
         if text is not None and apis.pauses_messages:
             return (yield from self._answer_in_pause(query, operation_name, text))
         return (yield from self._answer_by_graphql(query, operation_name, text or query.build(), failure))
+
+    def _falls_back_after(self, error: WeaviateConnectionError) -> bool:
+        """Return True if GraphQL is worth a try after a message without a response."""
+        if not error.sent or not isinstance(error, WeaviateTimeoutError):
+            return error.sent
+        if error.is_total and self._apis.needs_fallback(error) and self._apis.has_graphql:
+            self._apis.saw_fallback_work(error)  # no time is left to try it, so the next query begins with it
+        return not error.is_total and self._apis.needs_fallback(error)
 
     def _answer_in_pause(self, query: QueryLike, operation_name: str | None, text: str) -> Flow[JsonObject]:
         answer = yield from self._answer_by_graphql(query, operation_name, text, None)

@@ -18,6 +18,7 @@ from weaviate.connect.transport import Timeouts
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
+    WeaviateBaseError,
     WeaviateConnectionError,
     WeaviateStartUpError,
     WeaviateTimeoutError,
@@ -280,7 +281,11 @@ def test_the_log_tells_method_template_status_time_and_attempt(caplog):
     )
     connection_over(transport, clock=clock, retry=Retry()).send(request)
 
-    assert [(record.name, record.levelname, record.getMessage()) for record in caplog.records] == [
+    assert [
+        (record.name, record.levelname, record.getMessage())
+        for record in caplog.records
+        if record.levelno == logging.DEBUG
+    ] == [
         ("weaviate", "DEBUG", "GET /objects/{id} WeaviateTimeoutError 0.0 ms attempt 1"),
         ("weaviate", "DEBUG", "GET /objects/{id} 503 0.0 ms attempt 2"),
         ("weaviate", "DEBUG", "GET /objects/{id} 200 12.0 ms attempt 3"),
@@ -358,3 +363,37 @@ def test_a_missing_object_is_no_missing_endpoint():
         client.schema.get("Article")
 
     assert "endpoint" not in str(caught.value)
+
+
+def test_failures_are_logged_at_info_without_flooding(caplog):
+    clock = Clock()
+    connection = connection_over(ScriptedTransport([answer(503)]), clock=clock, retry=Retry(attempts=1, base=0.1))
+    caplog.set_level(logging.INFO, "weaviate")
+
+    for _ in range(5):
+        connection.with_options().get("/meta")
+    clock.sleep(10)
+    connection.post("/schema", {})
+
+    assert caplog.messages == [
+        "GET /meta of http://weaviate.test: status 503, retry in 0.1 s",
+        "POST /schema of http://weaviate.test: status 503 (9 more of this kind since the last line)",
+    ]
+
+
+@pytest.mark.parametrize("failure", [lambda: answer(503), lambda: WeaviateConnectionError("refused")])
+@pytest.mark.parametrize(("budget", "is_named"), [(1, True), (2, False)])
+def test_an_error_names_the_budget_if_that_ended_the_retries(failure, budget, is_named):
+    connection = connection_over(ScriptedTransport([failure() for _ in range(3)]), retry=Retry(budget=budget))
+
+    with pytest.raises(WeaviateBaseError) as caught:
+        connection.get_meta()
+
+    assert (f"used up its retry budget of {budget}" in str(caught.value)) is is_named
+
+
+def test_an_error_says_how_long_its_retries_took():
+    connection = connection_over(ScriptedTransport([WeaviateTimeoutError("slow") for _ in range(3)]), retry=Retry())
+
+    with pytest.raises(WeaviateTimeoutError, match=r"^slow\. The call ended after 3 attempts and 1\.5 s\.$"):
+        connection.get_meta()

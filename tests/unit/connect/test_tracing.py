@@ -4,7 +4,9 @@ import asyncio
 import json
 import subprocess
 import sys
+from contextlib import suppress
 
+import httpx
 import pytest
 from opentelemetry import trace
 from opentelemetry.sdk.trace import TracerProvider
@@ -12,6 +14,7 @@ from opentelemetry.sdk.trace.export import SimpleSpanProcessor
 from opentelemetry.sdk.trace.export.in_memory_span_exporter import InMemorySpanExporter
 
 import weaviate
+from tests.unit.support import client_of
 
 EXPORTER = InMemorySpanExporter()
 ADDRESS = {"db.system.name": "weaviate", "server.address": "local"}
@@ -89,6 +92,46 @@ def test_queries_are_in_spans_on_request(spans, wanted):
 
     ((_, attributes, _),) = spans()
     assert attributes.get("db.query.text") == ("{Get{Article{_additional{id}}}}" if wanted else None)
+
+
+@pytest.mark.parametrize("last", [httpx.Response(200, json={}), httpx.ConnectError("refused")])
+def test_a_span_counts_its_retries(spans, last):
+    config = weaviate.Config(retry=weaviate.Retry(base=0))
+    client, _ = client_of(httpx.Response(503), httpx.ConnectError("refused"), last, additional_config=config)
+
+    with suppress(ConnectionError):
+        client.schema.get()
+
+    ((_, attributes, is_error),) = spans()
+    assert (attributes["http.request.resend_count"], is_error) == (2, isinstance(last, Exception))
+
+
+@pytest.mark.parametrize("api", ["graphql", "search"])
+@pytest.mark.parametrize("is_wrong", [False, True])
+@pytest.mark.filterwarnings("ignore:.*not stored")
+def test_errors_in_an_answer_are_errors_of_its_span(spans, api, is_wrong):
+    with weaviate.Client(":memory:", additional_config=weaviate.Config(query_api=api)) as client:
+        client.data_object.create({"errors": 1}, "Article")
+        spans()
+        client.query.get("Article", ["unknown" if is_wrong else "errors"]).do()
+        with client.batch(batch_size=10) as batch:
+            batch.add_data_object({"errors": "many" if is_wrong else 2}, "Article")
+
+    assert [is_error for _, _, is_error in spans()] == [is_wrong, is_wrong]
+
+
+def test_workers_send_in_the_trace_of_each_block(spans):
+    with weaviate.Client(":memory:") as client:
+        client.batch.configure(batch_size=2, dynamic=False, num_workers=2)
+        for _ in range(2):
+            with trace.get_tracer("service").start_as_current_span("handler") as handler:
+                for number in range(6):
+                    client.batch.add_data_object({"number": number}, "Article")
+                client.batch.flush()
+
+            parents = [span.parent for span in EXPORTER.get_finished_spans() if span.name.startswith("batch")]
+            assert parents == [handler.context] * 3
+            spans()
 
 
 def test_spans_can_be_turned_off(spans):

@@ -10,11 +10,16 @@ import pytest
 
 from tests.unit.connect.login_world import WEAVIATE, World
 from tests.unit.search.support import reply_with
-from tests.unit.support import answer, connection_over
+from tests.unit.support import Clock, answer, connection_over
 from weaviate.auth import AuthClientPassword
 from weaviate.config import Config, Retry
-from weaviate.connect.transport import Response
-from weaviate.exceptions import GraphQLRequiredError, UnauthorizedException, UnexpectedStatusCodeException
+from weaviate.connect.transport import Response, request_error
+from weaviate.exceptions import (
+    GraphQLRequiredError,
+    UnauthorizedException,
+    UnexpectedStatusCodeException,
+    WeaviateTimeoutError,
+)
 from weaviate.gql.execute import QuerySettings
 from weaviate.gql.query import Query
 from weaviate.search.query_api import QueryApi
@@ -288,3 +293,56 @@ def test_an_answer_that_is_too_large_for_messages_comes_from_graphql():
     with pytest.raises(UnexpectedStatusCodeException, match="lower the limit"):
         titles(query)
     assert server.asked == [*["messages"] * 2, "graphql"] * 2 + ["messages"] * 2
+
+
+class Frozen(Server):
+    """A server whose `silent` APIs let each request wait as long as it may."""
+
+    silent = ()
+
+    def send(self, request, deadline):
+        response = super().send(request, deadline)
+        if self.asked[-1] not in self.silent:
+            return response
+        deadline.clock.sleep(min(deadline.read, deadline.remaining()))
+        raise request_error(request, "the server", deadline, TimeoutError(), timeout=True, sent=True)
+
+
+def frozen_query(server, clock, **timeouts):
+    connection = connection_over(server, clock=clock, retry=Retry(), **timeouts)
+    connection.server_version = "1.39.0"
+    return Query(connection, settings=QuerySettings(send=QueryApi(connection).execute))
+
+
+@pytest.mark.parametrize(("timeouts", "seconds"), [({"timeout": 60, "total": 3}, 3), ({"timeout": 3}, 9)])
+def test_a_query_ends_with_its_total_timeout_whatever_it_tries(timeouts, seconds):
+    server, clock = Frozen(), Clock()
+    query = frozen_query(server, clock, **timeouts)
+    titles(query)
+    server.silent = ("messages", "graphql")
+
+    for _ in range(4):
+        started = clock.now
+        with pytest.raises(WeaviateTimeoutError, match=f"no response within the total timeout of {seconds} s"):
+            titles(query)
+        assert clock.now - started == pytest.approx(seconds)
+
+
+def test_a_message_that_a_proxy_swallows_leaves_time_for_graphql():
+    server, clock = Frozen(), Clock()
+    server.silent = ("messages",)
+
+    assert titles(frozen_query(server, clock, timeout=3)) == GRAPHQL_ANSWER
+    assert server.asked == ["messages", "graphql"]
+
+
+def test_if_it_leaves_none_the_next_query_begins_with_graphql():
+    server = Frozen()
+    server.silent = ("messages",)
+    query = frozen_query(server, Clock(), timeout=60, total=3)
+
+    with pytest.raises(WeaviateTimeoutError):
+        titles(query)
+
+    assert titles(query) == GRAPHQL_ANSWER
+    assert server.asked == ["messages", "graphql"]
