@@ -6,10 +6,10 @@ import uuid
 import httpx
 import numpy
 import pytest
+from weaviate.data.comparison import is_same_object
 
 import weaviate
 from tests.local_mode import IN_PROCESS
-from weaviate.data.comparison import is_same_object
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
 
 WHEN = datetime.datetime(2024, 5, 1, 12, 30, tzinfo=datetime.timezone(datetime.timedelta(hours=2)))

@@ -31,13 +31,11 @@ def is_uuid_taken(text: str, uuid: str) -> bool:
 
 
 def is_name_taken(text: str) -> bool:
-    """Return True if a class or tenant was not created because it exists."""
+    """Return True if a class or tenant was not created because it exists.
+
+    From 1.30 on, that is also the error of a write whose auto-schema lost the race for its class to another write.
+    """
     return _has(r"\b(class|tenant)( name)?( \S+)? already exists", text)
-
-
-def lost_race_for_class(text: str) -> bool:
-    """Return True if a write failed because another one created its class at the same time. Servers from 1.30 do so."""
-    return _has(r"auto-schema: .*class name \S+ already exists", text)
 
 
 def is_unknown_class(response: Response) -> bool:

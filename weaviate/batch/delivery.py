@@ -16,7 +16,7 @@ from weaviate._server.error_texts import (
     RACES,
     SHORT_WAITS,
     is_after_storing,
-    lost_race_for_class,
+    is_name_taken,
     waits_for,
 )
 from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, seconds_before
@@ -493,7 +493,7 @@ def _retries_for(reason: str, conf: WeaviateErrorRetryConf | None) -> int:
     """Return how often to send a rejected item again without a wait."""
     if conf is not None and conf.admits(reason):
         return conf.number_retries
-    return RACES if lost_race_for_class(reason) else 0
+    return RACES if is_name_taken(reason) else 0
 
 
 def _still_sent(items: Sequence[Item]) -> list[Item]:

@@ -10,7 +10,7 @@ from weaviate._core.definitions import UNNAMED, module_of, omit, vectors_by_name
 from weaviate._core.objects import vectors_of
 from weaviate._server.aliases import class_to_ask
 from weaviate._server.catalog import fit_vectors, read_class
-from weaviate._server.error_texts import RACES, is_uuid_taken, lost_race_for_class
+from weaviate._server.error_texts import RACES, is_name_taken, is_uuid_taken
 from weaviate._server.objects import found_object, get_object, is_stored, scoped
 from weaviate.connect import operations
 from weaviate.connect.encoding import warn_of_rounded_integers
@@ -246,7 +246,7 @@ def _write(operation: Operation[Any]) -> Flow[Response]:
     """Send a write, and again if auto-schema lost the race for its class: that happens before anything is stored."""
     for _ in range(RACES):
         response = yield operation
-        if response.status_code < 400 or not lost_race_for_class(response.text):
+        if response.status_code < 400 or not is_name_taken(response.text):
             return response
     return (yield operation)
 

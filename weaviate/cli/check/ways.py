@@ -180,7 +180,7 @@ def _round(goal: Goal, followed: set[Cause], follow: Callable[[Way], object]) ->
         taken = [*way.results.items()]
         for index, (key, _) in enumerate(taken):
             if key in way.open:
-                ways.append(Way(goal, followed, {**dict(taken[:index]), key: False}))  # noqa: B909 - a queue
+                ways.append(Way(goal, followed, {**dict(taken[:index]), key: False}))
     return [way for way in ways if way.traces]
 
 
