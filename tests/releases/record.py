@@ -32,6 +32,7 @@ def record(folder: Path, checkout: Path) -> None:
     """Write everything that later versions must be able to read and run."""
     from public_names import public_names
 
+    subprocess.run([sys.executable, HERE / "imports" / "import_inputs.py"], check=True)
     folder.mkdir(parents=True, exist_ok=True)
     folder.joinpath("public.txt").write_text("\n".join(public_names()) + "\n")
     codegen("classes", "--client", "--schema", HERE / "library.schema.json", "--out", folder / "library.py")

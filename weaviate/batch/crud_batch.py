@@ -40,7 +40,7 @@ if TYPE_CHECKING:
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import Connection
     from weaviate.files.records import FileOptions
-    from weaviate.files.sources import Objects, UuidSource, VectorSource
+    from weaviate.files.sources import IfExists, Objects, UuidSource, VectorSource
     from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, PydanticModel, VectorInput
 
@@ -253,6 +253,7 @@ class Batch(BatchState[ThreadEngine]):
         progress: bool | None = None,
         total: int | None = None,
         objects_per_minute: float | None = None,
+        if_exists: IfExists = "replace",
         **options: Unpack[FileOptions],
     ) -> ImportResult:
         """Import any number of objects with the settings of this batch. The result accounts for every row.
@@ -272,6 +273,7 @@ class Batch(BatchState[ThreadEngine]):
         `progress`: show a progress bar. By default on terminals, if `rich` is installed (extra "progress").
         `total`: the number of objects, for the progress bar.
         `objects_per_minute`: replaces the setting of `configure` for this import.
+        `if_exists`: "skip" leaves out the rows whose uuid the class has. They are not sent and not embedded.
         `options`: `rename`, `schema`, `decimal`, `date_order`, and for files `detect_types`, `columns`, `encoding`,
         `separator`, `quoting`, `null`, `skip_lines`, `sheet` and `rows_key`. They are those of `weaviate import`.
         """
@@ -285,7 +287,7 @@ class Batch(BatchState[ThreadEngine]):
         name, engine = class_name_of(class_name), self._engine.with_settings(settings)
         self._shards[Shard(name, tenant)] = None
         engine.send_in_background()
-        request = ImportRequest(name, uuid, vector, tenant, options, class_name, is_tenant_implied=is_implied)
+        request = ImportRequest(name, uuid, vector, tenant, options, class_name, is_implied, if_exists)
         return import_objects(engine, BulkImport(engine, objects, request, progress, total))
 
     def update_objects(

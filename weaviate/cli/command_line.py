@@ -117,6 +117,9 @@ def _add_import(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument("--vector", metavar="COLUMN", help="the column with the vector; default: vector")
     parser.add_argument("--tenant", metavar="TENANT", help="the tenant of the objects")
+    parser.add_argument(
+        "--if-exists", choices=["replace", "skip"], default="replace", help="for rows whose uuid the class has"
+    )
     parser.add_argument("--dry-run", action="store_true", help="show the first objects and store nothing")
     parser.add_argument("--objects-per-minute", metavar="N", type=float, help="send no more, as for a rate limit")
     _add_failed(parser)
@@ -135,7 +138,7 @@ def _import(args: Namespace) -> int:
     verb = "checked" if args.dry_run else "imported"
     with connect(args.url, args, is_read_only=args.dry_run) as client, RunReport(verb, args.failed) as report:
         name = class_name_of(args.class_name) if args.class_name else ""
-        request = ImportRequest(name, args.uuid, args.vector, args.tenant, options)
+        request = ImportRequest(name, args.uuid, args.vector, args.tenant, options, if_exists=args.if_exists)
         run = FileImport(client, args.file, request, report, args.objects_per_minute)
         if args.dry_run:
             run.check()
@@ -146,8 +149,8 @@ def _import(args: Namespace) -> int:
 
 _IMPORT_NOTES = """notes:
   The columns have the names of the properties. If the class does not exist, it
-  is created. Objects whose uuid exists are replaced, so an import can be
-  repeated if the objects have uuids, or with --uuid content.
+  is created. Objects whose uuid exists are replaced or skipped, so an import can
+  be repeated if the objects have uuids, or with --uuid content.
 """
 
 

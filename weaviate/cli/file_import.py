@@ -76,7 +76,7 @@ class FileImport(BulkImport):
             name, tenant = read.destination.class_name, read.destination.tenant
             for position, (values, uuid, vector) in enumerate(read.entries):
                 if isinstance(values, Exception):
-                    self._fail(refused_row(read, position, values, 0, is_command=True))
+                    self._fail(refused_row(read, position, values, is_command=True))
                     self.rows.count_failures([(name, tenant, uuid)])
                 elif (shown := shown + 1) <= _SHOWN_ROWS:
                     row = row_of(NewObject(name, tenant, uuid, values, vector))

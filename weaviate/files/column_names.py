@@ -99,7 +99,7 @@ class ColumnNames:
         self, names: Collection[str], properties: Mapping[str, JsonObject], roles: ColumnRoles, *, is_file: bool
     ) -> None:
         self._roles = roles.resolved(names if is_file else ())
-        self._names, self._is_file = names, is_file
+        self._names, self._is_file = frozenset(names), is_file
         self.properties = properties
         self._known = {name_key(name): name for name in reversed(list(properties))}
         candidates = [*UUID_NAMES, *(name for name in names if self._is_called(name, UUID_NAMES)), f"{ABOUT}.id"]

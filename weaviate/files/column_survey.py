@@ -14,7 +14,7 @@ from weaviate.files.dates import is_instant, needs_order, read_date
 from weaviate.files.notes import FileError, Note
 from weaviate.files.numbers import LARGEST_INT, decimal_mark, is_number, read_float
 from weaviate.files.spreadsheet import TypedCell
-from weaviate.files.values import DATABASE_NULL, NULLS, read_structure
+from weaviate.files.values import DATABASE_NULL, NULLS, NUMBER_TYPES, read_structure
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -22,6 +22,7 @@ if TYPE_CHECKING:
 
     from weaviate.files.records import FileOptions
     from weaviate.files.sources import Source
+    from weaviate.files.tally import RepeatedKeys
     from weaviate.files.value_types import ValueType
 
 _CODES = re.compile(
@@ -29,9 +30,9 @@ _CODES = re.compile(
     r"|\btel(?![a-z])|telefon|\bssn",
     re.IGNORECASE,
 )
-"""Columns with such names stay texts: their numbers are not counted or measured."""
+"""Strings in columns with such names stay texts: their numbers are not counted or measured."""
 
-_NUMBER_TYPES = frozenset({"int", "number"})
+_SHORTEST_NUMBER = re.compile(r"0|-?[1-9]\d{0,14}|-?(?:0|[1-9]\d{0,8})\.\d{0,5}[1-9]", re.ASCII)
 _LIKE_NO_LIST = re.compile(r"^[+-]?0,|,0|,\d0$|\.\d{3},")
 _WHOLE = re.compile(r"0|-?[1-9]\d{0,14}", re.ASCII)
 
@@ -40,6 +41,7 @@ class ColumnSurvey:
     """Facts about a column. `values` and `cells` are set if the plan needs more than its first value.
 
     `drops_uuids`: the column is no property if it has uuids.
+    `strings`: in place of `cells` for a source whose values have types, if the property may be a number.
     """
 
     def __init__(self, *, is_key: bool, drops_uuids: bool) -> None:
@@ -49,6 +51,10 @@ class ColumnSurvey:
         self.first_line = 0
         self.values: ValueType | None = None
         self.cells: CellSurvey | None = None
+        self.strings: CellSurvey | None = None
+        self._has_strings = False
+        self.repeats: RepeatedKeys | None = None
+        """Set for a column `id` without uuids, if the class may have its rows."""
         self.test: Callable[[Any], bool] | None = None
         """A test for each value. It is removed when one fails it."""
         self.is_fixed = False
@@ -57,12 +63,21 @@ class ColumnSurvey:
     @property
     def is_open(self) -> bool:
         """Return True if more values can tell more."""
-        return not self.is_fixed and (self.first is None or self.values is not None)
+        return not self.is_fixed and (self.first is None or self.values is not None or self._looks_at_each)
 
     @property
     def is_decided(self) -> bool:
         """Return True if more values of the same types can't."""
-        return self.first is not None and (self.values is None or self.values.is_decided)
+        return self.first is not None and not self._looks_at_each and (self.values is None or self.values.is_decided)
+
+    @property
+    def needs_all(self) -> bool:
+        """Return True if the first value does not stand for the others."""
+        return self.values is not None or self.strings is not None
+
+    @property
+    def _looks_at_each(self) -> bool:
+        return self._has_strings or self.repeats is not None
 
     def add(self, values: Sequence[Any]) -> None:
         """Look at some values."""
@@ -72,6 +87,12 @@ class ColumnSurvey:
             self.values.add(values)
         if self.test and not all(value is None or self.test(value) for value in values):
             self.test = None
+        if self.strings and (self.values is None or type(self.first) is int) and str in map(type, values):
+            strings = [value for value in values if type(value) is str]
+            self.strings.add([0] * len(strings), strings)
+            self._has_strings = True
+        if self.repeats:
+            self.repeats.add(values)
 
     def add_cells(self, lines: Sequence[int], cells: Sequence[str]) -> None:
         """Look at some cells of a CSV or Excel file."""
@@ -84,11 +105,13 @@ class ColumnSurvey:
             self.values.add([cell for cell in cells if cell and cell != DATABASE_NULL])
         if self.cells is not None:
             self.cells.add(lines, cells)
+        if self.repeats:
+            self.repeats.add(cells)
 
     def _start(self, first: Any) -> None:
         self.first = first
         if self._drops_uuids and is_uuid(first):
-            self.values = None
+            self.values = self.repeats = None
 
 
 class CellSurvey:
@@ -101,20 +124,19 @@ class CellSurvey:
         self.marks: dict[str, tuple[int, str]] = {}
         """The first number with a decimal point, with a decimal comma, and with what can be either."""
         self._data_type, self._is_key, self._is_sheet = data_type, is_key, source.is_sheet
-        self._reads_strings = bool(options.get("detect_types"))
-        wanted = self._reads_strings or source.is_sheet or is_pandas_index(name)
-        detects = self.is_new and wanted and not _CODES.search(name)
+        self._reads_strings = bool(options.get("detect_types")) and not _CODES.search(name)
+        detects = self.is_new and (self._reads_strings or source.is_sheet or is_pandas_index(name))
         tests: dict[str, Callable[[str], bool]] = {**_TESTS, "date": partial(_is_date, options.get("date_order"))}
         self._tests = tests if detects and (source.is_sheet or not is_key) else {}
         self._numbers = ({"."} if source.is_sheet else {".", ","}) if detects else set[str]()
         self._has_fraction = {".": False, ",": False}
-        self._has_values = self._needs_decimal = self._is_like_no_list = False
+        self._has_values = self._has_typed_cells = self._needs_decimal = self._is_like_no_list = False
         self._surplus_of_commas = 0
 
     @property
     def is_number(self) -> bool:
         """Return True if the column is read as numbers."""
-        return self._data_type in _NUMBER_TYPES or bool(self._numbers)
+        return self._data_type in NUMBER_TYPES or bool(self._numbers)
 
     def add(self, lines: Sequence[int], cells: Sequence[str]) -> None:
         """Look at some cells."""
@@ -126,10 +148,20 @@ class CellSurvey:
         if self._tests or self._numbers:
             filled = [cell for cell in cells if (text := cell.strip()) and text.lower() not in NULLS]
             self._has_values |= bool(filled)
-            if self._is_sheet and not all(type(cell) is TypedCell for cell in filled):
-                self._numbers.clear()
-                self._tests = self._tests if self._reads_strings and not self._is_key else {}
+            if self._is_sheet:
+                self._narrow_sheet(filled)
             self._narrow([cell.strip() for cell in filled])
+
+    def _narrow_sheet(self, cells: list[str]) -> None:
+        """Rule out types for text cells. Among number cells, a text such as 12 or 2.5 is a number too."""
+        texts = [cell for cell in cells if type(cell) is not TypedCell]
+        self._has_typed_cells |= len(texts) < len(cells)
+        if texts and (self._is_key or not self._reads_strings):
+            self._tests = {name: test for name, test in self._tests.items() if name.endswith("[]")}
+        for text in texts if self._numbers else ():
+            is_plain = is_number(text, ".") if self._reads_strings else _SHORTEST_NUMBER.fullmatch(text)
+            if not is_plain or decimal_mark(text) == "?":
+                self._numbers.clear()
 
     def _narrow(self, cells: list[str]) -> None:
         """Rule out the types that these cells don't have."""
@@ -161,6 +193,16 @@ class CellSurvey:
         """Return True for cells such as 2,4, unless most have a comma and some are like 0,5 or 12,50."""
         return self._surplus_of_commas <= 0 or not self._is_like_no_list
 
+    @property
+    def has_mostly_commas(self) -> bool:
+        """Return True if a new column can be numbers, most of them with a decimal comma."""
+        return self._surplus_of_commas > 0 and "," in self._numbers
+
+    def quoted(self, mark: str) -> str:
+        """Return the first cell with a mark, and its line if the source has lines."""
+        line, cell = self.marks[mark]
+        return f"{cell} in line {line}" if line else cell
+
     def keep_text(self) -> None:
         """Don't read a new column as numbers with decimal commas."""
         self._needs_decimal = bool(self._numbers)
@@ -171,7 +213,7 @@ class CellSurvey:
         mark = "." if self._is_sheet else decimal
         if not self._has_values:
             return "text"
-        if mark in self._numbers:
+        if mark in self._numbers and (self._has_typed_cells or not self._is_sheet):
             return "number" if self._has_fraction[mark] else "int"
         return next(iter(self._tests), "text")
 
@@ -180,7 +222,7 @@ class CellSurvey:
         text = cell.strip()
         if not text or text.lower() in NULLS:
             return True
-        if data_type not in _NUMBER_TYPES:
+        if data_type not in NUMBER_TYPES:
             return self._tests.get(data_type, is_instant)(text)
         if _WHOLE.fullmatch(text):
             return True
@@ -190,15 +232,14 @@ class CellSurvey:
         """Return how 1.200 is read, if it is more than a thousand only because of the notation of the file."""
         if not self.is_number or self.marks.keys() != {"?"} or decimal in self.marks["?"][1]:
             return None
-        line, cell = self.marks["?"]
-        text = f"{self.name} is {cell} in line {line}, which is read as {read_float(cell, decimal):.0f}"
+        cell = self.marks["?"][1]
+        text = f"{self.name} is {self.quoted('?')}, which is read as {read_float(cell, decimal):.0f}"
         return Note(f"{text}. If it is a fraction", "decimal", cell[-4])
 
     def advice(self, first: str | None) -> Note | None:
         """Return the option that gives another type to a column that stays a text."""
         if self._needs_decimal:
-            line, cell = self.marks[","]
-            return Note(f"{self.name} is a text. If {cell} in line {line} is a number", "decimal", ",")
+            return Note(f"{self.name} is a text. If {self.quoted(',')} is a number", "decimal", ",")
         if first and needs_order(first):
             return Note(f"{self.name} is a text. If {first} is a date, give its order, dmy or", "date_order", "mdy")
         return None
@@ -255,6 +296,7 @@ def decimal_marks(columns: Sequence[CellSurvey], decimal: str | None, separator:
     has_points = any("." in column.marks and column.is_number for column in columns)
     for column in columns:
         if column.is_new and "," in column.marks and (has_points or (separator == "," and column.may_be_lists)):
+            _check_commas(column, columns)
             column.keep_text()
     numbers = [column for column in columns if column.marks and column.is_number]
     marks = {column.name: _own_mark(column, is_excel=separator == ";") for column in numbers}
@@ -262,16 +304,28 @@ def decimal_marks(columns: Sequence[CellSurvey], decimal: str | None, separator:
     shown = {column: mark for column in numbers if (mark := marks[column.name])}
     for column in numbers:
         if column not in shown:
-            line, cell = column.marks["?"]
+            cell = column.marks["?"][1]
             marks[column.name] = _mark_of_file(column, shown, separator)
             if marks[column.name] is None and (has_commas or "," in cell):
                 raise FileError(
-                    f"{column.name} is {cell} in line {line}: is the {cell[-4]} a decimal mark, or is this more than "
+                    f"{column.name} is {column.quoted('?')}: is the {cell[-4]} a decimal mark, or is this more than "
                     "thousand? Give the decimal mark of the file",
                     "decimal",
                     "," if has_commas else ".",
                 )
     return {name: mark or "." for name, mark in marks.items()}
+
+
+def _check_commas(column: CellSurvey, columns: Sequence[CellSurvey]) -> None:
+    """Raise `FileError` for a column such as 1,99 and 2,49 if no number of the file has a point."""
+    cells = (cell for other in columns if other.is_number for _, cell in other.marks.values())
+    if column.has_mostly_commas and not any("." in cell for cell in cells):
+        raise FileError(
+            f"{column.name} is {column.quoted(',')}: is this a number or a list? Give the decimal mark of the file, "
+            "'.' to keep it as a text, or",
+            "decimal",
+            ",",
+        )
 
 
 def unclear_marks(column: CellSurvey, columns: Sequence[CellSurvey], separator: str) -> set[str]:

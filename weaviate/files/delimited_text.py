@@ -10,7 +10,7 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import PROPERTY_NAME
-from weaviate.files.column_names import name_key
+from weaviate.files.column_names import name_key, property_name
 from weaviate.files.input_bytes import LONGEST_LINE
 from weaviate.files.notes import FileError, Note, RecordError
 from weaviate.files.numbers import is_number
@@ -30,6 +30,10 @@ _DAY_OR_LABEL = re.compile(r"\d+[./-]\d+[./-]\d+|: \S")
 
 _EVEN = 0.75
 """The share of lines that have the same width in a table. Others may be a footer, or broken."""
+
+_REGULAR = 0.95
+_SURE_SEPARATORS = 6
+"""So many separators in lines of equal width are no accident of a single column: 3 lines of 3 cells, or 6 of 2."""
 
 _SAMPLED_LINES = 200
 _SAMPLED_CHARACTERS = 2**22
@@ -105,7 +109,9 @@ def _has_one_column(lines: list[str], separator: str, properties: Collection[str
     if is_known_table or _is_title(name, lines[first : second - 1], wide):
         return False
     widths = [len(cells) for line, cells in rows if line >= second]
-    if widths.count(len(names)) < _EVEN * len(widths) or (separator != "," and PROPERTY_NAME.fullmatch(name)):
+    if _is_regular_table(wide, len(widths)):
+        return False
+    if widths.count(len(names)) < _EVEN * len(widths) or (separator in ";|" and PROPERTY_NAME.fullmatch(name)):
         return True
     # Programs write no bare commas or tabs into cells. People do, with a space: Smith, John.
     if (separator in ",\t" and not names[1].startswith(" ")) or _DAY_OR_LABEL.search(name):
@@ -116,6 +122,15 @@ def _has_one_column(lines: list[str], separator: str, properties: Collection[str
         "skip_lines",
         second - 1,
     )
+
+
+def _is_regular_table(wide: Sequence[Line], lines: int) -> bool:
+    """Return True if nearly all lines have the same width, and the first has names that no cell below them repeats."""
+    names = wide[0][1]
+    even = [cells for _, cells in wide if len(cells) == len(names)]
+    if len(even) < _REGULAR * lines or len(even) * (len(names) - 1) < _SURE_SEPARATORS or names[1].startswith(" "):
+        return False
+    return all(property_name(name) and name not in cells for name, *cells in zip(*even, strict=True))
 
 
 def _is_title(text: str, between: Sequence[str], table: Sequence[Line]) -> bool:

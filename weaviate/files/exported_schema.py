@@ -13,7 +13,7 @@ from weaviate.files.notes import FileError
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
+    from collections.abc import Callable, Collection, Mapping, Sequence
 
     from weaviate.types import JsonObject
 
@@ -61,6 +61,20 @@ def read_classes(content: bytes, place: str) -> list[JsonObject]:
 
 def _is_class(item: Any) -> bool:
     return isinstance(item["class"], str) and all(is_list(names) for names in reference_targets(item).values())
+
+
+def for_columns(classes: Sequence[JsonObject], fitting: Collection[str], *, has_uuids: bool) -> list[JsonObject]:
+    """Return the classes of an export that was edited, with only the properties that still fit their columns.
+
+    A table without the uuids and without some properties is other data, which gets no vectorizer or other settings.
+    """
+    known = properties_by_name(classes[0])
+    kept = [item for name, item in known.items() if name in fitting]
+    if has_uuids or len(kept) == len(known):
+        definition = classes[0] | {"properties": kept}
+    else:
+        definition = {"class": classes[0]["class"], "properties": [omit(item, "moduleConfig") for item in kept]}
+    return needed_classes([definition, *classes[1:]], definition["class"])
 
 
 def adapted(

@@ -12,6 +12,7 @@ from weaviate._core.definitions import ABOUT, NAMED_VECTOR, properties_by_name
 from weaviate._core.uuids import CANONICAL_UUID, CONTENT, is_uuid
 from weaviate.files.column_names import (
     UUID_COLUMN,
+    UUID_NAMES,
     ColumnNames,
     ColumnRoles,
     check_names,
@@ -24,14 +25,15 @@ from weaviate.files.exported_schema import adapted
 from weaviate.files.notes import FileError, Note
 from weaviate.files.records import FileOptions
 from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS
+from weaviate.files.tally import RepeatedKeys
 from weaviate.files.value_types import ValueType
-from weaviate.files.values import DATABASE_NULL, TEXT_TYPES, VECTOR
+from weaviate.files.values import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES, VECTOR
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Collection
 
-    from weaviate.files.sources import Source, UuidSource, VectorSource
+    from weaviate.files.sources import IfExists, Source, UuidSource, VectorSource
     from weaviate.types import ClassName, JsonObject
 
 ASSIGNED = f"{ABOUT}.{ASSIGNED_ID}"
@@ -55,6 +57,7 @@ class ImportRequest:
     """The class as the user gave it. A typed class knows the properties for the fields of pydantic models."""
     is_tenant_implied: bool = False
     """True if the tenant is the client's, which refuses objects of other tenants."""
+    if_exists: IfExists = "replace"
 
     def __post_init__(self) -> None:
         for name, source in dict[str, object](uuid=self.uuid, vector=self.vector).items():
@@ -63,6 +66,13 @@ class ImportRequest:
                     f"{name} must be the name of a key or column, or a function that takes an object, "
                     f"{type(source).__name__} was given: put each {name} into its object"
                 )
+        if self.if_exists not in {"replace", "skip"}:
+            raise ValueError(f'if_exists must be "replace" or "skip", {self.if_exists!r} was given')
+
+    @property
+    def defers_vectors(self) -> bool:
+        """True if the user's function computes a vector only when its row is known to be new."""
+        return self.if_exists == "skip" and callable(self.vector)
 
     @property
     def has_functions(self) -> bool:
@@ -72,7 +82,7 @@ class ImportRequest:
     def compute(self, item: Any) -> tuple[Any, Any]:
         """Return the uuid and the vector from the user's functions. An error that fails the row is its uuid."""
         try:
-            vector = self.vector(item) if callable(self.vector) else None
+            vector = self.vector(item) if callable(self.vector) and self.if_exists != "skip" else None
             uuid = self.uuid(item) if callable(self.uuid) else None
             is_ready = uuid is None or (uuid.__class__ is str and CANONICAL_UUID.fullmatch(uuid))
             return uuid if is_ready else get_valid_uuid(cast("str", uuid)), vector
@@ -107,12 +117,16 @@ class ImportPlan:
         self.source, self.request = source, request
         self.columns: dict[str, ColumnSurvey] = {}
         self.targets: dict[str, list[Target]] = {}
+        self.strings: dict[str, CellSurvey] = {}
+        """The columns whose strings are read by their types: all of CSV and Excel, and elsewhere those of numbers."""
         self.decimals: dict[str, str] = {}
         self.refused_index: set[str] = set()
         """Levels of an index that the class can't take."""
         self.inferred: set[str] = set()
         """The properties whose data types come from the rows, and not from the user."""
         self.derives_uuids = self.drops_database_null = False
+        self.merges_rows = False
+        """True if rows with the same `id` are one object, because the class has them so."""
         self.detects = source.is_sheet or (source.has_cells and bool(request.options.get("detect_types")))
         renamed = request.roles.renamed
         self.classes = adapted(source.classes, request.class_name, request.tenant, renamed) if source.classes else []
@@ -143,10 +157,14 @@ class ImportPlan:
             is_chosen = name == self.names.uuid or (name == UUID_COLUMN and self.request.uuid is None)
             drops_uuids = is_chosen and not self.names.is_renamed(name)
             self.columns[name] = column = ColumnSurvey(is_key=is_key, drops_uuids=drops_uuids)
+            if is_key and self._may_have_merged_rows():
+                column.repeats = RepeatedKeys()
             if self.names.vectors_of(name) or name.startswith(ABOUT):
                 return column
             if self.source.has_cells:
                 column.cells = CellSurvey(name, data_type, self.source, self.request.options, is_key=is_key)
+            elif data_type in NUMBER_TYPES or data_type is None:  # the class may not be known yet
+                column.strings = CellSurvey(name, data_type or "number", self.source, {}, is_key=is_key)
             is_open = data_type in _MAY_HOLD_STRINGS and self.source.is_file and not self.source.has_cells
             if data_type is None or is_open or name in self.source.index:
                 column.values = ValueType(keeps_digits=self.source.is_file or is_key)
@@ -154,16 +172,30 @@ class ImportPlan:
                 column.test = {"int": _is_whole, "uuid": is_uuid}.get(data_type or "")
         return self.columns[name]
 
+    def _may_have_merged_rows(self) -> bool:
+        """Return True if version 0.3.0 may have imported this source, with one object for each `id`."""
+        is_table = self.source.is_file or bool(self.source.names)
+        return is_table and not self.source.is_cut and self.definition is not None and self.request.uuid is None
+
     def decide(self) -> None:
         """Find the targets of all columns that were surveyed. Raises `FileError` if a file is unclear."""
         self.refused_index |= {name for name in self.source.index if not self._index_fits(name)}
         self.names = self._column_names()
         key = self.columns.get(self.names.uuid or "")
         self.derives_uuids = key is not None and key.first is not None and not is_uuid(key.first)
-        cells = [column.cells for column in self.columns.values() if column.cells]
-        self.decimals = decimal_marks(cells, self.request.options.get("decimal"), self.source.separator)
+        self.strings = {name: found for name in self.columns if (found := self._strings_of(name))}
+        cells = list(self.strings.values())
+        self.decimals = decimal_marks(cells, self.request.options.get("decimal"), self.source.separator) | self.decimals
         self.drops_database_null = self._has_database_nulls(cells)
         self.targets = {name: self._find_targets(name) for name in self.columns}
+
+    def _strings_of(self, name: str) -> CellSurvey | None:
+        column = self.columns[name]
+        if column.strings is None or not self.properties:
+            return column.cells
+        target = self.names.property_of(name) or ""
+        is_number = target in self.properties and self.properties[target]["dataType"][0] in NUMBER_TYPES
+        return column.strings if is_number and target not in self.inferred else None
 
     def check(self) -> None:
         """Raise `FileError` for columns that would fail every row."""
@@ -217,9 +249,14 @@ class ImportPlan:
         found = [Target(UUID_COLUMN, "uuid")] if name == names.uuid else []
         if name.partition(".")[0] == ABOUT or name in self.refused_index or self._is_left_out(name):
             return found
-        if not found or self.derives_uuids or names.is_renamed(name):
+        if not found or self.derives_uuids or names.is_renamed(name) or self._holds_uuids(name):
             found.append(self._property(name))
         return found
+
+    def _holds_uuids(self, name: str) -> bool:
+        """Return True if the class has a property for the column with the uuids. `sourceId` is for other keys."""
+        known = self.properties.get(self.names.property_of(name) or "")
+        return known is not None and known["dataType"][0] in TEXT_TYPES and name.strip().lower() not in UUID_NAMES
 
     def _property(self, name: str) -> Target:
         target, column = self.names.property_of(name), self.columns[name]
@@ -230,6 +267,8 @@ class ImportPlan:
                 definition["description"] = MIXED
             if column.cells and self.detects:
                 detected = column.cells.data_type(self.decimals.get(name, "."))
+                if detected.endswith("[]") and not (self.request.options.get("detect_types") or self._is_export()):
+                    detected = "text"  # Excel has no lists, so an export writes them as JSON
                 is_instants = detected == "text" and definition == {"dataType": ["date"]}
                 definition = definition if is_instants else {"dataType": [detected]}
         if definition is None:
@@ -273,13 +312,16 @@ class ImportPlan:
 
     def _has_database_nulls(self, cells: Collection[CellSurvey]) -> bool:
         r"""Return True if \N is no value also for texts, as in dumps of databases. In exports it is a string."""
-        if not cells or self.source.is_sheet or self.request.options.get("null") == "":
+        if not (cells and self.source.has_cells) or self.source.is_sheet or self.request.options.get("null") == "":
             return False
-        is_export = self.source.is_like_export and self.source.names[0] == UUID_COLUMN
-        if not (is_export and is_uuid(self.columns[UUID_COLUMN].first)):
+        if not self._is_export():
             return True
         with_nulls = (each.name for each in cells if DATABASE_NULL in each.null_lines)
         return any(self._property(name).data_type not in TEXT_TYPES for name in with_nulls)
+
+    def _is_export(self) -> bool:
+        source = self.source
+        return source.is_like_export and source.names[0] == UUID_COLUMN and is_uuid(self.columns[UUID_COLUMN].first)
 
     # What the user must know
 
@@ -294,7 +336,7 @@ class ImportPlan:
         notes = [*self.source.notes, *renaming_notes(others), *self.notes_on_index()]
         if self.derives_uuids and (key := self.names.uuid) in kept:
             text = f"{key} has no uuids: they are derived from its values, which are stored as {kept[key].name}"
-            if self.request.uuid:
+            if self.request.uuid or self.merges_rows:
                 notes.append(Note(f"{text}. Rows with the same {key} are one object"))
             else:
                 notes.append(Note(f"{text}. To make rows with the same {key} one object", "uuid", key))
@@ -302,12 +344,15 @@ class ImportPlan:
             if self._is_left_out(name) and column.first is not None:
                 text = f"{name} is the index of pandas, which is left out. To keep it"
                 notes.append(Note(text, "rename", {name: "name"}))
-            elif column.cells and not self.request.options.get("decimal"):
-                notes += filter(None, [column.cells.note_on_thousands(self.decimals.get(name, "."))])
+            elif name in self.strings and not self.request.options.get("decimal"):
+                notes += filter(None, [self.strings[name].note_on_thousands(self.decimals.get(name, "."))])
         hashes = (name for name, target in kept.items() if target.data_type == "blobHash" and self.classes)
         notes += (Note(f"hashes in {name} are left out, because a blobHash takes only blobs") for name in hashes)
         new = self.new_properties()
-        notes += filter(None, (self._note_on_new(name, target) for name, target in new.items()))
+        has_vectors = self.request.vector is not None or bool(self.vector_columns())
+        notes += filter(
+            None, (self._note_on_new(name, target, has_vectors=has_vectors) for name, target in new.items())
+        )
         return notes + self._notes_on_nulls(kept) + (self._notes_on_types(new) if self.source.is_file else [])
 
     def notes_on_index(self) -> list[Note]:
@@ -315,7 +360,7 @@ class ImportPlan:
         names = sorted(self.refused_index)
         return [Note(f"the index {it!r} is left out. For another property", "rename", {it: "name"}) for it in names]
 
-    def _note_on_new(self, name: str, target: Target) -> Note | None:
+    def _note_on_new(self, name: str, target: Target, *, has_vectors: bool) -> Note | None:
         column = self.columns[name]
         if column.values and column.values.has_long_integers and name != self.names.uuid:
             return Note(f"{name}: stored as text, because servers round numbers above 2^53")
@@ -327,7 +372,6 @@ class ImportPlan:
             note = Note(f"{name} is read with decimal commas. If it has lists, keep it as a text", "decimal", ".")
             return None if self.request.options.get("decimal") else note
         is_like_vector = "embed" in name.lower() or name.lower() in {"values", "vec", "emb"}
-        has_vectors = self.request.vector is not None or self.vector_columns()
         if is_like_vector and not has_vectors and column.first is not None and _is_vector(column.first):
             return Note(f"{name} is stored as a property. If it is the vector", "vector", name)
         return (

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, TypedDict
 
 from weaviate._core.definitions import ABOUT
+from weaviate._core.hints import did_you_mean
 from weaviate.batch.results import SkippedRow
 from weaviate.files.column_names import name_key
 from weaviate.files.delimited_text import delimited_rows, find_layout, settle_quoting
@@ -18,6 +19,7 @@ from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows, wit
 from weaviate.files.spreadsheet import EscapedCell, find_sheet_header, sheet_names, sheet_rows
 from weaviate.files.table_sources import ParquetSource
 from weaviate.types import is_object
+from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator, Mapping, Sequence
@@ -37,6 +39,7 @@ _ENDINGS = {
     ".parquet": "parquet",
     ".txt": "text",
 }
+_ARGUMENTS = ("uuid", "vector", "tenant", "if_exists", "progress", "total", "objects_per_minute")
 _READABLE = ".csv, .tsv, .txt, .json, .jsonl, .xlsx or .parquet, and texts also in .gz"
 
 
@@ -98,7 +101,11 @@ class FileOptions(TypedDict, total=False):
 
 
 def check_options(options: FileOptions) -> None:
-    """Raise `FileError` for values that options can't have."""
+    """Raise `FileError` for values that options can't have, and warn of options that don't exist."""
+    known = [*FileOptions.__annotations__, *_ARGUMENTS]
+    for name in options:
+        if name not in known:
+            warn_caller(f"The option {name!r} does not exist and is ignored{did_you_mean(name, known)}", UserWarning)
     if (decimal := options.get("decimal")) not in {None, ".", ","}:
         raise FileError(f"the decimal mark must be . or , and not {decimal!r}", "decimal", ",")
     if (order := options.get("date_order")) not in {None, "dmy", "mdy"}:
@@ -218,7 +225,7 @@ class DelimitedSource(CellSource):
 class SheetSource(CellSource):
     """A sheet of an Excel file."""
 
-    is_sheet = True
+    is_sheet = is_like_export = True
 
     def __init__(self, path: str, options: FileOptions) -> None:
         sheets, wanted = sheet_names(path), options.get("sheet")

@@ -8,14 +8,15 @@ from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
 from weaviate.data.objects import typed_object
-from weaviate.files.object_source import is_plain_row
-from weaviate.files.sources import Part
+from weaviate.files.object_source import detached, is_plain_row
+from weaviate.files.sources import PART_BYTES, Part, size_of
 from weaviate.files.tables import PLAIN_TYPES, references
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
 
     from weaviate.files.import_plan import ImportRequest
+    from weaviate.types import JsonObject
 
 PART_ROWS = 50
 
@@ -33,19 +34,19 @@ class RowGroups:
         self._row_of, self._batch_size = row_of, batch_size or PART_ROWS
         self._compute = request.compute if request.has_functions else None
         self._rows, self._items, self._computed = list[Any](), list[Any](), list[Any]()
-        self._count, self._end = 0, monotonic() + _SECONDS
+        self._count, self._bytes, self._end = 0, 0, monotonic() + _SECONDS
+        self._keeps_items = request.defers_vectors
 
     def add(self, item: Any) -> bool:
         """Take an object. Return True if the part has to be read before the next one."""
-        try:
-            row = _copy(item) if is_plain_row(item) else None
-        except RecursionError:
-            row = None
+        row = self._plain_copy(item) if is_plain_row(item) else None
         kept, can_wait = row, row is not None
         if row is None:
-            row, kept = self._row_of(item), item
+            row = self._row_of(item)
+            kept = detached(item) if self._keeps_items else item
             is_flat = row.__class__ is dict and _IMMUTABLE.issuperset(map(type, row.values()))
             can_wait = is_flat and row is not item and not typed_object(item)  # the next one may refer to it
+            self._bytes += sum(len(each) for each in row.values() if each.__class__ is str) if can_wait else 0
         if self._compute:
             uuid, vector = self._compute(item) if row.__class__ is dict else (None, None)
             if vector is not None and can_wait:
@@ -55,12 +56,30 @@ class RowGroups:
         self._items.append(kept)
         self._rows.append(row)
         self._count += 1
-        return not (can_wait and self._count % self._batch_size % PART_ROWS) or monotonic() > self._end
+        has_room = can_wait and self._count % self._batch_size % PART_ROWS and self._bytes < PART_BYTES
+        return not has_room or monotonic() > self._end
+
+    def _plain_copy(self, item: JsonObject) -> JsonObject | None:
+        """Return `_copy(item)` and count its bytes, in one pass."""
+        row = item.copy()
+        for name, value in item.items():
+            if value.__class__ is str:
+                self._bytes += len(value)
+            elif value.__class__ not in _IMMUTABLE:
+                try:
+                    row[name] = _copy(value)
+                except RecursionError:
+                    return None
+                if row[name] is None:
+                    return None
+                self._bytes += size_of(value)
+        return row
 
     def take(self) -> Part:
         """Return the rows that wait, which may be none."""
         part = Part(self._rows, (), self._items, computed=self._computed)
         self._rows, self._items, self._computed, self._end = [], [], [], monotonic() + _SECONDS
+        self._bytes = 0
         return part
 
     def parts(self, objects: Iterable[Any]) -> Iterator[Part]:

@@ -6,26 +6,31 @@ import os
 import time
 from collections import deque
 from collections.abc import Mapping
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from operator import itemgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+import orjson
+
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import omit, properties_by_name
-from weaviate._core.uuids import CONTENT, derived_uuid
+from weaviate._core.uuids import CONTENT
+from weaviate.connect.encoding import encode_json
 from weaviate.data.objects import typed_object
 from weaviate.files.class_setup import find_class, set_up
 from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, property_name
+from weaviate.files.existing_rows import ExistingRows, UuidLookUp
 from weaviate.files.exported_schema import needed_classes, read_classes
 from weaviate.files.import_plan import ImportPlan, ImportRequest
-from weaviate.files.notes import Note
+from weaviate.files.notes import FileError, Note
 from weaviate.files.object_source import ObjectSource, detached
-from weaviate.files.older_uuids import OlderUuids
+from weaviate.files.older_uuids import OlderUuids, repeat_uuid
 from weaviate.files.records import check_options, open_file
 from weaviate.files.row_groups import PART_ROWS, RowGroups
-from weaviate.files.row_reader import RowReader
-from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows
+from weaviate.files.row_reader import KEY_ADVICE, RowReader
+from weaviate.files.sources import PART_BYTES, ROW_ERRORS, SURVEYED_ROWS, Part, Source, size_of, survey_rows
 from weaviate.files.table_sources import TableSource, open_table
 from weaviate.files.tally import CompactCounter, ReplacedRows, Tally
 
@@ -80,16 +85,20 @@ class Destination:
         self.reader.wants_older = self.may_have_objects
         self.seen = set(plan.columns)
         self.planned = {name for name, it in plan.columns.items() if it.first is not None or plan.source.has_cells}
-        self.renumbers = plan.derives_uuids and plan.request.uuid is None
+        self.renumbers = plan.derives_uuids and plan.request.uuid is None and not plan.merges_rows
 
 
 @dataclass(slots=True)
 class ReadPart:
-    """The rows of a part as objects. `repeats`: the number of earlier rows with each uuid, where references need it."""
+    """The rows of a part as objects.
+
+    `numbers`: the number of rows before each. `repeats`: that of those with its uuid, where references need it.
+    """
 
     destination: Destination
     part: Part
     entries: list[Entry]
+    numbers: Sequence[int]
     repeats: Sequence[int] = ()
 
 
@@ -128,11 +137,15 @@ class RowImport:
         self._others: dict[tuple[str, str | None], Destination] = {}
         self._counter: UuidCounter = CompactCounter()
         self._replaced = ReplacedRows(None)
-        self._older = OlderUuids(connection, self.say)
+        look_up = UuidLookUp(connection)
+        self._older = OlderUuids(look_up, self.say)
+        self._existing = ExistingRows(look_up) if request.if_exists == "skip" else None
+        self._first_of_repeated: dict[str, JsonObject] = {}
         self._unplanned: deque[Part] = deque()
         self._unresolved: deque[tuple[ReadPart, dict[int, list[str]]]] = deque()
         self._looks_ahead = False
-        self._waiting, self._deadline = 0, 0.0
+        self._numbered = self._waiting = self._waiting_bytes = 0
+        self._deadline = 0.0
 
     def say(self, note: Note) -> None:
         """Tell the user something, once."""
@@ -159,7 +172,7 @@ class RowImport:
 
     def _needs_class(self, row: JsonObject) -> bool:
         """Return False for whole numbers and the vectors that the user named. These are sent as they are."""
-        if self.request.uuid == CONTENT or self.request.options or self.source.index:
+        if self.request.uuid == CONTENT or self.request.options or self.source.index or self._existing:
             return True
         vectors = self.request.roles.vectors or {}
         return not all(
@@ -184,6 +197,22 @@ class RowImport:
         self.main = Destination(plan, knows_class=self._class is not None, may_have_objects=may_have_objects)
         self._replaced = ReplacedRows(self.source.counter)
         self._looks_ahead = self.source.is_stream and not self.request.has_functions
+        key = plan.names.uuid
+        if key and plan.derives_uuids and (repeats := plan.columns[key].repeats) and repeats.found:
+            self._read_first_rows(key, set(repeats.found))
+
+    def _read_first_rows(self, key: str, wanted: set[str]) -> None:
+        """Keep the properties of the first row with each of these keys."""
+        reader = RowReader(self.main.plan)
+        names = list(self.main.plan.property_targets())
+        for row in (row for part in self.source.parts(_TABLE_ROWS, ()) for row in part.rows if row.__class__ is dict):
+            if (text := str(row.get(key)).strip()) in wanted:
+                wanted.remove(text)
+                with suppress(*ROW_ERRORS):
+                    values = reader.values({name: row.get(name) for name in names})
+                    self._first_of_repeated[values[UUID_COLUMN]] = orjson.loads(encode_json(values, "row"))
+                if not wanted:
+                    return
 
     def start(self) -> Flow[None]:
         """Say what the user must know, and create what is missing."""
@@ -194,6 +223,7 @@ class RowImport:
         first = {name: column.first for name, column in plan.columns.items()}
         if self._needs_class(first) or any(map(plan.needs_definition, first)):
             yield from self._learn_class(self.main)
+        plan.merges_rows = yield from self._older.were_merged(self.main, self._first_of_repeated)
         yield from self._prepare(self.main)
 
     def groups(self, batch_size: int | None) -> RowGroups:
@@ -224,16 +254,19 @@ class RowImport:
         destination = self.main if part.shard is None else self._destination_of(part, part.shard)
         if self._unplanned or not destination.covers(part):
             self._unplanned.append(self._kept(part))
-            return len(self._unplanned) == 1 or self._is_due(part)
+            is_first = len(self._unplanned) == 1 and len(destination.seen) <= PART_ROWS
+            return is_first or self._is_due(part)
         self._read(destination, part)
         return bool(self._unresolved) and self._is_due(part)
 
     def _is_due(self, part: Part) -> bool:
-        """Count rows that wait, and return True if these are enough."""
+        """Count rows that wait, and return True if these are enough. A plan takes time for each of its columns."""
         if not self._waiting:
             self._deadline = time.monotonic() + _WAITING_SECONDS
         self._waiting += len(part.rows)
-        return self._waiting >= SURVEYED_ROWS or time.monotonic() > self._deadline or _is_typed(part)
+        self._waiting_bytes += size_of(part.rows)
+        is_full = self._waiting >= max(SURVEYED_ROWS, len(self.main.seen)) or self._waiting_bytes >= PART_BYTES
+        return is_full or time.monotonic() > self._deadline or _is_typed(part)
 
     def _kept(self, part: Part) -> Part:
         return replace(part, rows=list(map(detached, part.rows))) if self.source.is_stream else part
@@ -256,14 +289,29 @@ class RowImport:
                 self._read(destination, self._unplanned[0])
                 self._unplanned.popleft()
         yield from self._older.restore(self._unresolved)
+        if self._existing:
+            yield from self._skip(self._existing)
         while self._unresolved:
             self._count(self._unresolved.popleft()[0])
-        self._waiting = 0
+        self._waiting = self._waiting_bytes = 0
+
+    def _skip(self, existing: ExistingRows) -> Flow[None]:
+        """Leave out the rows that exist, and compute the vectors of the others."""
+        before = [read for read, _ in self._unresolved]
+        after = yield from existing.without(before)
+        self.tally.skipped += sum(len(old.entries) - len(new.entries) for old, new in zip(before, after, strict=True))
+        self._unresolved = deque((read, dict[int, list[str]]()) for read in after if read.entries)
+        while callable(compute := self.request.vector) and self._unresolved:
+            read = self._unresolved[0][0]
+            items = read.part.items or read.part.rows
+            read.entries = [_with_vector(entry, compute, item) for entry, item in zip(read.entries, items, strict=True)]
+            self._count(self._unresolved.popleft()[0])
 
     def give_up(self, reason: str) -> None:
         """Make the rows that still wait ready, as failures."""
-        for part in [*(read.part for read, _ in self._unresolved), *self._unplanned]:
-            self.ready.append(ReadPart(self.main, part, [(InterruptedError(reason), "", None)] * len(part.rows)))
+        waiting = [(read.part, read.numbers) for read, _ in self._unresolved]
+        for part, numbers in [*waiting, *((part, self._numbers_of(part)) for part in self._unplanned)]:
+            self.ready.append(ReadPart(self.main, part, [(InterruptedError(reason), "", None)] * len(numbers), numbers))
         self._unresolved.clear()
         self._unplanned.clear()
 
@@ -280,6 +328,8 @@ class RowImport:
     def _prepare(self, destination: Destination) -> Flow[None]:
         plan = destination.plan
         plan.decide()
+        if self._existing and destination is self.main and plan.columns and not (plan.request.uuid or plan.names.uuid):
+            raise FileError(f"rows need a key to be skipped if they exist: {KEY_ADVICE}. Without one", "uuid", CONTENT)
         plan.fix_types()
         if destination.class_name:
             for note in plan.notes():
@@ -306,11 +356,13 @@ class RowImport:
 
     def _read(self, destination: Destination, part: Part) -> None:
         reader = destination.reader
-        read = ReadPart(destination, part, reader.read(part))
+        read = ReadPart(destination, part, reader.read(part), self._numbers_of(part))
         if not destination.class_name:
             unknown = ValueError("the class is unknown: give --class")
             read.entries = [(row if isinstance(row, Exception) else unknown, "", None) for row in part.rows]
-        if reader.older or self._unresolved:
+        if destination.renumbers:
+            self._renumber(read, reader.older)
+        if reader.older or self._unresolved or self._existing:
             if self.source.is_stream or self.request.has_functions:
                 read.entries = [(detached(values), uuid, detached(vector)) for values, uuid, vector in read.entries]
             self._unresolved.append((read, reader.older))
@@ -320,23 +372,35 @@ class RowImport:
         else:
             self.ready.append(read)
 
+    def _numbers_of(self, part: Part) -> range:
+        self._numbered += len(part.rows)
+        return range(self._numbered - len(part.rows), self._numbered)
+
+    def _keys_of(self, read: ReadPart) -> list[str]:
+        destination, keys = read.destination, list(map(_UUID_OF, read.entries))
+        if destination is self.main:
+            return keys
+        return [uuid and self._key(destination.class_name, destination.tenant, uuid) for uuid in keys]
+
+    def _renumber(self, read: ReadPart, older: dict[int, list[str]]) -> None:
+        """Give rows whose `id` an earlier row has a uuid of their own."""
+        keys = self._keys_of(read)
+        if any(counts := (self.source.counter or self._counter).add(keys)):
+            for position, (count, (values, uuid, vector)) in enumerate(zip(counts, read.entries, strict=True)):
+                if count and uuid:
+                    self.tally.renumbered += 1
+                    read.entries[position] = values, repeat_uuid(uuid, count), vector
+                    if position in older:
+                        older[position] = [repeat_uuid(each, count) for each in older[position]]
+
     def _count(self, read: ReadPart) -> None:
-        """Find the rows whose uuid an earlier row has. They replace it, or get a uuid of their own."""
-        destination, entries = read.destination, read.entries
-        keys = list(map(_UUID_OF, entries))
-        if destination is not self.main:
-            keys = [uuid and self._key(destination.class_name, destination.tenant, uuid) for uuid in keys]
+        """Count the rows that replace an earlier one, and make them ready."""
+        destination = read.destination
         if not destination.renumbers:
+            keys = self._keys_of(read)
             self._replaced.add(keys)
             if destination.reader.references or destination is not self.main:
                 read.repeats = self._counter.add(keys)
-        elif any(counts := (self.source.counter or self._counter).add(keys)):
-            counts = [count if key else 0 for count, key in zip(counts, keys, strict=True)]
-            self.tally.renumbered += sum(map(bool, counts))
-            read.entries = [
-                (values, derived_uuid(count + 1, f"{uuid}/") if count else uuid, vector)
-                for count, (values, uuid, vector) in zip(counts, entries, strict=True)
-            ]
         self.ready.append(read)
 
     def final_tally(self) -> Tally:
@@ -353,6 +417,14 @@ class RowImport:
         self.tally.failed += len(objects)
         if objects and not self.main.renumbers and (self.main.reader.has_uuids or self._others):
             self._replaced.add([self._key(*each) for each in objects if each[2]], -1)
+
+
+def _with_vector(entry: Entry, compute: Callable[[Any], Any], item: Any) -> Entry:
+    values, uuid, _ = entry
+    try:
+        return entry if isinstance(values, Exception) else (values, uuid, detached(compute(item)))
+    except ROW_ERRORS as error:
+        return error, uuid, None
 
 
 def _has_strings(part: Part) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import pickle
 from array import array
 from dataclasses import replace
-from itertools import islice
+from itertools import chain, islice
 from tempfile import SpooledTemporaryFile
 from typing import TYPE_CHECKING, Any, NamedTuple
 
@@ -18,7 +18,7 @@ from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
+    from collections.abc import Callable, Iterator, Sequence
 
     from weaviate.batch.engine import Engine
     from weaviate.files.row_import import Destination, ReadPart, RowImport
@@ -54,7 +54,6 @@ class RowQueue:
         self.failed: list[FailedItem] = []
         self.accepted = 0
         """The rows of ended rounds that the server stored, also those that were replaced."""
-        self._earlier = 0
         self._start_round()
 
     def _start_round(self) -> None:
@@ -62,6 +61,7 @@ class RowQueue:
         self._linked_until = -1
         self._has_tenants = False
         self._lines = array("I")
+        self._numbers: list[Sequence[int]] = []
         self._latest: dict[tuple[str, str | None, str], int] = {}
         self._spool: SpooledTemporaryFile[bytes] | None = None
 
@@ -82,6 +82,11 @@ class RowQueue:
         name, tenant, as_message = destination.class_name, destination.tenant, self._engine.as_message
         if part.lines:
             self._lines.extend(part.lines)
+        numbers, last = read.numbers, self._numbers[-1] if self._numbers else None
+        if isinstance(numbers, range) and isinstance(last, range) and last.stop == numbers.start:
+            self._numbers[-1] = range(last.start, numbers.stop)  # so that memory grows only if rows are skipped
+        else:
+            self._numbers.append(numbers)
         later = self._sent_later(destination) if destination.reader.references else ()
         items = part.items
         encoded: list[tuple[str, bytes, bool]] = []
@@ -136,7 +141,7 @@ class RowQueue:
             self.linked += 1
 
     def _refuse(self, read: ReadPart, position: int, error: Exception) -> None:
-        failed = refused_row(read, position, error, self._earlier + self._size, is_command=self._rows.is_command)
+        failed = refused_row(read, position, error, is_command=self._rows.is_command)
         self._engine.queue.add_failed(failed)
         self._size += 1
         if self._on_failure:
@@ -182,12 +187,12 @@ class RowQueue:
                 if failure:
                     self.accepted -= row.position not in sent
                     sent[row.position] = replace(failure, kind="object", payload=_whole(row))
+        numbers = array("Q", chain.from_iterable(self._numbers if sent else ()))
         placed = [
-            replace(item, index=self._earlier + position, line=self._lines[position] if self._lines else None)
+            replace(item, index=numbers[position], line=self._lines[position] if self._lines else None)
             for position, item in sorted(sent.items())
         ]
         self._rows.count_failures([(item.class_name, item.tenant, item.uuid) for item in refused + placed])
-        self._earlier += self._size
         if self._spool:
             self._spool.close()
         self._start_round()
@@ -209,10 +214,10 @@ class RowQueue:
         return FailedItem("object", name, uuid, tenant, row.payload, reason, None, 1, None, row.position)
 
 
-def refused_row(read: ReadPart, position: int, error: Exception, index: int, *, is_command: bool) -> FailedItem:
+def refused_row(read: ReadPart, position: int, error: Exception, *, is_command: bool) -> FailedItem:
     """Return the failure of a row that is not sent. It has the row as the source has it."""
     destination, part, uuid = read.destination, read.part, read.entries[position][1]
-    line = part.lines[position] if part.lines else None
+    index, line = read.numbers[position], part.lines[position] if part.lines else None
     given = part.items[position] if part.items else destination.reader.readable(part.rows[position])
     if not is_command:
         kind = "ValueError" if isinstance(error, ValueError) else type(error).__name__

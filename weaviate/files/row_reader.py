@@ -31,7 +31,7 @@ from weaviate.files.numbers import decimal_mark
 from weaviate.files.sources import ROW_ERRORS
 from weaviate.files.spreadsheet import TypedCell
 from weaviate.files.value_types import with_strings
-from weaviate.files.values import DATABASE_NULL, TEXT_TYPES, VECTOR, cell_reader, references, value_reader
+from weaviate.files.values import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES, VECTOR, cell_reader, references, value_reader
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
@@ -46,6 +46,8 @@ Entry: TypeAlias = "tuple[Any, str, Any]"
 """Properties, uuid and vector. A row that is no object has an exception as its properties, and may have no uuid."""
 
 _Steps: TypeAlias = "tuple[tuple[str, Reader | None], ...]"
+
+KEY_ADVICE = 'add the key or column id, or name another with uuid="isbn" (--uuid isbn)'
 
 _LEFT_OUT: _Steps = (("", lambda _: None),)
 _CLEAR_NUMBER = "a number like those of the first rows, or the decimal mark of the file as decimal (--decimal)"
@@ -67,6 +69,7 @@ class RowReader:
         self._class_name, self._tenant = request.class_name, request.tenant
         self._is_file, self._has_cells = plan.source.is_file, plan.source.has_cells
         self._compute = request.compute if request.has_functions else None
+        self._needs_key = request.if_exists != "replace"
         self._has_content_uuids = request.uuid == CONTENT
         self._required = [] if self._is_file else plan.names.named_columns()
         self._kept = {name: target.name for name, target in plan.property_targets().items()}
@@ -77,6 +80,7 @@ class RowReader:
         self._steps: dict[tuple[str, type], _Steps] = {}
         self._plain_key = plan.names.uuid if not (plan.derives_uuids or plan.names.uuid in self._kept) else None
         self._random = random_uuid_stream()
+        self._without_key = _missing_key if self._needs_key else self._random.__next__
         self._index = {
             *plan.source.index,
             *(name for name in plan.columns if name.startswith("__") and is_pandas_index(name)),
@@ -107,13 +111,17 @@ class RowReader:
             try:
                 entries.append(self._entry(row, part, len(entries)))
             except ROW_ERRORS as error:
-                entries.append((error, self._key_of(row), None))
+                entries.append((error, self.key_of(row), None))
         return entries
 
     def _read_columns(self, rows: list[JsonObject], types: Mapping[str, Collection[Any]]) -> list[Entry] | None:
         """Return the entries of a table whose values are stored as they are, or None. This takes less time."""
         key, vector = self._plain_key, self._plain_vector
-        if not self._is_plain or not all(name in types for name in (key, vector) if name):
+        if (
+            not self._is_plain
+            or (self._needs_key and not key)
+            or not all(name in types for name in (key, vector) if name)
+        ):
             return None
         for name, kinds in types.items():  # `_steps` has what earlier rows have shown
             kept = ((NAMED_VECTOR if name == vector else name, None),)
@@ -135,7 +143,7 @@ class RowReader:
         for argument, name in self._required:
             if name not in row:
                 raise ValueError(f"{argument}={name!r} is not a key of the object, which has {', '.join(row)}")
-        values = self._values(row)
+        values = self.values(row)
         uuid: Any = None
         vector: Any = None
         if self._compute:
@@ -153,9 +161,9 @@ class RowReader:
         if self.references:
             for name in self.references.keys() & values.keys():
                 values[name] = self._references(values[name], self.references[name])
-        return values, uuid or next(self._random), vector
+        return values, uuid or self._without_key(), vector
 
-    def _values(self, row: JsonObject) -> JsonObject:
+    def values(self, row: JsonObject) -> JsonObject:
         """Return the values of a row by their targets: properties, `id` and vectors."""
         values: JsonObject = {}
         errors: tuple[str, ...] = ()
@@ -200,10 +208,14 @@ class RowReader:
             return self._key_reader(name)
         if self._has_cells:
             read = self._converter(name, target, kind)
-            return self._checked_cells(name, target, read) if self._plan.source.is_cut else read
+            if not self._plan.source.is_cut:
+                return read
+            return self._checked_marks(name, target, self._checked_cells(name, target, read))
         as_text = None if str in kind.__mro__ else self._text_writer(name, target)
         if target.name in self._inferred:
             return self._checked_values(name, target, kind, as_text)
+        if str in kind.__mro__ and name in self._plan.strings:
+            return self._checked_marks(name, target, self._converter(name, target, kind))
         is_known = target.name in self._plan.properties or target.data_type == VECTOR
         return as_text or (self._converter(name, target, kind) if is_known else None)
 
@@ -240,13 +252,15 @@ class RowReader:
             else:
                 fits = fit_test(target.definition, keeps_digits=True)
                 read = checked(lambda cell: cell == DATABASE_NULL or fits(cell), expected_type(data_type), read)
-        if data_type in {"int", "number"} and cells.is_number and name not in plan.decimals:
-            columns = [column.cells for column in plan.columns.values() if column.cells]
-            unclear = unclear_marks(cells, columns, plan.source.separator)
-            read = checked(
-                lambda cell: unclear.isdisjoint(cell) or decimal_mark(cell) in {"", "."}, _CLEAR_NUMBER, read
-            )
         return read
+
+    def _checked_marks(self, name: str, target: Target, read: Reader | None) -> Reader | None:
+        """Return the reader for a column of numbers in which the survey saw no decimal mark."""
+        plan, cells = self._plan, self._plan.strings.get(name)
+        if not (cells and cells.is_number and target.data_type in NUMBER_TYPES) or name in plan.decimals:
+            return read
+        unclear = unclear_marks(cells, list(plan.strings.values()), plan.source.separator)
+        return checked(lambda cell: unclear.isdisjoint(cell) or decimal_mark(cell) in {"", "."}, _CLEAR_NUMBER, read)
 
     def _converter(self, name: str, target: Target, kind: type) -> Reader | None:
         """Return the reader that converts values to the data type of their property."""
@@ -294,10 +308,10 @@ class RowReader:
     def _any_key(self, value: Any) -> str:
         return read_uuid(value) if is_uuid(value) else derived_uuid(value, self._class_name)
 
-    def _key_of(self, row: JsonObject) -> str:
+    def key_of(self, row: JsonObject) -> str:
         """Return the uuid that the key of a failed row gives. It keeps its place among the rows with that key."""
         with suppress(*ROW_ERRORS):
-            values = self._values({name: row.get(name) for name in (self._plan.names.uuid or "", ASSIGNED)})
+            values = self.values({name: row.get(name) for name in (self._plan.names.uuid or "", ASSIGNED)})
             return values.get(ASSIGNED) or values.get(UUID_COLUMN) or ""
         return ""
 
@@ -375,7 +389,7 @@ class RowReader:
             found[name] = cell or None
             if name != self._plan.names.uuid:
                 with suppress(*ROW_ERRORS):
-                    found[name] = next(iter(self._values({name: cell}).values()), None)
+                    found[name] = next(iter(self.values({name: cell}).values()), None)
         return found
 
 
@@ -394,6 +408,10 @@ def _may_need_conversion(kind: type, data_type: str, *, is_file: bool) -> bool:
     if kind is int:  # programs get a warning for integers that are rounded, as from all other calls
         return is_file or data_type == "boolean"
     return kind is list and data_type in {"int[]", "number[]", "boolean[]", "date[]"}
+
+
+def _missing_key() -> str:
+    raise ValueError(f"the row has no uuid: {KEY_ADVICE}")
 
 
 def _given_uuid(value: Any) -> str:

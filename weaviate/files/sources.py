@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sized
 from dataclasses import dataclass
 from itertools import chain
-from typing import TYPE_CHECKING, Any, Protocol, TypeAlias
+from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias
 
 from weaviate._core.definitions import ABOUT
-from weaviate.types import is_object
+from weaviate.types import is_list_or_tuple, is_object
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterable, Collection, Iterable, Iterator, Sequence
@@ -46,6 +46,9 @@ UuidSource: TypeAlias = str | Callable[[Any], Any] | None
 VectorSource: TypeAlias = UuidSource | Mapping[str, str]
 """Where the vector of an object comes from: a key, the key of each named vector, or a function of the object."""
 
+IfExists: TypeAlias = Literal["replace", "skip"]
+"""What an import does with a row whose uuid the class has."""
+
 Columns: TypeAlias = "Callable[[str], ColumnSurvey]"
 """Returns the survey of a column by its name."""
 
@@ -55,8 +58,13 @@ ASSIGNED_ID = "assignedId"
 SURVEYED_ROWS = 1000
 """The number of rows that a survey looks at together, and all that it sees of a source that is read once."""
 
+PART_BYTES = 2**22
+"""About the most bytes of the rows that are read together, or that wait for later ones."""
+
 ROW_ERRORS = (TypeError, ValueError, LookupError, AttributeError, OverflowError, RecursionError)
 """Errors that fail one row and not the import."""
+
+_SPARSE = 4
 
 
 @dataclass(slots=True)
@@ -100,7 +108,7 @@ class Source(ABC):
     """True for the sources whose None was part of the content in version 0.1.0: dicts and polars."""
 
     is_like_export = False
-    """True for CSV with commas and CRLF, as `weaviate export` writes it. Dumps of databases end lines with LF."""
+    """True for Excel, and CSV with commas and CRLF, as `weaviate export` writes it. Dumps of databases have LF."""
 
     separator = ""
     names: Sequence[str] = ()
@@ -142,10 +150,32 @@ def survey_rows(rows: Sequence[Any], columns: Columns) -> bool:
     """Show rows whose keys may differ to the surveys of their columns. Return False if these needed none."""
     dicts: list[JsonObject] = [row for row in rows if row.__class__ is dict]
     keys: Iterable[object] = dict.fromkeys(chain.from_iterable(dicts))
-    names = [name for name in keys if isinstance(name, str) and columns(name).is_open]
-    for name in names:
-        columns(name).add([row.get(name) for row in dicts])
-    return bool(names)
+    found: dict[str, list[Any]] = {name: [] for name in keys if isinstance(name, str) and columns(name).is_open}
+    if len(found) * len(dicts) > _SPARSE * sum(map(len, dicts)):  # most rows lack most keys
+        for name, value in chain.from_iterable(map(dict[str, Any].items, dicts)):
+            found.get(name, []).append(value)
+    for name, values in found.items():
+        columns(name).add(values or [row.get(name) for row in dicts])
+    return bool(found)
+
+
+def size_of(value: Any) -> int:
+    """Return about the bytes of the strings, lists and arrays in a value."""
+    try:
+        return _size_of(value)
+    except RecursionError:  # its row fails later
+        return 0
+
+
+def _size_of(value: Any) -> int:
+    if isinstance(value, (str, bytes)):
+        return len(value)
+    if is_object(value):
+        return sum(map(_size_of, value.values()))
+    if is_list_or_tuple(value):
+        return 8 * len(value) if value and type(value[0]) is type(value[-1]) is float else sum(map(_size_of, value))
+    size = getattr(value, "nbytes", 8)
+    return size if type(size) is int else 8
 
 
 def with_additional(row: JsonObject) -> JsonObject:
@@ -153,7 +183,11 @@ def with_additional(row: JsonObject) -> JsonObject:
     about = row[ABOUT]
     if not is_object(about):
         return row
-    found = {name: about[name] for name in ("id", "vector", ASSIGNED_ID) if about.get(name)}
+    found = {name: about[name] for name in ("id", "vector", ASSIGNED_ID) if _is_filled(about.get(name))}
     if is_object(vectors := about.get("vectors")):
         found |= {f"vectors.{name}": vector for name, vector in vectors.items()}
     return row | {f"{ABOUT}.{name}": value for name, value in found.items()}
+
+
+def _is_filled(value: object) -> bool:
+    return len(value) > 0 if isinstance(value, Sized) else value is not None  # an array is neither true nor false

@@ -8,20 +8,21 @@ from abc import abstractmethod
 from collections.abc import Sized
 from datetime import date
 from importlib.util import find_spec
-from itertools import chain, islice, repeat
+from itertools import chain, groupby, islice, repeat
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from weaviate._core.definitions import ABOUT
-from weaviate.files.column_names import property_name
-from weaviate.files.exported_schema import METADATA_KEY, read_classes
+from weaviate._core.definitions import ABOUT, properties_by_name
+from weaviate.files.column_names import UUID_COLUMN, property_name
+from weaviate.files.exported_schema import METADATA_KEY, for_columns, read_classes
 from weaviate.files.notes import Note
-from weaviate.files.sources import SURVEYED_ROWS, Part, Source, with_additional
+from weaviate.files.sources import PART_BYTES, Part, Source, size_of, with_additional
 from weaviate.files.tables import (
     arrow_module,
     column_values,
     column_vectors,
     example_of,
+    fits_property,
     pandas_values,
     plain_value,
     telling_values,
@@ -34,6 +35,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _ROWS_AT_ONCE = 1000
+_SAMPLED_ROWS = 4
 _BUFFER_BYTES = 2**16
 _SIGNS_OF_TABLES = ("num_rows", "num_chunks", "to_frame", "iter_rows", "get_fragments")
 _ONLY_POLARS = re.compile("Object|Int128")
@@ -127,7 +129,10 @@ class PandasSource(TableSource):
         return (({name: self._values(rows, name) for name in self.names}, len(rows)) for rows in self._frames())
 
     def _frames(self) -> Iterator[Any]:
-        return (self._frame.iloc[start : start + _ROWS_AT_ONCE] for start in range(0, len(self._frame), _ROWS_AT_ONCE))
+        frame = self._frame
+        sample = frame.iloc[:: max(1, len(frame) // _SAMPLED_ROWS)]
+        size = _rows_at_once(size_of(sample.to_numpy(object).tolist()), len(sample))
+        return (frame.iloc[start : start + size] for start in range(0, len(frame), size))
 
     def _values(self, rows: Any, name: str) -> list[Any]:
         if name not in self._levels:
@@ -167,7 +172,9 @@ class PolarsSource(TableSource):
     def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
         del vectors
         rows: Iterator[JsonObject] = iter(self._frame.iter_rows(named=True))
-        while some := list(islice(rows, _ROWS_AT_ONCE)):
+        size = _SAMPLED_ROWS
+        while some := list(islice(rows, size)):
+            size = _rows_at_once(size_of(some[-_SAMPLED_ROWS:]), _SAMPLED_ROWS)
             yield {name: [plain_value(row[name]) for row in some] for name in self.names}, len(some)
 
 
@@ -214,7 +221,19 @@ class ParquetSource(TableSource):
         self.count = dataset.count_rows()
         metadata: dict[bytes, bytes] = schemas[1].metadata or {}
         if METADATA_KEY in metadata:
-            self.classes = read_classes(metadata[METADATA_KEY], path)
+            classes = read_classes(metadata[METADATA_KEY], path)  # pyarrow keeps them when a table is edited
+            kinds = {field.name: field.type for schema in reversed(schemas) for field in schema}
+            known = properties_by_name(classes[0])
+            fitting = [name for name in known.keys() & kinds.keys() if self._fits(name, kinds[name], known[name])]
+            self.classes = for_columns(classes, fitting, has_uuids=UUID_COLUMN in kinds)
+
+    def _fits(self, name: str, kind: Any, definition: JsonObject) -> bool:
+        if definition["dataType"] != ["int"] or not arrow_module("pyarrow.types").is_floating(kind):
+            return fits_property(kind, definition)
+        # pandas makes floats of whole numbers with gaps.
+        batches = (_without_nan(batch) for file in self._files for batch in _file_batches(file, [name]))
+        columns = (column for batch in batches for column in batch.columns)
+        return all(value is None or value.is_integer() for column in columns for value in column.to_pylist())
 
     def survey(self, columns: Columns) -> None:
         for file in self._files:
@@ -240,7 +259,18 @@ def _file_batches(file: Any, names: list[str] | None) -> Iterator[Any]:
     """Read a file in small parts. `Dataset.to_batches` would read whole row groups into memory."""
     with file.open() as source:
         reader = arrow_module("pyarrow.parquet").ParquetFile(source, buffer_size=_BUFFER_BYTES, pre_buffer=False)
-        yield from reader.iter_batches(_ROWS_AT_ONCE, columns=names)
+        # The metadata counts a value that repeats only once, so the first rows are measured too.
+        first = next(reader.iter_batches(_SAMPLED_ROWS, columns=names, use_threads=False), None)
+        most = _rows_at_once(first.nbytes, first.num_rows) if first else _ROWS_AT_ONCE
+        groups = map(reader.metadata.row_group, range(reader.num_row_groups))
+        sizes = [min(most, _rows_at_once(group.total_byte_size, group.num_rows)) for group in groups]
+        for size, numbers in groupby(range(len(sizes)), sizes.__getitem__):
+            yield from reader.iter_batches(size, row_groups=list(numbers), columns=names, use_threads=False)
+
+
+def _rows_at_once(size: int, rows: int) -> int:
+    """Return how many rows to convert together, if so many rows have so many bytes."""
+    return max(1, min(_ROWS_AT_ONCE, PART_BYTES * rows // max(1, size)))
 
 
 def _without_nan(batch: Any) -> Any:
@@ -253,22 +283,32 @@ def _without_nan(batch: Any) -> Any:
     return batch
 
 
-def _sliced(batches: Iterable[Any], size: int) -> Iterator[Any]:
-    return (batch.slice(start, size) for batch in batches for start in range(0, batch.num_rows, size))
+def _sliced(batches: Iterable[Any]) -> Iterator[Any]:
+    for batch in batches:
+        size = _rows_at_once(batch.get_total_buffer_size() if _has_views(batch) else batch.nbytes, batch.num_rows)
+        yield from (batch.slice(start, size) for start in range(0, batch.num_rows, size))
+
+
+def _has_views(batch: Any) -> bool:
+    """Return True for the strings of polars, whose `nbytes` pyarrow can't tell."""
+    return "_view" in str(batch.schema.types)
 
 
 def _arrow_slices(batches: Iterable[Any], vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
-    for rows in _sliced(batches, _ROWS_AT_ONCE):
+    for rows in _sliced(batches):
         pairs = zip(rows.schema.names, rows.columns, strict=True)
         yield {name: (column_vectors if name in vectors else column_values)(each) for name, each in pairs}, len(rows)
 
 
 def _survey_batches(batches: Iterable[Any], names: Sequence[str], columns: Columns) -> None:
     """Survey columns until more values of their Arrow type can't change anything."""
-    for rows in _sliced(batches, SURVEYED_ROWS):
+    for rows in _sliced(batches):
         for name in names:
             column = columns(name)
-            column.add(telling_values(rows[name], only_first=column.values is None))
+            cells = rows[name]
+            column.add(
+                column_values(cells) if column.repeats else telling_values(cells, only_first=not column.needs_all)
+            )
             if column.values is not None:
                 column.values.declare(example_of(rows[name].type))
         names = [name for name in names if columns(name).is_open and not columns(name).is_decided]

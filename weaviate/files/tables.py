@@ -10,6 +10,8 @@ from types import NoneType
 from typing import TYPE_CHECKING, Any, cast
 from uuid import UUID
 
+from weaviate._core.arguments import PRIMITIVE_TYPES
+from weaviate._core.definitions import properties_by_name
 from weaviate._core.imports import optional_package
 from weaviate._core.vector_arrays import ColumnVector
 from weaviate.version import install_command
@@ -59,6 +61,27 @@ def example_of(kind: Any) -> Any:
     if types.is_integer(kind) or types.is_floating(kind) or types.is_decimal(kind):
         return 0.0
     return False if types.is_boolean(kind) else None
+
+
+def fits_property(kind: Any, definition: JsonObject) -> bool:
+    """Return True if an Arrow type is like the one that an export has for a property."""
+    types = arrow_module("pyarrow.types")
+    data_type: str = definition["dataType"][0]
+    kind = kind.value_type if types.is_dictionary(kind) else kind
+    example = example_of(kind)
+    if types.is_null(kind):
+        return True
+    if data_type.endswith("[]") or data_type not in PRIMITIVE_TYPES:
+        item = data_type[:-2] if data_type in PRIMITIVE_TYPES else "text"
+        return isinstance(example, list) and fits_property(kind.value_type, definition | {"dataType": [item]})
+    if data_type in {"object", "geoCoordinates", "phoneNumber"}:
+        nested = properties_by_name(definition)
+        return types.is_struct(kind) and all(
+            fits_property(it.type, nested[it.name]) for it in kind if it.name in nested
+        )
+    if data_type == "int":
+        return bool(types.is_integer(kind))
+    return type(example) is {"number": float, "boolean": bool, "date": datetime}.get(data_type, NoneType)
 
 
 def pandas_values(column: Any) -> list[Any]:

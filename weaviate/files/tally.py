@@ -7,6 +7,7 @@ from array import array
 from collections import Counter, defaultdict
 from dataclasses import dataclass, field
 from functools import cached_property
+from itertools import compress, islice
 from struct import Struct
 from typing import TYPE_CHECKING, Literal, Protocol
 
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
 LISTED_SKIPS = 1000
 """The number of skipped rows that are listed. All are counted."""
 
+_SAMPLED_KEYS = 100
 _HASH = Struct("q")
 _ONCE = (1).to_bytes(4)
 
@@ -51,6 +53,20 @@ class CompactCounter:
                 counts.append(0)
                 buckets[number] = before + key + _ONCE
         return counts
+
+
+class RepeatedKeys:
+    """Finds the first keys that several rows have."""
+
+    def __init__(self) -> None:
+        self.found: dict[str, None] = {}
+        self._counter = CompactCounter()
+
+    def add(self, values: Iterable[object]) -> None:
+        """Look at some values of the key column."""
+        keys = [key for value in values if value is not None and (key := str(value).strip())]
+        repeated = compress(keys, self._counter.add(keys))
+        self.found |= dict.fromkeys(islice(repeated, _SAMPLED_KEYS - len(self.found)))
 
 
 class ReplacedRows:

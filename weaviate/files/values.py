@@ -29,6 +29,7 @@ DATABASE_NULL = r"\N"
 NULLS = frozenset({"null", "na", "n/a", "#n/a", "nan", "nat", "none", "<na>", DATABASE_NULL.lower()})
 """Texts that stand for no value, in lower case. They don't in columns of texts."""
 
+NUMBER_TYPES = frozenset({"int", "number"})
 TEXT_TYPES = frozenset({"text", "string", "blob", "uuid", "blobHash"})
 
 _BOOLEANS = {

@@ -1,0 +1,110 @@
+"""Finds the rows of an import whose objects exist, so that they can be skipped."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from itertools import compress
+from typing import TYPE_CHECKING, Any
+
+from weaviate._server.error_texts import is_tenant_missing
+from weaviate.connect import operations
+from weaviate.connect.operations import expect
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
+from weaviate.files.tally import CompactCounter
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.files.row_import import Destination, ReadPart
+
+_AT_ONCE = 200
+_FEW = 3
+
+
+class UuidLookUp:
+    """Asks which uuids a class has: many in one query, or one by one where queries fail."""
+
+    def __init__(self, connection: BaseConnection) -> None:
+        self._connection = connection
+        self._can_query = True
+
+    def find(self, wanted: Iterable[tuple[Destination, Iterable[str]]]) -> Flow[dict[Destination, set[str]]]:
+        """Return the uuids that exist. Raises `UnexpectedStatusCodeException` without the permission to read."""
+        found: dict[Destination, set[str]] = {}
+        for destination, some in wanted:
+            found.setdefault(destination, set()).update(some)
+        for destination, all_uuids in found.items():
+            uuids = sorted(all_uuids)
+            all_uuids.clear()
+            for start in range(0, len(uuids), _AT_ONCE):
+                all_uuids.update((yield from self._existing(destination, uuids[start : start + _AT_ONCE])))
+        return found
+
+    def _existing(self, destination: Destination, uuids: list[str]) -> Flow[set[str]]:
+        if self._can_query and len(uuids) > _FEW:
+            try:
+                return (yield from self._query(destination, uuids))
+            except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
+                self._can_query = is_tenant_missing(str(error))  # which the first objects may create
+        found: set[str] = set()
+        for uuid in uuids:
+            response = yield operations.objects_class_head.build(
+                destination.class_name, uuid, tenant=destination.tenant
+            )
+            if response.status_code == 422:  # there is no such tenant yet
+                break
+            if expect(response, f"Look for object {uuid}", 204, 404).status_code == 204:
+                found.add(uuid)
+        return found
+
+    def _query(self, destination: Destination, uuids: list[str]) -> Flow[set[str]]:
+        from weaviate.gql.get import GetQuery
+        from weaviate.search.query_api import QueryApi
+
+        name = (destination.plan.definition or {}).get("class", destination.class_name)
+        where = {"path": ["id"], "operator": "ContainsAny", "valueTextArray": uuids}
+        query = GetQuery[Any](name, None, None).with_additional("id").with_where(where).with_limit(len(uuids))
+        if destination.tenant is not None:
+            query.with_tenant(destination.tenant)
+        answer = yield from QueryApi(self._connection).execute(query)
+        if answer.get("errors"):
+            raise WeaviateGraphQLError(answer["errors"], answer.get("data"))
+        return {item["_additional"]["id"] for item in answer["data"]["Get"][name]}
+
+
+class ExistingRows:
+    """Leaves out the rows whose uuid existed before the import. Its own rows replace each other as usual."""
+
+    def __init__(self, look_up: UuidLookUp) -> None:
+        self._look_up = look_up
+        self._sent: dict[Destination, CompactCounter] = {}
+
+    def without(self, parts: Sequence[ReadPart]) -> Flow[list[ReadPart]]:
+        """Return each part with only its other rows."""
+        wanted = [(read.destination, _uuids(read)) for read in parts if read.destination.may_have_objects]
+        existing = yield from self._look_up.find(wanted)
+        for destination, found in existing.items():
+            if destination in self._sent:
+                uuids = list(found)
+                found.difference_update(compress(uuids, self._sent[destination].add(uuids, 0)))
+        return [
+            self._rest(read, existing[read.destination]) if read.destination in existing else read for read in parts
+        ]
+
+    def _rest(self, read: ReadPart, existing: set[str]) -> ReadPart:
+        kept = [uuid not in existing for _, uuid, _ in read.entries]
+        if not all(kept):
+            part = read.part
+            rows, lines, items = (list(compress(each, kept)) for each in (part.rows, part.lines, part.items))
+            entries, repeats = list(compress(read.entries, kept)), list(compress(read.repeats, kept))
+            part = replace(part, rows=rows, lines=lines, items=items)
+            read = replace(read, part=part, entries=entries, repeats=repeats, numbers=[*compress(read.numbers, kept)])
+        if read.entries:
+            self._sent.setdefault(read.destination, CompactCounter()).add(_uuids(read))
+        return read
+
+
+def _uuids(read: ReadPart) -> list[str]:
+    return [uuid for _, uuid, _ in read.entries if uuid]
