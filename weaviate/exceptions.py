@@ -200,9 +200,22 @@ class GraphQLRequiredError(WeaviateQueryError):
 
     def __init__(self, clause: str) -> None:
         self.clause = clause
-        super().__init__(
-            f"{clause} needs the GraphQL API: use a server that has it (DISABLE_GRAPHQL=false), or remove {clause}"
-        )
+        fix = next((fix for ends, fix in _REPLACEMENTS.items() if clause.endswith(ends)), f"remove {clause}")
+        super().__init__(f"{clause} needs the GraphQL API: use a server that has it (DISABLE_GRAPHQL=false), or {fix}")
+
+
+_REPLACEMENTS = {
+    (".ask", "_additional.answer"): "replace with_ask by with_generate or a search",
+    ("Explore",): "send one query for each class",
+    (".autocorrect",): "correct the text first",
+    ("second _additional.generate", "second _additional.rerank", "second _additional.group", ".hits"): "use multi_get",
+    (".group",): "use with_group_by",
+    ("of a nearText search",): "use maxVectorDistance, which limits all results",
+    ("moveAwayFrom",): "move by concepts",
+    ("sort with groupBy",): "sort the groups in your program",
+    ("several target vectors",): "send one query for each vector",
+}
+"""What replaces a clause, by the end of its name."""
 
 
 def message_of(error: Any) -> str:
