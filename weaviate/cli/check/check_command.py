@@ -39,6 +39,12 @@ if TYPE_CHECKING:
 Place = tuple["Source", ast.Call]
 
 _SILENCED = re.compile(r"#.*\bweaviate: *ignore\b")
+_HAS_OWN_TYPES = re.compile(r"""Client\((?:[^()]|\([^()]*\))*\b(?:api|query_types) ?=|validation ?= ?["']off""")
+_MAY_BE_NEWER = re.compile(
+    r"If a newer server has it|: use one of|Unknown argument|unknown field|is not defined|enum|on type '\w+Additional"
+)
+"""Errors that don't hold for a client with the generated types of a newer server, or without validation."""
+_MOST_CALLERS = 5
 _MODULES = ("ner-any", "qna-any", "reranker-any", "sum-any", "text-spellcheck")
 _ANY_VECTORIZER = "multi2vec-bind"
 """It has all kinds of searches."""
@@ -51,7 +57,7 @@ def run_check(args: Namespace) -> int:
         raise UsageError(f"{missing[0]} does not exist: give Python files, notebooks or folders")
     errors = _schema_check(args)
     project = Project(paths)
-    has_tenant = any(re.search(r"with_options\(", text) for text in project.texts.values())
+    has_tenant = any("with_options(" in text for text in project.texts.values())
     check = ProjectCheck(project, Judge(errors, has_tenant))
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")  # Python's, about the files that it parses
@@ -75,6 +81,7 @@ class ProjectCheck:
 
     def __init__(self, project: Project, judge: Judge) -> None:
         self._project, self._judge = project, judge
+        self._has_own_types = any(map(_HAS_OWN_TYPES.search, project.texts.values()))
         self.findings: set[tuple[Source, int, str]] = set()
         self.counts = Counter[str]()
         self.skipped: list[str] = []
@@ -96,8 +103,9 @@ class ProjectCheck:
         self.counts["not at all" if not is_checked else "whole" if is_whole else "in part"] += 1
         name = getattr(source.scope_of(call).node, "name", None)
         if name is not None and not is_whole:  # calls of its function in this file may give the rest
-            for caller in source.calls:
-                if name_of(caller.func) in {name, f".{name}"} and not is_wrong_on_purpose(source, caller):
+            callers = [caller for caller in source.calls if name_of(caller.func) in {name, f".{name}"}]
+            for caller in callers[:_MOST_CALLERS]:
+                if not is_wrong_on_purpose(source, caller):
                     self._replay(all_ways(Goal(source, call, caller), self._follow))
 
     def _follow(self, way: Way) -> None:
@@ -107,7 +115,7 @@ class ProjectCheck:
         replays = {way: [Replay(trace, self._judge) for trace in way.traces] for way in ways}
         for (source, call), message in _certain_problems(replays):
             line = call.func.end_lineno or call.lineno
-            if not _is_silenced(source, call, line):
+            if not _is_silenced(source, call, line) and not (self._has_own_types and _MAY_BE_NEWER.search(message)):
                 self.findings.add((source, line, message))
         return [replay for way in ways for replay in replays[way]]
 

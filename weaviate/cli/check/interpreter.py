@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate.cli.check import known_values as values
 from weaviate.cli.check.known_values import Defined, Imported, Step, Trace, computed, forget, is_unknown, snapshot
 from weaviate.cli.check.name_lookup import Frame, NameLookup, decorators
-from weaviate.cli.check.project_files import SCOPES, body_of, bound_by, name_of, own_nodes
+from weaviate.cli.check.project_files import SCOPES, body_of, bound_by, name_of
 from weaviate.cli.check.query_calls import SENDS, query_kind
 from weaviate.cli.check.ways import TooLongError
 from weaviate.types import is_list, is_list_or_tuple, is_object
@@ -112,14 +112,14 @@ class Interpreter:
 
     def _skip(self, node: ast.AST) -> Any:
         """Make all unknown that a statement or an expression may change."""
-        names = self._frame.names
-        for inner in own_nodes(node):
-            if name := name_of(inner):
-                forget(names.get(name), node)
-            if name := bound_by(inner):
-                names[name] = computed(cause=node)
-                self._way.note_binding(name, node)
-        return computed(cause=node)
+        names, unknown = self._frame.names, computed(cause=node)
+        used, bound = self._frame.scope.source.names_in(node)
+        for name in used & names.keys():
+            forget(names[name], node)
+        for name in bound:
+            names[name] = unknown
+            self._way.note_binding(name, node)
+        return unknown
 
     def _decide(self, node: ast.If | ast.IfExp) -> bool | None:
         """Return whether a test holds on this way, None if the branches are not followed."""
@@ -142,9 +142,10 @@ class Interpreter:
             items = [*given]
         else:  # any round, where a variable may have its value from the round before
             names = self._frame.names
-            has_query = any(isinstance(names.get(name_of(inner) or ""), Trace) for inner in own_nodes(node))
+            used, bound = self._frame.scope.source.names_in(node)
+            has_query = any(isinstance(names.get(name), Trace) for name in used)
             items = [computed(given)] * (2 if has_query and self._way.choose(node) else 1)
-            for name in filter(None, map(bound_by, own_nodes(node))):
+            for name in bound:
                 if not isinstance(names.get(name), (Trace, list)):
                     names[name] = computed()
             if not isinstance(node, ast.While):
@@ -167,7 +168,8 @@ class Interpreter:
             if handler is None:
                 self._block([*node.body, *node.orelse])
             else:
-                self._skip(ast.Module(node.body, []))
+                for statement in node.body:
+                    self._skip(statement)
                 self._frame.names[handler.name or ""] = computed()
                 self._block(handler.body)
         finally:
@@ -195,7 +197,7 @@ class Interpreter:
 
     def _assign(self, target: ast.expr | None, value: Any, origin: ast.expr | None = None) -> None:
         if isinstance(target, (ast.Tuple, ast.List)):
-            fits = is_list_or_tuple(value) and len(value) == len(target.elts) and not any(map(is_unknown, value[:-1]))
+            fits = is_list_or_tuple(value) and len(value) == len(target.elts)
             if fits and not any(isinstance(item, ast.Starred) for item in target.elts):
                 for item, part in zip(target.elts, value, strict=True):
                     self._assign(item, part)
@@ -295,7 +297,7 @@ class Interpreter:
             if key is None:
                 entries |= value if is_object(value) else {computed(value): computed()}
             else:
-                entries[key[0] if values.is_known(key) and not is_list(key[0]) else computed(key)] = value
+                entries[key[0] if type(key[0]) in {str, int} else computed(key)] = value
         return entries
 
     def _comprehension(self, node: ast.ListComp | ast.GeneratorExp | ast.SetComp | ast.DictComp) -> Any:
@@ -361,9 +363,9 @@ class Interpreter:
             return Defined(callee.scope, is_instance=True)
         if not isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)) or not values.is_known([*keywords]):
             return NotImplemented
-        is_generator = any(isinstance(inner, (ast.Yield, ast.YieldFrom)) for inner in ast.walk(node))
         is_nested = len(self._stack) > _MOST_CALLS or (running is not None and running.is_running)
-        if is_generator or is_nested or decorators(node) - _PLAIN_DECORATORS or node.args.vararg or node.args.kwarg:
+        has_stars = node.args.vararg or node.args.kwarg
+        if callee.scope.is_generator or is_nested or has_stars or decorators(node) - _PLAIN_DECORATORS:
             return NotImplemented
         names = [item.arg for item in (*node.args.posonlyargs, *node.args.args)]
         defaults = [*zip(names[::-1], node.args.defaults[::-1], strict=False)]

@@ -1,4 +1,4 @@
-"""The values of a program that is read and not run: Python's own for what is written out, and `Computed` for the rest."""
+"""The values of a program that is only read: Python's own for what is written out, and `Computed` for the rest."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class Computed(str):
     """An unknown value, which equals `HOLE`, or a string with unknown parts. In a list, it is any number of items."""
 
     __slots__ = ("causes",)
-    causes: frozenset[Cause]
+    causes: set[Cause]
 
 
 @dataclass(frozen=True, eq=False)
@@ -72,7 +72,9 @@ class Imported:
 def computed(*parts: Any, cause: Cause | None = None, text: str = HOLE) -> Computed:
     """Return an unknown value that was made from `parts`."""
     value = Computed(text if text.strip(HOLE) else HOLE)
-    value.causes = frozenset(causes_of(parts) | ({cause} if cause else set[Cause]()))
+    value.causes = causes_of(parts) if parts else set()
+    if cause is not None:
+        value.causes.add(cause)
     return value
 
 

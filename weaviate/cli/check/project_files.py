@@ -8,7 +8,7 @@ import re
 from collections import defaultdict
 from contextlib import suppress
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cache, cached_property
 from importlib.util import decode_source
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -45,6 +45,7 @@ class Scope:
     bound: set[str] = field(default_factory=set[str])
     changed_inside: set[str] = field(default_factory=set[str])
     """Names that inner functions change, which can happen at any time."""
+    is_generator: bool = False
     children: list[Scope] = field(default_factory=list["Scope"])
 
 
@@ -56,6 +57,7 @@ class Source:
         self.skipped: list[str] = []
         self.lines: list[str] = []
         self._starts: dict[int, int] = {}
+        self.names_in = cache(_names_in)
         self.tree = ast.Module([], [])
         for number, text in cells.items():
             self._add_cell(number, text)
@@ -94,7 +96,7 @@ class Source:
 
     def scope_of(self, node: ast.AST) -> Scope:
         """Return the innermost scope around a node."""
-        return self.scopes[next((each for each in self.ancestors(node) if isinstance(each, SCOPES)), self.tree)]
+        return self.scopes[next((each for each in self.ancestors(node) if each in self.scopes), self.tree)]
 
     @cached_property
     def calls(self) -> list[ast.Call]:
@@ -112,7 +114,7 @@ def body_of(node: ast.AST) -> list[ast.stmt]:
     return [ast.Expr(node.body)] if isinstance(node, ast.Lambda) else getattr(node, "body", [])
 
 
-def own_nodes(root: ast.AST) -> Iterator[ast.AST]:
+def _own_nodes(root: ast.AST) -> Iterator[ast.AST]:
     """Yield a node and all below it, without entering functions and classes."""
     waiting = [root]
     while waiting:
@@ -144,6 +146,12 @@ def bound_by(node: ast.AST) -> str | None:
     return name if isinstance(name, str) else None
 
 
+def _names_in(root: ast.AST) -> tuple[set[str], set[str]]:
+    """Return the names that a statement or an expression uses, and those that it binds."""
+    nodes = [*_own_nodes(root)]
+    return {*filter(None, map(name_of, nodes))}, {*filter(None, map(bound_by, nodes))}
+
+
 def _mutated_by(node: ast.AST) -> str | None:
     if isinstance(node, ast.Subscript) and not isinstance(node.ctx, ast.Load):
         return name_of(node)
@@ -154,11 +162,12 @@ def _indexed(scope: Scope) -> Iterator[Scope]:
     """Fill in a scope, and yield it after its inner scopes."""
     shared: set[str] = set()
     for statement in body_of(scope.node):
-        for node in own_nodes(statement):
+        for node in _own_nodes(statement):
             if name := bound_by(node):
                 scope.bound.add(name)
             if name := name or _mutated_by(node):
                 scope.changes[name].add(statement)
+            scope.is_generator |= isinstance(node, (ast.Yield, ast.YieldFrom))
             if isinstance(node, (ast.Global, ast.Nonlocal)):
                 shared.update(node.names)
             elif isinstance(node, SCOPES):

@@ -126,13 +126,13 @@ class Replay:
         if builder is None:
             return
         states = [(start, builder)]
-        for step in steps:
+        for index, step in enumerate(steps):
             builder = builder.copy()
             method = getattr(builder, step.name, None)
             if not callable(method) or not _returns_builder(method):
                 self._unknown_method(builder, step)
                 break
-            if self._call(method, step, may_conflict=is_complete) is not None:
+            if self._call(method, step, may_conflict=is_complete and len(states) > index) is not None:
                 states.append((step, builder))
         self.builder = builder
         # Clauses that are missing here may be in a computed part, or in code that is not followed.
@@ -201,7 +201,7 @@ class Replay:
         self.is_whole = False
         message = str(getattr(failure, "message", None) or failure or "")
         is_conflict = isinstance(failure, QueryAttributeError)
-        is_doubtful = first.hides_syntax or (first.holes > _MOST_HOLES and "has no" not in message)
+        is_doubtful = first.hides_syntax or (first.holes > _MOST_HOLES and not _ABOUT_A_NAME.search(message))
         if message and not ABOUT_STAND_IN.search(message) and not is_doubtful and (may_conflict or not is_conflict):
             self.problems.append(Problem(step, message, is_conflict))
             self.is_checked = True
@@ -214,6 +214,8 @@ class Replay:
         try:
             bound = signature.bind(*step.args, **step.keywords)
         except TypeError as error:
+            if len(step.args) > 1 and all(map(is_unknown, step.args)):  # the builder of a typed class may take them
+                raise NoStandInError from None
             raise TypeError(f"{step.name}(): {error}") from None
         for name, value in bound.arguments.items():
             parameter = signature.parameters[name]

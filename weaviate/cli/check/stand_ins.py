@@ -84,29 +84,21 @@ class StandIns:
         self.hides_names |= key in _NAMES or "Where" in types or "AnyDict" in types
         if key in _SELECTIONS and key != "gql_query":
             return "__typename"
-        enums = default_checker().tables.ENUMS
+        number = next(self._numbers)
+        by_type: dict[str, Any] = {name: choices[0] for name, choices in default_checker().tables.ENUMS.items()} | {
+            "String": _StandInText(self._word()),
+            "Int": _StandInInt(number),
+            "Float": _StandInFloat(1 / (1 + number)),
+            "Boolean": True,
+            "Vector": [0.5],
+            "UUID": "00000000-0000-0000-0000-000000000001",
+            "Where": {"path": [self._word()], "operator": "Equal", "valueText": self._word()},
+        }
         for name in re.split(r"\s*\|\s*", types):
             if (inner := re.fullmatch(r"(?:Sequence)?\[(\w+)\]", name)) is not None:
                 return [self._stand_in(key, inner[1])]
-            match _ALIASES.get(name, name):
-                case "String":
-                    return _StandInText(self._word())
-                case "Int":
-                    return _StandInInt(next(self._numbers))
-                case "Float":
-                    return _StandInFloat(1 / (1 + next(self._numbers)))
-                case "Boolean":
-                    return True
-                case "Vector":
-                    return [0.5]
-                case "UUID":
-                    return "00000000-0000-0000-0000-000000000001"
-                case "Where":
-                    return {"path": [self._word()], "operator": "Equal", "valueText": self._word()}
-                case _ if name in enums:
-                    return enums[name][0]
-                case _:
-                    continue
+            if _ALIASES.get(name, name) in by_type:
+                return by_type[_ALIASES.get(name, name)]
         raise NoStandInError
 
     def _word(self) -> str:
