@@ -44,7 +44,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
     escape_unknown_characters()
     given = sys.argv[1:] if arguments is None else arguments
-    parser = Parser(prog=_program(), description="Import, export and copy the objects of a Weaviate server.")
+    parser = Parser(prog=_program(), description="Move the objects of a Weaviate server, and check queries.")
     commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND")
     for name, (purpose, add_arguments, _) in _COMMANDS.items():
         description = f"{purpose[0].upper()}{purpose[1:]}."
@@ -74,7 +74,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
             return 2
         except (WeaviateBaseError, OSError, ValueError, ImportError, NotImplementedError) as error:
             _complain(args, _message(error))
-            return 2 if getattr(args, "action", None) == "diff" else 1  # there, 1 means a difference
+            return 2 if getattr(args, "action", args.command) in {"check", "diff"} else 1  # there, 1 is a finding
 
 
 def _program() -> str:
@@ -316,6 +316,20 @@ def _shown(definition: JsonObject) -> str:
     return "".join([definition["class"], f" ({'; '.join(notes)})" if notes else "", "\n", *lines])
 
 
+def _add_check(parser: argparse.ArgumentParser) -> None:
+    parser.add_argument("paths", metavar="PATH", nargs="+", help="a Python file, a notebook or a folder")
+    schema = parser.add_mutually_exclusive_group()
+    schema.add_argument("--url", metavar="URL_OR_FILE", help="check names by the classes of this server or local file")
+    schema.add_argument("--schema", metavar="FILE", help="check them by a JSON file, as of `schema show --json`")
+    add_connection_options(parser)
+
+
+def _check(args: Namespace) -> int:
+    from weaviate.cli.check.check_command import run_check
+
+    return run_check(args)
+
+
 def _add_url(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--url",
@@ -337,4 +351,5 @@ _COMMANDS: dict[str, tuple[str, Callable[[argparse.ArgumentParser], None], Calla
     "export": ("write the objects of a class to a file", _add_export, _export),
     "copy": ("copy classes and objects to another server or file", _add_copy, _copy),
     "schema": ("show, compare and change the classes of a server", _add_schema, _schema),
+    "check": ("find mistakes in the queries of a program, without running it", _add_check, _check),
 }

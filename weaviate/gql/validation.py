@@ -35,14 +35,13 @@ from graphql.validation import (
     ValuesOfCorrectTypeRule,
 )
 
-from weaviate._core.arguments import property_name_of
+from weaviate._core.arguments import property_name_of, release_numbers
 from weaviate._core.definitions import has_tenants, properties_by_name
-from weaviate.connect import operations
+from weaviate._core.hints import did_you_mean
+from weaviate._server.catalog import Catalog, read_aliases, read_schema
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.operations import decode_object
 from weaviate.connect.startup import META
-from weaviate.connect.transport import Request
-from weaviate.gql.argument_checker import did_you_mean
 from weaviate.gql.document import VectorValueNode
 from weaviate.gql.ranking import MESSAGE_ARGUMENTS
 
@@ -95,7 +94,6 @@ class _Description:
 class _Known:
     """A schema, and the shapes of the queries that fit it."""
 
-    stamp: tuple[int, float]
     description: _Description
     schema: GraphQLSchema | None
     valid: set[tuple[Any, ...]]
@@ -112,28 +110,28 @@ class _Known:
 
 
 class SchemaCheck:
-    """Checks the queries of one client. Queries that differ only in their values are validated once.
+    """Checks the queries of one credential. Queries that differ only in their values are validated once.
 
     The schema is fetched again if a query does not fit, after the client changed it, and when it has expired.
     """
 
-    def __init__(self, apis: ServerApis) -> None:
-        self._apis = apis
-        self._known: _Known | None = None
+    def __init__(self, apis: ServerApis, catalog: Catalog | None = None) -> None:
+        self._catalog = catalog or Catalog(apis)
 
     def errors(self, document: DocumentNode, *, fresh: bool = False) -> Flow[list[str]]:
         """Return what does not fit the server's schema. `fresh` fetches it in any case."""
-        known = self._known
-        if known is not None and not fresh and self._apis.is_current(known.stamp) and not known.errors(document):
+        known, is_current = self._catalog.recall(_Known)
+        if is_current and not fresh and not known.errors(document):
             return []
-        stamp = self._apis.stamp()
+        return (yield from self._catalog.learn(_Known, self._fetch(known))).errors(document)
+
+    def _fetch(self, before: _Known | None) -> Flow[_Known]:
         description = yield from _fetch_description()
-        schema = known.schema if known is not None and known.description == description else description.schema()
-        self._known = known = _Known(stamp, description, schema, set(), self._apis.message_tables)
-        return known.errors(document)
+        schema = before.schema if before is not None and before.description == description else description.schema()
+        return _Known(description, schema, set(), self._catalog.apis.message_tables)
 
     def __reduce__(self) -> tuple[Any, ...]:
-        return type(self), (self._apis,)
+        return type(self), (self._catalog.apis,)
 
 
 def fetch_server_schema(*, exact: bool = False) -> Flow[tuple[dict[str, Any], GraphQLSchema | None]]:
@@ -146,15 +144,10 @@ def fetch_server_schema(*, exact: bool = False) -> Flow[tuple[dict[str, Any], Gr
 
 
 def _fetch_description() -> Flow[_Description]:
-    from weaviate.gql.server_schema import ServerFeatures
-
-    definitions = decode_object((yield operations.schema_dump.build()), "Get schema")
+    definitions = yield from read_schema()
     meta = decode_object((yield META), "Get meta")
-    aliases: dict[str, str] = {}
-    if definitions.get("classes") and ServerFeatures.from_meta(meta).since(1, 32):
-        response = yield Request("GET", "/v1/aliases", template="/aliases", repeatable=True)
-        found = None if response.status_code in {403, 404} else decode_object(response, "Get aliases").get("aliases")
-        aliases = {item["alias"]: item["class"] for item in found or ()}
+    version = release_numbers(str(meta.get("version")))
+    aliases = (yield from read_aliases(version)) if definitions.get("classes") else {}
     return _Description(definitions, meta, aliases)
 
 

@@ -136,10 +136,11 @@ def _certain_problems(replays: dict[Way, list[Replay]]) -> Iterator[tuple[Place,
 
 
 def _is_silenced(source: Source, call: ast.Call, line: int) -> bool:
-    """Return True if the comment is on the line, or on a line of its own above the statement."""
+    """Return True if a test expects the mistake, or the comment is on its line or above its statement."""
     statement = next(node for node in source.ancestors(call) if isinstance(node, ast.stmt))
     above = ["", *source.lines][statement.lineno - 1].lstrip()
-    return bool(_SILENCED.search(source.lines[line - 1]) or _SILENCED.match(above))
+    is_marked = _SILENCED.search(source.lines[line - 1]) or _SILENCED.match(above)
+    return bool(is_marked) or is_wrong_on_purpose(source, call)
 
 
 def _schema_check(args: Namespace) -> Callable[[DocumentNode], list[str]] | None:

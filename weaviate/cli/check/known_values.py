@@ -222,7 +222,7 @@ _FUNCTIONS: dict[str, Callable[..., Any]] = {
     for function in (dict, len, list, str, tuple, json.dumps, textwrap.dedent, AdditionalProperties, LinkTo)
 }
 _OPERATORS: dict[type[ast.AST], Callable[[Any, Any], Any]] = {
-    ast.BitOr: operator.or_,
+    ast.BitOr: lambda left, right: left | right,
     ast.Eq: operator.eq,
     ast.Gt: operator.gt,
     ast.GtE: operator.ge,

@@ -74,9 +74,9 @@ class NameLookup:
     def _imported(self, module: Imported, name: str) -> Any:
         inner = Imported(module.importer, f"{module.module}.{name}".lstrip("."), module.level)
         source = self._project.module(module.module, module.level, module.importer)
-        scope = source and source.scopes[source.tree]
-        if scope is None or source is module.importer:
+        if source is None or source is module.importer:
             return inner
+        scope = source.scopes[source.tree]
         if name not in scope.bound and self._project.module(inner.module, inner.level, inner.importer):
             return inner
         return computed() if name in self._project.changed_attributes else self._shared(scope, name)
@@ -88,8 +88,9 @@ class NameLookup:
             return computed()
         if not places:
             base = self._base(class_, node.bases[0]) if node.bases else None
-            is_class = isinstance(base, Defined) and base.scope is not class_
-            return self._member(owner, base.scope, name) if is_class else computed(base)
+            if isinstance(base, Defined) and base.scope is not class_:
+                return self._member(owner, base.scope, name)
+            return computed(base)
         is_annotated = any(isinstance(each, ast.AnnAssign) for each in class_.changes.get(name, ()))
         if owner.is_instance and is_annotated and (node.bases or node.decorator_list):
             return computed()  # the default of a field, which arguments or the environment replace

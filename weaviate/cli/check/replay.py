@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING, Any, cast
 
 from graphql import GraphQLError
 
+from weaviate._core.hints import did_you_mean
 from weaviate.cli.check.known_values import Step, Trace, is_known, is_unknown
 from weaviate.cli.check.query_calls import SENDS
 from weaviate.cli.check.stand_ins import ABOUT_STAND_IN, NoStandInError, StandIns
 from weaviate.exceptions import GraphQLRequiredError, QueryAttributeError, WeaviateBaseError
 from weaviate.gql.aggregate import AggregateBuilder
-from weaviate.gql.argument_checker import did_you_mean
 from weaviate.gql.execute import QueryText
 from weaviate.gql.get import GetBuilder
 from weaviate.gql.multi_get import MultiGetBuilder
@@ -68,14 +68,14 @@ class Judge:
         sure = [error for error in found if "use with_tenant" not in error]
         others = [] if self.may_have_tenant else [error for error in found if error not in sure]
         try:
-            refused = Translation(document).refusals()
+            refused = [*map(str, Translation(document).refusals())]
         except GraphQLRequiredError as error:
             return [*sure, str(error)], others
         except _ERRORS as error:
-            refused = [error]
+            refused = [str(error)]
         # The schema says the same in other words, but nothing about the inside of an unknown class.
         is_explained = any(not ABOUT_STAND_IN.search(each) and not is_unknown_class({"message": each}) for each in sure)
-        return sure, others if is_explained else [*others, *map(str, refused)]
+        return sure, others if is_explained else [*others, *refused]
 
 
 def _get(class_name: str, properties: str | Sequence[str] | None = None) -> GetBuilder:
@@ -95,6 +95,14 @@ def _raw(gql_query: str) -> QueryText:
 def _delete_objects(class_name: str, where: Where) -> GetBuilder:
     refuse_misspelled_keys(where)
     return _get(class_name, "__typename").with_where(where)
+
+
+_STARTS: dict[str, Callable[..., Any]] = {
+    "get": _get,
+    "aggregate": _aggregate,
+    "raw": _raw,
+    "delete_objects": _delete_objects,
+}
 
 
 class Replay:
@@ -121,8 +129,7 @@ class Replay:
                 self._replay(start, steps[first:end], is_complete=first == 0 and start.name != "delete_objects")
 
     def _replay(self, start: Step, steps: Sequence[Step], *, is_complete: bool) -> None:
-        starts = {"get": _get, "aggregate": _aggregate, "raw": _raw, "delete_objects": _delete_objects}
-        builder = self._call(starts[start.name], start)
+        builder = self._call(_STARTS[start.name], start)
         if builder is None:
             return
         states = [(start, builder)]
@@ -142,9 +149,9 @@ class Replay:
             self.problems.append(Problem(step, message))
 
     def _errors(self, builder: Any, *, is_complete: bool) -> list[str]:
-        errors: list[str] = []
+        is_text = isinstance(builder, QueryText)  # its holes are all that is missing
         try:
-            errors = self._judge.errors(builder, is_complete=is_complete or isinstance(builder, QueryText))
+            errors = self._judge.errors(builder, is_complete=is_complete or is_text)
         except QueryAttributeError as error:  # it selects nothing
             fork = builder.copy()
             fork = fork.with_meta_count() if isinstance(fork, AggregateBuilder) else fork.with_additional("id")
@@ -159,16 +166,16 @@ class Replay:
         from weaviate.classes.queries import TypedAggregate, TypedGet
 
         self.is_whole = False
-        known = {name for kind in (type(builder), TypedGet, TypedAggregate) for name in dir(kind) if name[0] != "_"}
-        is_typed = isinstance(builder, (GetBuilder, AggregateBuilder)) and ABOUT_STAND_IN.search(builder._class_name)  # pyright: ignore[reportPrivateUsage]
-        if step.name not in (known if is_typed else dir(builder)):
+        known = {*dir(builder), *dir(TypedGet), *dir(TypedAggregate)}
+        if step.name not in known:  # a computed class may be a typed one
             hint = did_you_mean(step.name, [name for name in dir(builder) if name[0] != "_"])
             self.problems.append(Problem(step, f"{type(builder).__name__} has no method {step.name}{hint}"))
 
     def _replay_several(self, start: Step) -> None:
         """Check the names of the queries of `multi_get`. The queries are checked where they start."""
-        given = [*start.args, *start.keywords.values(), None][0]
-        traces = [item for item in given if isinstance(item, Trace)] if is_list_or_tuple(given) else []
+        arguments = [*start.args, *start.keywords.values()]
+        given = [item for argument in arguments if is_list_or_tuple(argument) for item in argument]
+        traces = [item for item in given if isinstance(item, Trace)]
         parts = [Replay(Trace([*trace.steps, Step("do", [], {})]), self._judge) for trace in traces]
         self.is_checked = bool(parts)
         self.is_whole = bool(parts) and len(parts) == len(given) and all(part.is_whole for part in parts)

@@ -67,7 +67,8 @@ class StandIns:
             return _StandInText(value.replace(HOLE, self._word()))
         if is_list_or_tuple(value):
             item = "Float" if "Vector" in types else re.sub(r"Sequence|[\[\]]", "", types)
-            return type(value)(self._filled(key, each, item) for each in value)
+            items = [self._filled(key, each, item) for each in value]
+            return tuple(items) if isinstance(value, tuple) else items
         if not is_object(value):
             return value
         try:
