@@ -157,7 +157,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
 
         `headers` are added to those of this client. `retry=False` turns retries off. `tenant` is the tenant of all
         query builders, objects and batches that name none, and `tenant=None` removes it. `query.raw` and `client.rest`
-        send only what you give them.
+        send only what you give them. Its batch starts with the settings of `batch.configure`.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -174,6 +174,10 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
             if tenant is not None and not check_type(tenant, str, "tenant"):
                 raise ValueError("tenant is empty: give the name of a tenant")
             fork._connection.tenant = tenant
+        if "batch" in vars(self):
+            from weaviate.batch.state import inherit_settings
+
+            inherit_settings(cast("Any", fork).batch, vars(self)["batch"])
         return fork
 
     @cached_property

@@ -248,6 +248,20 @@ def test_a_deletion_has_the_same_response_by_both_apis(connect, articles, output
     assert responses[0] == responses[1]
 
 
+@pytest.mark.parametrize("workers", [1, 3])
+def test_an_object_may_refer_to_one_that_was_added_before_it(client, make_class, workers):
+    name = make_class()
+    client.schema.property.create(name, {"name": "cites", "dataType": [name]})
+
+    with client.batch(batch_size=7, dynamic=False, num_workers=workers, raise_on_error=True) as batch:
+        for _ in range(8):
+            uuid = batch.add_data_object({}, name)
+            for _ in range(2):
+                uuid = batch.add_data_object({"cites": [{"beacon": f"weaviate://localhost/{name}/{uuid}"}]}, name)
+
+    assert number_of(client, name) == 24
+
+
 def test_deleting_from_a_class_that_is_not_there(client):
     with pytest.raises(UnexpectedStatusCodeException):
         client.batch.delete_objects("Nowhere", {"path": ["n"], "operator": "Equal", "valueInt": 1})

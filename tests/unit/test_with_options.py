@@ -101,3 +101,21 @@ def test_closing_the_copy_leaves_the_connections_open(client, transport):
 def test_bad_options_are_refused(client, options, error):
     with pytest.raises(error):
         client.with_options(**options)
+
+
+def test_the_batch_starts_with_what_was_configured_and_then_has_its_own_settings(client):
+    client.batch.configure(consistency_level="ALL", raise_on_error=True, callback=None, objects_per_minute=60)
+
+    anna = client.with_options(tenant="anna").with_options()
+
+    assert anna.batch.settings == client.batch.settings
+    anna.batch.configure(batch_size=7)
+    assert (anna.batch.consistency_level, client.batch.consistency_level, client.batch.batch_size) == (None, "ALL", 50)
+
+
+def test_the_default_time_of_a_batch_request_follows_the_new_timeout(client):
+    client.batch.configure(batch_size=7)
+    assert client.with_options(timeout=5).batch.creation_time == 0.5
+
+    client.batch.configure(creation_time=3)
+    assert client.with_options(timeout=5).batch.creation_time == 3

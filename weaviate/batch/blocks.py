@@ -1,7 +1,14 @@
-"""The `with` blocks of a batch: which one a call belongs to, its settings, and whose failures a caller sees.
+"""The `with` blocks of a batch.
 
-A block that begins while no other is open uses the shared engine, as do calls outside of blocks. A block that overlaps
-with another gets an engine of its own, and with it its own queue, errors, callback and settings.
+A block is the outermost `with` statement of a thread or task, and has its own queue, settings and failures.
+
+* A call belongs to its caller's block, or else to the one that it was handed by `as batch` or by the context, or else
+  to the first open one. A callback belongs to the block that calls it.
+* A block starts inside the block that it was handed, or else inside that of the main thread. Its failures and counts
+  also count there. After its end, its caller still sees them. A caller without a block sees those of all.
+* New settings are for the caller's block or its next one, never for the open block of another. They are also for all
+  later blocks if they come from `configure` or from the main thread.
+* Until two blocks have overlapped, settings and unread failures go from each block to the next, as in v3.
 """
 
 from __future__ import annotations
@@ -12,7 +19,7 @@ import threading
 import weakref
 from contextlib import contextmanager, suppress
 from contextvars import ContextVar
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from weaviate.batch.engine import Engine, calling_back
@@ -28,30 +35,27 @@ EngineT = TypeVar("EngineT", bound=Engine)
 
 @dataclass(slots=True, eq=False)
 class Block:
-    """An outermost `with` block of a thread or task. Contexts keep it after its end, so it holds no engine or client.
-
-    `levels` has the frame of each open `with` statement, and the number of the last failure before it. `report` has
-    the unread failures of earlier blocks, and after the end also the block's own. Only while a worker thread has
-    such failures, `frame` is kept to recognize the next block of the same function call.
-    """
+    """A block. Contexts keep it after its end, so it holds no engine or client."""
 
     blocks: weakref.ref[Any]
     owner: weakref.ref[Any]
-    report: Report
-    levels: list[tuple[object, int]] = field(default_factory=list[tuple[object, int]])
-    is_outdated: bool = False
-    frame: object = None
+    report: Report  # the unread failures of earlier blocks, and then those that have ended inside, and its own
+    earlier: int  # how many of these failures are of earlier blocks
+    outer: Block | None
+    levels: list[tuple[object, int]]  # for each open `with` statement: its frame, and the last failure before it
+    is_outdated: bool = False  # its caller has gone on, and sees the failures of all
+    frame: object = None  # tells the next block of a function call from the next request of a worker thread
 
 
 @dataclass(slots=True, eq=False)
 class _Choice:
-    """Settings that a thread or task chose for its next block. `is_deferred` if a block of another had the engine."""
+    """Settings that a thread or task chose for its next block."""
 
     blocks: weakref.ref[Any]
     owner: weakref.ref[Any]
     settings: BatchSettings
     after: BatchSettings  # those for everybody at that time
-    is_deferred: bool
+    is_deferred: bool  # a block of another had the engine
 
 
 _entered: ContextVar[tuple[Block, ...]] = ContextVar("weaviate_batch_blocks", default=())
@@ -77,9 +81,8 @@ class Blocks(Generic[EngineT]):
         self._unowned: set[EngineT] = set()  # have items that may belong to any block, so that each one sends them
         self._history = Report()  # of the engines and blocks that are gone
         self._last_of_main: Block | None = None
-        self._latest = self._configured = shared.settings
+        self._latest = self.configured = shared.settings
         self._offered: BatchSettings | None = None  # by a `client.batch(...)` that no block has followed
-        self._has_deferred = False
         self.have_overlapped = False
         _instances.add(self)
 
@@ -95,7 +98,7 @@ class Blocks(Generic[EngineT]):
         self._first = self._first if self._first in self._open else None
         self._history = Report()
         for block in self._in_context():
-            block.report = Report()
+            block.report, block.earlier = Report(), 0
 
     # The block of a call
 
@@ -108,8 +111,8 @@ class Blocks(Generic[EngineT]):
             return self._shared if block is None else self._open[block]
 
     def engine_for_adding(self, bound: Block | None) -> EngineT:
-        """Return what `engine` does, for a caller that adds an item. If blocks have overlapped, call `added` too."""
-        if not (self.have_overlapped or self._has_deferred):
+        """Return the engine for a new item. If blocks have overlapped, call `added` after adding it."""
+        if not self.have_overlapped:
             entered = _entered.get()
             if not entered or entered[-1] is self._first or entered[-1].is_outdated:
                 return self._shared
@@ -118,7 +121,7 @@ class Blocks(Generic[EngineT]):
             for block in (bound, *self._in_context()[:1]):
                 if block is not None and not block.levels:
                     block.is_outdated = True
-            if (choice := self._choice()) and choice.is_deferred and choice.owner() is _caller():
+            if (choice := self._own_choice()) and choice.is_deferred:
                 choice.is_deferred = False
                 engine.use(choice.settings)
             return engine
@@ -181,11 +184,10 @@ class Blocks(Generic[EngineT]):
     def settings(self, bound: Block | None) -> BatchSettings:
         """Return the settings of the caller's block, or those that its next block will have."""
         with self._lock:
-            block, choice = self._known(bound), self._choice()
-            if choice and not self._own():
-                owner = choice.owner()
-                is_of_parent = block is None and choice.after is self._configured and _is_running_task(owner)
-                if (owner is _caller() or is_of_parent) and (self.have_overlapped or choice.is_deferred):
+            block, choice = self._known(bound), _chosen.get()
+            if self.have_overlapped and choice and choice.blocks is self._self and not self._own():
+                is_inherited = block is None and choice.after is self.configured and _is_running_task(choice.owner())
+                if is_inherited or choice.owner() is _caller():
                     return choice.settings
             return self._defaults() if block is None else self._open[block].settings
 
@@ -200,13 +202,13 @@ class Blocks(Generic[EngineT]):
             caller, engine, is_inside = _caller(), self.configurable(bound), self._own() is not None
             self._latest = settings
             if not _only_for_block.get() or caller is threading.main_thread():
-                self._configured, self._offered = settings, None
+                self.configured, self._offered = settings, None
             elif not (self.have_overlapped or is_inside):
                 self._offered = settings
-            choice = _Choice(self._self, weakref.ref(caller), settings, self._configured, is_deferred=engine is None)
+            choice = _Choice(self._self, weakref.ref(caller), settings, self.configured, is_deferred=engine is None)
             _chosen.set(None if is_inside else choice)
             if engine is None:
-                self._has_deferred = True
+                self.have_overlapped = True
             else:
                 engine.use(settings)
             return engine
@@ -214,35 +216,31 @@ class Blocks(Generic[EngineT]):
     def change(self, bound: Block | None, **changes: Any) -> EngineT:
         """Change single settings of the caller's engine, and return it."""
         with self._lock:
-            engine, settings = self.engine(bound), replace(self.settings(bound), **changes)
+            engine, self._latest = self.engine(bound), replace(self.settings(bound), **changes)
             engine.settings = replace(engine.settings, **changes)
-            if choice := self._choice():
-                choice.settings = settings if choice.owner() is _caller() else choice.settings
-            self._latest = settings
+            if choice := self._own_choice():
+                choice.settings = self._latest
             if self._known(bound) is None or _caller() is threading.main_thread():
-                self._configured, self._offered = replace(self._offered or self._configured, **changes), None
+                self.configured, self._offered = replace(self._offered or self.configured, **changes), None
             return engine
 
-    def _choice(self) -> _Choice | None:
+    def _own_choice(self) -> _Choice | None:
         choice = _chosen.get()
-        return choice if choice is not None and choice.blocks is self._self else None
+        return choice if choice and choice.blocks is self._self and choice.owner() is _caller() else None
 
     def _defaults(self) -> BatchSettings:
-        """As in v3, the settings of one block stay for the next. That ends once blocks have overlapped."""
-        return (self._offered or self._configured) if self.have_overlapped else self._latest
+        return (self._offered or self.configured) if self.have_overlapped else self._latest
 
-    def _take_settings(self, bound: Block | None) -> BatchSettings:
-        choice, caller = self._choice(), _caller()
-        if choice is None or choice.owner() is not caller:
+    def _take_settings(self, caller: object, bound: Block | None) -> BatchSettings:
+        if (choice := self._own_choice()) is None:
             return self.settings(bound)
         choice.is_deferred = False
         if choice.settings is self._offered:
             self._offered = None
         # The next block of a pool's thread is another request.
-        if isinstance(caller, threading.Thread) or choice.settings is self._configured:
+        if isinstance(caller, threading.Thread) or choice.settings is self.configured:
             _chosen.set(None)
-        is_replaced = caller is threading.main_thread() and not self._open and self._latest is self._configured
-        return self._latest if is_replaced else choice.settings
+        return self.configured if caller is threading.main_thread() and not self._open else choice.settings
 
     # The start and the end of a block
 
@@ -255,17 +253,21 @@ class Blocks(Generic[EngineT]):
 
     def _begin(self, frame: object, bound: Block | None) -> Block:
         self.have_overlapped = self.have_overlapped or bool(self._open)
-        caller, settings = _caller(), self._take_settings(bound)
-        block = Block(self._self, weakref.ref(caller), self._earlier(caller, frame).unread())
+        caller, outer = _caller(), self._known(bound) or self._last_of_main
+        settings, earlier = self._take_settings(caller, bound), self._earlier(caller, frame).unread()
+        block = Block(self._self, weakref.ref(caller), earlier, len(earlier.failures), outer, [])
         if self._open:
             engine = self._shared.with_settings(settings)
         else:
             engine, self._first = self._shared, block
-            self._start_anew()
+            self._keep(engine.forget_finished())
+            self._history = self._history.unread()
+            for last in filter(None, (self._last_of_main, *self._in_context())):
+                last.is_outdated = True
             engine.switch_to(settings)
         if caller is threading.main_thread():
             self._last_of_main = block
-        engine.queue.expect_again(block.report.failures)
+        engine.queue.expect_again(earlier.failures)
         self._open[block] = engine
         self._remember(block)
         return block
@@ -273,22 +275,18 @@ class Blocks(Generic[EngineT]):
     def _earlier(self, caller: object, frame: object) -> Report:
         """Return the failures from before a block that are the caller's."""
         last, is_main = next(iter(self._in_context()), None), caller is threading.main_thread()
+        outside = Report(self._shared.queue.failures())
         if not self._open and (is_main or (last and last.is_outdated and not self.have_overlapped)):
-            return Report(self._everything().failures())
-        if self.have_overlapped:
-            is_same = last and last.owner() is caller and (last.frame is frame or not _is_worker_thread(caller))
-            return last.report if last and is_same else Report()
-        outside = Report(self._shared.queue.failures(after=self._shared.last_reported))
-        return outside if last is None else last.report + outside
+            return self._history + outside
+        if not self.have_overlapped:
+            return last.report + outside if last else outside
+        is_same = last and last.owner() is caller and (last.frame is frame or not _is_worker_thread(caller))
+        return last.report if last and is_same else Report()
 
-    def _start_anew(self) -> None:
-        """Forget the counts and the failures that were read, because no block is open."""
-        self._history = (self._history + self._shared.forget_finished()).unread()
-        if self.have_overlapped:
-            self._history = self._history.trimmed()
-        for block in (self._last_of_main, *self._in_context()):
-            if block is not None:
-                block.is_outdated = True
+    def _keep(self, report: Report) -> None:
+        """Keep results for callers without a block. A service has none, so they must not pile up."""
+        is_growing = self.have_overlapped and report.failures
+        self._history = (self._history.trimmed() if is_growing else self._history) + report
 
     def _remember(self, block: Block) -> None:
         others = (each for each in _entered.get() if each is not block and each.blocks() is not None)
@@ -313,36 +311,32 @@ class Blocks(Generic[EngineT]):
     def leave(self, block: Block) -> tuple[tuple[Failure, ...], tuple[Failure, ...]]:
         """End a level of a block. Return its failures, and those of items that belong to no block."""
         with self._lock:
-            engine = self._open[block]
-            frame, last_failure = block.levels.pop()
-            failures = engine.queue.failures(after=last_failure)
+            engine, (frame, last_failure) = self._open[block], block.levels.pop()
             if block.levels:
-                return failures, ()
+                return engine.queue.failures(after=last_failure), ()
             del self._open[block]
-            block.report += engine.queue.report()
+            self._keep(report := engine.queue.take_report())
+            block.report += report
+            own = Report(block.report.failures[block.earlier :], block.report.counts)
+            if block.outer is not None and block.outer in self._open:
+                block.outer.report += own
+            block.outer = None
             if block.report.unread().failures and not engine.settings.raise_on_error and _is_worker_thread(_caller()):
                 block.frame = frame
-            is_alone = block is self._last_of_main or not engine.queue.is_empty
-            block.is_outdated = is_alone and not self.have_overlapped
-            engine.last_reported = engine.queue.last_failure
+            block.is_outdated = block is self._last_of_main and not self.have_overlapped
             if block is self._first:
-                self._first, self._has_deferred = None, False
+                self._first = None
                 engine.switch_to(self._defaults())
             self._unowned.add(engine)
-            return failures, self._collect()
+            return own.failures, self._collect()
 
     def _collect(self) -> tuple[Failure, ...]:
         """Let go of engines that have sent everything. Return their failures that no block reports."""
-        unreported: tuple[Failure, ...] = ()
-        for engine in [each for each in self._unowned if each.queue.is_empty]:
-            self._unowned.remove(engine)
-            if self.is_in_block(engine):
-                continue
-            unreported += engine.queue.failures(after=engine.last_reported)
-            if self.have_overlapped:
-                report = engine.forget_finished()
-                self._history = (self._history.trimmed() if report.failures else self._history) + report
-        return unreported
+        done = [engine for engine in self._unowned if engine.queue.is_empty]
+        self._unowned.difference_update(done)
+        report = sum((engine.queue.take_report() for engine in done if not self.is_in_block(engine)), Report())
+        self._keep(report)
+        return report.failures
 
     # Results
 
@@ -355,11 +349,8 @@ class Blocks(Generic[EngineT]):
             if block is None and caller is not threading.main_thread():
                 block = self._guessed()
             if block is None:
-                return self._everything()
+                return Results(self._history, [engine.queue for engine in self._engines()])
             return Results(block.report, [self._open[block].queue] if block in self._open else [])
-
-    def _everything(self) -> Results:
-        return Results(self._history, [engine.queue for engine in self._engines()])
 
 
 @contextmanager

@@ -10,7 +10,7 @@ from weaviate._core.uuids import random_uuid
 from weaviate.batch import maintenance
 from weaviate.batch.blocks import Blocks, calling_frame, only_for_block
 from weaviate.batch.failures import report_failures
-from weaviate.batch.item_encoding import content_keys, encode_object, encode_reference, without_uuid
+from weaviate.batch.item_encoding import beacon_uuids, content_keys, encode_object, encode_reference, without_uuid
 from weaviate.batch.maintenance import Shard
 from weaviate.batch.settings import (
     DEFAULT_BATCH_SIZE,
@@ -19,7 +19,7 @@ from weaviate.batch.settings import (
     BatchSettings,
     WeaviateErrorRetryConf,
 )
-from weaviate.batch.state import BatchState
+from weaviate.batch.state import BatchState, default_creation_time
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
 from weaviate.data.objects import class_and_properties, optional_class, reference_name, uuid_and_class
@@ -70,7 +70,7 @@ class Batch(BatchState[ThreadEngine]):
     def __init__(self, connection: Connection, *, use_messages: bool | None = None) -> None:
         connection = connection.with_messages(use_messages)
         self._connection = connection
-        self._blocks = Blocks(ThreadEngine(connection, BatchSettings(self._default_creation_time())))
+        self._blocks = Blocks(ThreadEngine(connection, BatchSettings(default_creation_time(connection))))
         self._block = None
         self._shards: dict[Shard, None] = {}
         self._last_shard: tuple[str, str | None] = ("", None)
@@ -109,7 +109,7 @@ class Batch(BatchState[ThreadEngine]):
         `objects_per_minute`: send no more objects than this, for the rate limit of a vectorizer.
         """
         settings = BatchSettings(
-            creation_time=self._default_creation_time() if creation_time is None else creation_time,
+            creation_time=default_creation_time(self._connection) if creation_time is None else creation_time,
             batch_size=batch_size,
             timeout_retries=timeout_retries,
             connection_error_retries=connection_error_retries,
@@ -187,8 +187,9 @@ class Batch(BatchState[ThreadEngine]):
         else:
             name, properties = class_and_properties(given, class_name, tenant)
         payload, plain = encode_object(properties, name, identity, vector, tenant, as_message=engine.as_message)
-        if blocks.have_overlapped and uuid is not None:
-            self._flush_others(blocks.sending([identity], tenant, self._block))
+        targets = beacon_uuids(payload)
+        if blocks.have_overlapped and (uuid is not None or targets):
+            self._flush_others(blocks.sending([identity, *targets], tenant, self._block))
         if engine.queue.refused:
             engine.queue.withdraw(without_uuid(payload, identity) if uuid is None else (name, tenant, identity))
         if engine.errors:
@@ -197,7 +198,7 @@ class Batch(BatchState[ThreadEngine]):
         if self._last_shard != (name, tenant):
             self._last_shard = (name, tenant)
             self._shards[Shard(name, tenant)] = None
-        engine.queue.add("object", name, identity, tenant, payload, None, plain)
+        engine.queue.add("object", name, identity, tenant, payload, None, plain, targets)
         if blocks.have_overlapped:
             blocks.added(engine, self._block)
         if kind is not dict:
@@ -458,9 +459,6 @@ class Batch(BatchState[ThreadEngine]):
             self._engine.drop_request_errors()
         if is_outermost:
             self._engine.queue.give_up(f"the `with` block ended with {type(error).__name__}")
-
-    def _default_creation_time(self) -> float:
-        return min(self._connection.timeouts.read / 10, 2.0)
 
     def _refuse(
         self, engine: ThreadEngine, kind: Kind, name: str, uuid: str, tenant: str | None, payload: bytes, *keys: object

@@ -67,7 +67,6 @@ class Engine:
         """Start with an empty queue, as a forked child does. Its parent sends what was queued."""
         self.queue = ItemQueue()
         self.errors: list[Exception] = []
-        self.last_reported = 0
         self._pacer = Pacer()
         self._patience = self._patience_of_a_block()
         self._flushing = 0
@@ -76,9 +75,9 @@ class Engine:
         self._next_poll: float | None = self.connection.clock() + POLL_SECONDS
         self.use(self.settings)
 
-    def with_settings(self, settings: BatchSettings) -> Self:
-        """Return another engine of the same batch, with an empty queue."""
-        other = type(self)(self.connection, settings)
+    def with_settings(self, settings: BatchSettings, connection: BaseConnection | None = None) -> Self:
+        """Return another engine for the same server, with an empty queue."""
+        other = type(self)(connection or self.connection, settings)
         other._pacer = other.sizer.pacer = self._pacer
         return other
 

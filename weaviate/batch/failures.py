@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import warnings
+from collections import Counter
 from dataclasses import dataclass
 from functools import cached_property, reduce
 from itertools import chain
@@ -42,33 +43,56 @@ class Failure:
     is_withdrawn: bool = False
 
 
+@dataclass(slots=True, eq=False)
+class _Unlisted:
+    """Failures of which only the number is kept."""
+
+    number: int
+    is_read: bool
+
+
 @dataclass(frozen=True)
 class Report:
     """The failures and counts of one or more blocks."""
 
     failures: tuple[Failure, ...] = ()
     counts: BatchSnapshot = _NOTHING
+    unlisted: tuple[_Unlisted, ...] = ()
 
     def __add__(self, other: Report) -> Report:
-        return Report(self.failures + other.failures, _sum(self.counts, other.counts))
+        return Report(self.failures + other.failures, _sum(self.counts, other.counts), self.unlisted + other.unlisted)
 
     def read_number(self) -> int:
         """Return the number of failures, which counts as reading them. Only the first call looks at all."""
-        return len(self.failures) - sum(each.is_withdrawn for each in self._refusals_after_reading)
+        withdrawn = sum(each.is_withdrawn for each in self._refusals_after_reading)
+        return len(self.failures) - withdrawn + sum(each.number for each in self.unlisted)
 
     @cached_property
     def _refusals_after_reading(self) -> list[Failure]:
-        read(self.failures)
+        for each in (*self.failures, *self.unlisted):
+            each.is_read = True
         return [each for each in self.failures if each.keys]
 
     def unread(self) -> Report:
         """Return what the next block starts with: no counts, and the failures that the program has not read."""
-        return Report(tuple(each for each in self.failures if not (each.is_read or each.is_withdrawn))[-MAX_UNREAD:])
+        failures = tuple(each for each in self.failures if not (each.is_read or each.is_withdrawn))
+        unread = Report(failures, unlisted=tuple(each for each in self.unlisted if not each.is_read))
+        return unread._without(failures[:-MAX_UNREAD])
 
     def trimmed(self) -> Report:
-        """Return the same counts with only the latest failures."""
-        old = set([each for each in self.failures if each.is_read or each.is_called_back][:-MAX_HANDLED])
-        return Report(tuple(each for each in self.failures if each not in old)[-MAX_UNREAD:], self.counts)
+        """Return the same numbers with only the latest failures."""
+        handled = [each for each in self.failures if each.is_read or each.is_called_back]
+        rest = self._without(handled[:-MAX_HANDLED])
+        return rest._without(rest.failures[:-MAX_UNREAD])
+
+    def _without(self, failures: Sequence[Failure]) -> Report:
+        if not failures:
+            return self
+        numbers = Counter(each.is_read for each in failures if not each.is_withdrawn)
+        for each in self.unlisted:
+            numbers[each.is_read] += each.number
+        gone, unlisted = set(failures), tuple(_Unlisted(number, is_read) for is_read, number in numbers.items())
+        return Report(tuple(each for each in self.failures if each not in gone), self.counts, unlisted)
 
 
 class Results(NamedTuple):
@@ -77,9 +101,11 @@ class Results(NamedTuple):
     ended: Report
     queues: Sequence[ItemQueue]
 
-    def failures(self) -> tuple[Failure, ...]:
-        """Return all failures."""
-        return tuple(chain(self.ended.failures, *(queue.failures() for queue in self.queues)))
+    def read(self, kind: Kind) -> list[FailedItem]:
+        """Return the failed items of a kind to the program."""
+        for each in self.ended.unlisted:
+            each.is_read = True
+        return read(chain(self.ended.failures, *(queue.failures() for queue in self.queues)), kind)
 
     def read_number(self) -> int:
         """Return the number of failures, which counts as reading them. Programs ask after every item."""
@@ -112,5 +138,5 @@ def report_failures(own: Sequence[Failure], unowned: Sequence[Failure], settings
             f"{len(new)} item(s) of the batch were not stored: see batch.failed_objects and batch.failed_references",
             stacklevel=3,
         )
-    if settings.raise_on_error and own:
-        raise BatchError(read(own))
+    if settings.raise_on_error and (failed := read(own)):
+        raise BatchError(failed)

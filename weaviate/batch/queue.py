@@ -429,18 +429,23 @@ class ItemQueue:
             self.changed.notify_all()
         return len(items)
 
-    def forget_finished(self) -> Report:
-        """Start to count anew, and return what is forgotten. Items without a result stay."""
+    def take_report(self) -> Report:
+        """Return the failures and counts of the items that have a result, and keep them no longer."""
         with self._lock:
             counts = replace(self.snapshot(), added=self._stored + len(self._failed), pending=0, sent=0)
             finished = Report(self.failures(), counts)
             self._failed = {}
+            self._stored = self._unknown = 0
+            return finished
+
+    def forget_finished(self) -> Report:
+        """Start to count anew, and return what is forgotten. Items without a result stay."""
+        with self._lock:
             self.refused = {}
             self._failed_uuids = {}
-            self._stored = self._unknown = 0
             self._older_indexes = {sequence: self._index(sequence) for sequence in self._unfinished}
             self._start = self.last_sequence
-            return finished
+            return self.take_report()
 
     def is_done_locked(self, sequence: int, *, in_callback: bool) -> bool:
         """Return True if nothing up to this sequence number is waiting or being sent.
@@ -478,11 +483,6 @@ class ItemQueue:
         """Return the failures with higher numbers than `after`, see `last_failure`."""
         with self._lock:
             return tuple(each for n, each in self._failed.items() if n > after) if after else (*self._failed.values(),)
-
-    def report(self) -> Report:
-        """Return the failures and the counts at the same moment."""
-        with self._lock:
-            return Report(self.failures(), self.snapshot())
 
     def snapshot(self) -> BatchSnapshot:
         """Return all counts."""

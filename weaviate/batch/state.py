@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Generic, TypeVar
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
 
 from weaviate._core.arguments import consistency_value
-from weaviate.batch.failures import read
+from weaviate.batch.blocks import Blocks
 
 if TYPE_CHECKING:
-    from weaviate.batch.blocks import Block, Blocks
+    from weaviate.batch.blocks import Block
     from weaviate.batch.results import BatchSnapshot, FailedItem
     from weaviate.batch.settings import BatchSettings
     from weaviate.batch.task_engine import TaskEngine
     from weaviate.batch.thread_engine import ThreadEngine
+    from weaviate.connect.connection import BaseConnection
     from weaviate.types import ConsistencyLevel, JsonObject
 
 EngineT = TypeVar("EngineT", bound="ThreadEngine | TaskEngine")
@@ -34,15 +36,15 @@ class BatchState(Generic[EngineT]):
     def failed_objects(self) -> list[FailedItem]:
         """The objects that were not stored, or may not have been.
 
-        In and after a `with` block, these are the objects of this thread or task. Elsewhere, they are those of all.
+        In and after a `with` block, these are its own and those of the blocks that ran inside it. Elsewhere, of all.
         The next outermost `with` block forgets those that you have read here, or in a `BatchError`.
         """
-        return read(self._blocks.results(self._block).failures(), "object")
+        return self._blocks.results(self._block).read("object")
 
     @property
     def failed_references(self) -> list[FailedItem]:
         """The references that were not stored, or may not have been. See `failed_objects`."""
-        return read(self._blocks.results(self._block).failures(), "reference")
+        return self._blocks.results(self._block).read("reference")
 
     @property
     def number_errors(self) -> int:
@@ -166,3 +168,19 @@ class BatchState(Generic[EngineT]):
     def recommended_num_references(self) -> int | None:
         """The current number of references in a request."""
         return None if self.batch_size is None else self._engine.sizer.size("reference")
+
+
+def inherit_settings(batch: BatchState[Any], other: object) -> None:
+    """Give a new batch what `configure` set for another one. They share the limit of `objects_per_minute`."""
+    if not isinstance(other, BatchState):  # a program has replaced `client.batch`
+        return
+    own, inherited = batch._engine, cast("BatchState[Any]", other)
+    settings, engine = inherited._blocks.configured, inherited._engine
+    if settings.creation_time == default_creation_time(engine.connection):
+        settings = replace(settings, creation_time=default_creation_time(own.connection))
+    batch._blocks = Blocks(engine.with_settings(settings, own.connection))
+
+
+def default_creation_time(connection: BaseConnection) -> float:
+    """Return the seconds that a dynamic request may take, unless the program says otherwise."""
+    return min(connection.timeouts.read / 10, 2.0)

@@ -312,7 +312,67 @@ def test_handled_failures_do_not_pile_up_while_a_block_is_open(batch, anna, sett
         anna.begin(batch)
         pool.submit(serve, 400).result()
 
-    assert (len(batch.failed_objects), batch.snapshot().failed) == (101, 400)
+    assert (len(batch.failed_objects), batch.snapshot().failed, batch.number_errors) == (101, 400, 400)
+
+
+def store(batch, name):
+    with batch:
+        batch.add_data_object({"by": name}, "Nowhere" if name else "Article")
+
+
+def test_number_errors_counts_unread_failures_that_are_no_longer_listed(batch, anna, ben):
+    batch.configure(callback=lambda _: None)
+    anna.begin(batch)
+    ben(store, batch, "ben")
+    anna.end()
+    for _ in range(299):
+        ben(store, batch, "ben")
+
+    assert (batch.number_errors, len(batch.failed_objects)) == (300, 101)
+    store(batch, None)
+    assert batch.number_errors == 0
+
+
+@quiet
+def test_the_blocks_of_a_pool_count_in_the_block_of_the_main_program(batch):
+    with batch, ThreadPoolExecutor(2) as pool:
+        list(pool.map(store, [batch] * 3, ["anna", None, "ben"]))
+        assert batch.number_errors == 2
+
+    assert (sorted(names(batch.failed_objects)), batch.snapshot().stored) == (["anna", "ben"], 1)
+
+
+def test_a_block_raises_for_the_blocks_of_threads_that_have_its_context(batch, anna, ben):
+    anna.begin(batch, raise_on_error=True, callback=None)
+
+    unread = ben.thread.submit(anna(contextvars.copy_context).run, store, batch, "ben")
+
+    assert isinstance(unread.exception(20), BatchError)
+    with pytest.raises(BatchError) as caught:
+        anna.end()
+    assert names(caught.value.failed) == ["ben"]
+
+
+@quiet
+def test_a_block_that_began_earlier_does_not_count_in_that_of_the_main_program(batch, anna):
+    anna.begin(batch)
+    anna(batch.add_data_object, {"by": "anna"}, "Nowhere")
+
+    with batch:
+        anna.end()
+
+    assert batch.failed_objects == []
+
+
+def test_an_object_follows_the_one_of_another_block_that_it_refers_to(server, batch, anna, ben):
+    anna.begin(batch)
+    ben.begin(batch)
+    anna(batch.add_data_object, {}, "Article", ID)
+
+    last = ben(batch.add_data_object, {"cites": [{"beacon": f"weaviate://localhost/Article/{ID}"}]}, "Article")
+    ben.end()
+
+    assert server.sent == [[ID], [last]]
 
 
 def test_a_thread_does_not_keep_a_batch_alive(server):
@@ -357,10 +417,12 @@ def test_tasks_get_their_own_failures_and_those_of_the_tasks_that_they_start():
         return names(batch.failed_objects)
 
     async def main():
-        async with batch:
-            return await asyncio.gather(*map(request, range(100)))
+        with pytest.raises(BatchError) as caught:
+            async with batch:
+                seen = await asyncio.gather(*map(request, range(100)))
+        return seen, sorted(names(caught.value.failed))
 
-    assert asyncio.run(main()) == [[] if number % 10 else [number] for number in range(100)]
+    assert asyncio.run(main()) == ([[] if number % 10 else [number] for number in range(100)], [*range(0, 100, 10)])
 
 
 @quiet

@@ -51,6 +51,19 @@ def refer(batch, source, target, tenant=None):
     batch.add_reference(source, "Article", "by", target, "Article", tenant)
 
 
+def test_objects_that_refer_to_earlier_ones_take_few_requests_and_keep_their_order(make_batch):
+    server = FaultServer()
+    batch = make_batch(server)
+
+    for source, target in ((1, 0), (3, 2)):
+        add(batch, IDS[target])
+        add(batch, IDS[source], cites=[{"beacon": f"weaviate://localhost/{IDS[target]}"}])
+    add(batch, IDS[1], IDS[4])
+    batch.flush()
+
+    assert server.sent == [[IDS[0], IDS[2], IDS[4]], [IDS[1], IDS[3], IDS[1]]]
+
+
 # Retries
 
 
