@@ -16,10 +16,11 @@ NODES = range(3)
 class ThreeNodes:
     """Runs while its `with` block does. Clusters with different `offset`s, in tens, can run at the same time."""
 
-    def __init__(self, version, folder, offset=0):
+    def __init__(self, version, folder, offset=0, settings=None):
         pattern = f"weaviate-v{servers.newest_release(version)}-*"
         self.binary = next(path for path in Path(servers.DEFAULT_BINARY_PATH).glob(pattern) if os.access(path, os.X_OK))
         self.folder, self.offset, self.processes = Path(folder), offset, {}
+        self.settings = settings or {}
         self.urls = [f"http://127.0.0.1:{8090 + offset + node}" for node in NODES]
 
     def __enter__(self):
@@ -48,7 +49,7 @@ class ThreeNodes:
             "CLUSTER_GOSSIP_BIND_PORT": gossip + 2 * node,
             "CLUSTER_HOSTNAME": f"weaviate-{node}",
             "CLUSTER_IN_LOCALHOST": "true",
-            "CLUSTER_JOIN": f"localhost:{gossip}" if node else "",
+            "CLUSTER_JOIN": f"localhost:{gossip + (0 if node else 2)}" if self.processes else "",
             "DISABLE_TELEMETRY": "true",
             "GO_PROFILING_PORT": 6260 + self.offset + node,
             "GRPC_PORT": 50251 + self.offset + node,
@@ -58,6 +59,7 @@ class ThreeNodes:
             "RAFT_INTERNAL_RPC_PORT": raft + 2 * node + 1,
             "RAFT_JOIN": ",".join(f"weaviate-{each}:{raft + 2 * each}" for each in NODES),
             "RAFT_PORT": raft + 2 * node,
+            **self.settings,
         }
         command = [self.binary, "--scheme", "http", "--host", "127.0.0.1", "--port", self.urls[node].split(":")[-1]]
         with (self.folder / f"{node}.log").open("ab") as log:
