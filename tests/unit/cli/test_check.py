@@ -205,7 +205,7 @@ def search(mode):
     is_recent = mode == "recent"
     if is_recent:
         query.with_where(RECENT)
-    if len(mode) > 9:
+    if mode.length > 9:
         query.with_where(TIDES)
     return query.do()
 ## either a text or a vector
@@ -267,6 +267,27 @@ def search():
     library.fill(where["operands"])
     client.query.get("Article", "title").with_where(where).do()
     client.query.get("Article", "title").with_where(TEMPLATE).do()
+## containers and builders that inner functions and methods fill
+def search():
+    first, second, query = [], [], client.query.aggregate("Article")
+    add = first.append
+    def complete():
+        add(RECENT), library.fill(second), query.with_meta_count()
+    complete()
+    query.with_where({"operator": "Or", "operands": [{"operator": "And", "operands": first}, *second]}).do()
+class Search:
+    def __init__(self):
+        self.where = {"operator": "And", "operands": []}
+    def run(self):
+        client.query.get("Article", "title").with_where(self.where).do()
+## names that the program asks for first
+if client.schema.exists("Draft"):
+    client.query.get("Draft", "title").do()
+for name in ("title", "headline"):
+    if name in stored_names():
+        client.query.get("Article", name).do()
+## introspection, which works without GraphQL
+client.query.raw("{ __schema { types { name } } }")
 ## names that change
 NAME, OTHER = "Unset", "Article"
 def configure(name):

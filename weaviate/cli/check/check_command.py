@@ -44,6 +44,7 @@ _MAY_BE_NEWER = re.compile(
     r"If a newer server has it|: use one of|Unknown argument|unknown field|is not defined|enum|on type '\w+Additional"
 )
 """Errors that don't hold for a client with the generated types of a newer server, or without validation."""
+_MISSING_NAME = re.compile(r"(?:Cannot query field '|has no property )(\w+)")
 _MOST_CALLERS = 5
 _MODULES = ("ner-any", "qna-any", "reranker-any", "sum-any", "text-spellcheck")
 _ANY_VECTORIZER = "multi2vec-bind"
@@ -125,6 +126,9 @@ def _certain_problems(replays: dict[Way, list[Replay]]) -> Iterator[tuple[Place,
     failing: dict[tuple[Place, str], dict[Way, Any]] = defaultdict(dict)
     for way, each in replays.items():
         for problem in (problem for replay in each for problem in replay.problems):
+            missing = _MISSING_NAME.search(problem.message)
+            if missing and missing[1] in way.tested:  # the program asks whether it exists
+                continue
             if problem.step.place is not None:  # the position of an operand differs between ways
                 failing[problem.step.place, re.sub(r"\[\d+\]", "", problem.message)].setdefault(way, problem)
     for (place, _), problems in failing.items():

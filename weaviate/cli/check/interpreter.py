@@ -124,7 +124,12 @@ class Interpreter:
     def _decide(self, node: ast.If | ast.IfExp) -> bool | None:
         """Return whether a test holds on this way, None if the branches are not followed."""
         holds = self._truth(node.test)
-        return self._way.decide(node) if holds is None else holds
+        if holds is not None:
+            return holds
+        if (holds := self._way.decide(node)) is not None:
+            parts = [getattr(part, "value", self._frame.names.get(name_of(part) or "")) for part in ast.walk(node.test)]
+            self._way.tested.update(part for part in parts if isinstance(part, str))
+        return holds
 
     def _truth(self, test: ast.expr) -> bool | None:
         if isinstance(test, ast.UnaryOp) and isinstance(test.op, ast.Not):
@@ -193,7 +198,12 @@ class Interpreter:
                 self._bind(name, Imported(source, node.module or "", node.level, alias.name))
 
     def _bind(self, name: str, value: Any) -> None:
-        self._frame.names[name] = computed() if name in self._frame.scope.changed_inside else value
+        scope = self._frame.scope
+        self._frame.names[name] = computed() if name in scope.changed_inside else value
+        if values.is_unfinished(value):
+            inner = [each for child in scope.children if name not in child.bound for each in body_of(child.node)]
+            if any(name in scope.source.names_in(statement)[0] for statement in inner):
+                forget(value, name)
 
     def _assign(self, target: ast.expr | None, value: Any, origin: ast.expr | None = None) -> None:
         if isinstance(target, (ast.Tuple, ast.List)):
@@ -230,7 +240,8 @@ class Interpreter:
             case ast.Name():
                 return self._lookup.name(self._frame.scope, node.id, self._frame.names)
             case ast.Attribute():
-                return self._lookup.attribute(self._value(node.value), node.attr)
+                forget(owner := self._value(node.value), node)  # a method that is called later may change it
+                return self._lookup.attribute(owner, node.attr)
             case ast.Call():
                 return self._call(node)
             case ast.List() | ast.Tuple():

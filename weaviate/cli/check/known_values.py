@@ -107,6 +107,13 @@ def is_known(value: Any) -> bool:
     return not any(isinstance(leaf, (Computed, Trace, Defined, Imported)) for leaf in leaves(value))
 
 
+def is_unfinished(value: Any) -> bool:
+    """Return True for a query, or a value with an empty list or dict. Code that can reach them probably adds more."""
+    if is_list_or_tuple(value) or is_object(value):
+        return not value or any(map(is_unfinished, value.values() if is_object(value) else value))
+    return isinstance(value, Trace)
+
+
 def truth(value: Any) -> bool | None:
     """Return `bool(value)`, None if that is not known."""
     if is_list_or_tuple(value) or is_object(value):

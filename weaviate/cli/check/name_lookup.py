@@ -6,7 +6,7 @@ import ast
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
-from weaviate.cli.check.known_values import Defined, Imported, computed, is_unknown
+from weaviate.cli.check.known_values import Defined, Imported, computed, is_unfinished, is_unknown
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -67,7 +67,7 @@ class NameLookup:
             value = frame.names.get("*")
             return self._imported(value, name) if isinstance(value, Imported) else computed()
         # None, "" and [] are placeholders for what is set in ways that can't be seen.
-        if not frame.is_running and (len(scope.changes.get(name, ())) != 1 or not value):
+        if not frame.is_running and (len(scope.changes.get(name, ())) != 1 or not value or is_unfinished(value)):
             return computed()
         return self._imported(value, value.name) if isinstance(value, Imported) and value.name else value
 

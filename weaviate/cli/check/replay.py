@@ -23,6 +23,7 @@ from weaviate.gql.multi_get import MultiGetBuilder
 from weaviate.gql.where import refuse_misspelled_keys
 from weaviate.gql.wrong_answers import warn_of_text
 from weaviate.search.graphql_errors import is_unknown_class
+from weaviate.search.introspection import is_introspection
 from weaviate.search.translation import Translation
 from weaviate.types import is_list_or_tuple
 
@@ -68,7 +69,7 @@ class Judge:
         sure = [error for error in found if "use with_tenant" not in error]
         others = [] if self.may_have_tenant else [error for error in found if error not in sure]
         try:
-            refused = [*map(str, Translation(document).refusals())]
+            refused = [] if is_introspection(document) else [*map(str, Translation(document).refusals())]
         except GraphQLRequiredError as error:
             return [*sure, str(error)], others
         except _ERRORS as error:

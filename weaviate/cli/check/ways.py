@@ -56,6 +56,8 @@ class Way:
         """The tests whose other result is still to be taken."""
         self.written: set[Branch] = set()
         """The branches on this way that have code, unlike a missing `else`."""
+        self.tested: set[str] = set()
+        """The strings in the tests on this way, as in `if client.schema.exists("Draft")`."""
         self.subjects: dict[Hashable, set[str]] = {}
         self._followed, self._given = followed, given
         self._origins: dict[str, ast.AST] = {}
@@ -195,5 +197,11 @@ def is_certain(failing: Collection[Way], reaching: Sequence[Way]) -> bool:
     first = reaching[0]
     guards = [key for key in first.results if all(way.results.get(key) == first.results[key] for way in reaching)]
     guarded = {subject for key in guards for subject in first.subjects[key]}
-    branches = {branch for way in failing for branch in way.written if guarded.isdisjoint(way.subjects[branch[0]])}
+    branches = {branch for way in failing for branch in way.written if not _overlap(guarded, way.subjects[branch[0]])}
     return any(all(way in failing for way in reaching if branch in way.written) for branch in branches)
+
+
+def _overlap(first: set[str], second: set[str]) -> bool:
+    """Return True if two tests have a subject in common, or one is about a part of the other's: `job`, `job.kind`."""
+    pairs = (sorted((one, other), key=len) for one in first for other in second)
+    return any(f"{long}.".startswith((f"{short}.", f"{short}[")) for short, long in pairs)
