@@ -47,8 +47,8 @@ batch.flush                        1       1       1       1       1       1    
 batch.import_objects               2       2       2       2       2       2       5       3      23
 batch.update_objects               2       2       2       2       2       2       5       3      23
 batch.update_objects:where         3       3       3       3       3       3       6       4      24
-batch.delete_objects               2       2       2       2       2       2       P      1!      2!
-batch.delete_objects:all           2       2       2       2       2       2       P       4      24
+batch.delete_objects               2       2       2       2       2       3       P       3      2!
+batch.delete_objects:all           2       2       2       2       2       3       P       3      23
 query.get                          1       1       1       1       1       1      3!       2      3!
 query.multi_get                    1       1       1       1       1       1      3!       2      3!
 query.aggregate                    1       1       1       1       1       1       P       2      3!

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type, class_name_of
-from weaviate._core.definitions import section
-from weaviate._server.catalog import read_nodes
+from weaviate._core.definitions import replication_factor, section
+from weaviate._server.catalog import Catalog, read_nodes
 from weaviate._server.patience import Patience
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
@@ -24,7 +24,6 @@ if TYPE_CHECKING:
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.retry import Outcome
-    from weaviate.connect.server_apis import ServerApis
     from weaviate.gql.argument_checker import Where
     from weaviate.types import AnyDict, ClassName, JsonObject
 
@@ -59,9 +58,7 @@ def delete_objects(
     check_type(dry_run, bool, "dry_run")
     if output not in ("minimal", "verbose"):
         raise ValueError(f'output must be "minimal" or "verbose", {output!r} was given')
-    deletion = _Deletion(
-        connection.apis, class_name_of(class_name), rest_where(where), output, tenant, consistency_level
-    )
+    deletion = _Deletion(connection, class_name_of(class_name), rest_where(where), output, tenant, consistency_level)
     if dry_run:
         return deletion.by_rest(dry_run=True)
     return deletion.repeated(Patience(connection, "the deletion")) if repeat else deletion.once()
@@ -76,7 +73,7 @@ class _Deletion:
     https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/batch_delete.go#L68-L97
     """
 
-    apis: ServerApis
+    connection: BaseConnection
     class_name: str
     where: JsonObject
     output: str
@@ -94,7 +91,7 @@ class _Deletion:
 
     def once(self) -> Flow[JsonObject]:
         """Delete as many objects as the server does at once, by its clock if it has messages."""
-        if not self.apis.has_messages:
+        if not (yield from self._takes_message()):
             return (yield from self.by_rest())
         # Messages take filters that the REST API refuses, have no statuses for errors, and lack `match` and `limit`.
         preview = yield from self.by_rest(dry_run=True)
@@ -106,14 +103,14 @@ class _Deletion:
         except MessagesUnavailableError as error:
             failure = error.response
         except WeaviateConnectionError as error:
-            if not self.apis.needs_fallback(error):
+            if not self.connection.apis.needs_fallback(error):
                 raise
             failure = error
         else:
             return preview | _now() | {"dryRun": False, "results": section(preview, "results") | self._results(reply)}
         answer = yield from self.by_rest()
         if failure is not None:
-            self.apis.saw_fallback_work(failure)
+            self.connection.apis.saw_fallback_work(failure)
         return _with_vanished(answer, preview)
 
     def repeated(self, patience: Patience) -> Flow[JsonObject]:
@@ -126,6 +123,14 @@ class _Deletion:
                 return _with_deleted(answer, number, deleted)
             number += _count(answer, "successful")
             deleted += [item for item in _objects(answer) if item.get("status") == "SUCCESS"]
+
+    def _takes_message(self) -> Flow[bool]:
+        """Without replicas, no clock matters, and the REST API saves a request."""
+        apis = self.connection.apis
+        if not apis.has_messages or apis.choice == "search":
+            return apis.has_messages
+        definition = yield from Catalog.of(self.connection).recent_class(self.class_name)
+        return definition is None or replication_factor(definition) > 1
 
     def _message(self) -> JsonObject:
         from weaviate.search.fields import translated

@@ -123,11 +123,21 @@ def found(*objects, **counts):
     return answer(200, {"match": {"class": "A"}, "results": results})
 
 
-def batch_with_messages(*answers):
-    transport = ScriptedTransport([found(*({"id": uuid, "status": "DRYRUN"} for uuid in IDS)), *answers])
+def batch_with_messages(*answers, replicas=3):
+    definition = answer(200, {"class": "A", "replicationConfig": {"factor": replicas}})
+    transport = ScriptedTransport([definition, found(*({"id": uuid, "status": "DRYRUN"} for uuid in IDS)), *answers])
     connection = connection_over(transport)
     connection.server_version = "1.39.0"
     return Batch(connection, use_messages=True), transport
+
+
+def test_without_replicas_a_deletion_takes_one_request_once_the_class_is_known():
+    batch, server = batch_with_messages(found(), replicas=1)
+
+    for _ in range(2):
+        batch.delete_objects("A", WHERE)
+
+    assert [request.method for request in server.requests] == ["GET", "DELETE", "DELETE"]
 
 
 def test_a_server_with_messages_deletes_by_its_own_clock():
