@@ -12,7 +12,7 @@ from weaviate._core.arguments import SingleRow, release_numbers
 from weaviate._core.definitions import section
 from weaviate._core.hints import did_you_mean
 from weaviate.connect import operations
-from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.operations import decode_object, expect, unexpected_status
 from weaviate.connect.startup import META, READY
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 
@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.connect.operations import Operation
     from weaviate.connect.server_apis import ServerApis
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
@@ -145,6 +146,16 @@ def is_loading(name: str) -> Flow[bool | None]:
         return definition["class"] == name or (yield from is_loading(definition["class"]))  # behind an alias
     except WeaviateBaseError:
         return True
+
+
+def send_when_loaded(name: str, operation: Operation[Any]) -> Flow[Response]:
+    """Send a request for a class. Status 404 means that something is missing: that of a starting node is raised."""
+    response = yield operation
+    if response.status_code != 404 or (is_starting := (yield from is_loading(name))) is None:
+        return response
+    if is_starting:
+        raise unexpected_status(response, f"Use class {name}, which a node has not loaded yet")
+    return (yield operation)  # the node may have finished meanwhile
 
 
 # What a client remembers

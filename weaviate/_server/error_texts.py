@@ -68,6 +68,11 @@ def has_no_index(text: str) -> bool:
     return _has("non-existing index|could not find index for class", text)
 
 
+def lacks_node(text: str) -> bool:
+    """Return True if a write failed because a node that has its shard did not answer."""
+    return _has("enough replicas|cannot achieve consistency level|resolve node name|send http request", text)
+
+
 def has_too_many_classes(text: str) -> bool:
     """Return True if a class was not created because the server has reached its limit."""
     return _has("maximum number of collections|USAGE_LIMIT_EXCEEDED", text)

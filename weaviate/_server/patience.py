@@ -23,6 +23,7 @@ from weaviate.connect.retry import backoff, will_pass
 from weaviate.connect.startup import READY
 from weaviate.connect.transport import Request, Response
 from weaviate.exceptions import (
+    UnexpectedStatusCodeException,
     WeaviateBaseError,
     WeaviateConnectionError,
     WeaviateGraphQLError,
@@ -79,10 +80,12 @@ class Patience:
         self._is_in_process = connection.is_in_process
         self._deadline = -math.inf if needs_response else math.inf
         self._waits_in_vain = 0  # for a provider or a node, since the last success
+        self._successes = 0
 
     def saw_response(self) -> None:
         """Report that a request succeeded."""
         self._deadline, self._waits_in_vain = math.inf, 0
+        self._successes += 1
 
     def repeat(self, attempt: Callable[[], Flow[T]], class_name: str | None = None) -> Flow[T]:
         """Run a flow that is safe to repeat, again after each error that passes."""
@@ -92,6 +95,35 @@ class Patience:
                 result = yield from attempt()
             except WeaviateBaseError as error:
                 if not (yield from self.wait_after(error, attempts)):
+                    raise
+            else:
+                self.saw_response()
+                return result
+
+    def insist(self, attempt: Callable[[], Flow[T]]) -> Flow[T]:
+        """`repeat` for a job that needs all nodes, and that may leave a class unavailable if it gives up.
+
+        A ready node fails in many ways while another one restarts. So every failure but a refusal is worth the waits,
+        whatever `Retry` the program has. An attempt that gets further calls `saw_response`, and they start anew.
+        """
+        waits = 0
+        while True:
+            successes = self._successes
+            try:
+                result = yield from attempt()
+            except WeaviateBaseError as error:
+                waits = 1 if self._successes != successes else waits + 1
+                if waits > LONG_WAITS:
+                    self._waits_in_vain = LONG_WAITS
+                if self._is_in_process or not _may_pass(error) or self._waits_in_vain >= LONG_WAITS:
+                    raise
+                if waits == 1:
+                    _LOG.warning("a request of %s failed, and is tried again for a few minutes: %s", self._job, error)
+                if (yield from self._wait_until_ready(1, is_outage=False)):
+                    self._deadline = math.inf
+                elif self._clock() < self._deadline:
+                    yield Pause(seconds_before(waits, _DEFAULT_RETRY))
+                else:
                     raise
             else:
                 self.saw_response()
@@ -211,6 +243,13 @@ def _waits_for(error: BaseException) -> int:
     response = getattr(error, "response", None)
     # With a lower status, the text may quote any value of the request.
     return waits_for(response.text) if isinstance(response, Response) and response.status_code >= 500 else 0
+
+
+def _may_pass(error: WeaviateBaseError) -> bool:
+    """Return False if no restart explains an error. A node that is starting causes 404 and 422, besides 500."""
+    if isinstance(error, UnexpectedStatusCodeException):
+        return error.status_code not in {400, 401, 403}
+    return not error.is_lasting if isinstance(error, WeaviateConnectionError) else getattr(error, "may_pass", False)
 
 
 def _is_not_found(error: WeaviateBaseError) -> bool:

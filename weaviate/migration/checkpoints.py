@@ -19,9 +19,11 @@ from weaviate._core.marks import (
     with_marks,
 )
 from weaviate._server import schema_calls
+from weaviate._server.catalog import send_when_loaded
+from weaviate._server.error_texts import is_name_taken, is_uuid_taken
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect_success
-from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException, WeaviateConnectionError
 from weaviate.migration.object_access import ObjectAccess
 
 if TYPE_CHECKING:
@@ -40,6 +42,15 @@ FORMAT = 2
 
 class TakenOverError(MigrationError):
     """Another run continues this migration."""
+
+
+class IncompleteError(MigrationError):
+    """The server refused a class or objects, as it does while one of its nodes restarts."""
+
+    may_pass = True
+
+
+SERVER_ERRORS = (UnexpectedStatusCodeException, WeaviateConnectionError, IncompleteError)
 
 
 @dataclass(frozen=True)
@@ -127,7 +138,11 @@ def has_checkpoint_class(name: str, catalog: Inventory) -> bool:
 
 def read_checkpoint(name: str, catalog: Inventory) -> Flow[Checkpoint | None]:
     """Return the state of the unfinished migration of a class."""
-    stored = (yield from _read(checkpoint_class(name))) if has_checkpoint_class(name, catalog) else None
+    if not has_checkpoint_class(name, catalog) or (
+        yield from schema_calls.is_half_created(checkpoint_class(name), catalog)
+    ):
+        return None
+    stored = yield from _read(checkpoint_class(name))
     return None if stored is None else _decoded(stored["state"])
 
 
@@ -191,7 +206,7 @@ class CheckpointKeeper:
                 )
             expect_success((yield operations.objects_create.build(body=body)), f"Write the state to {name}")
         except UnexpectedStatusCodeException as error:
-            if "already exists" in str(error):
+            if is_name_taken(str(error)) or is_uuid_taken(str(error), CHECKPOINT_UUID):
                 raise TakenOverError(f"another run has just begun to change {self.name}: let it finish") from error
             raise
 
@@ -218,8 +233,9 @@ class CheckpointKeeper:
 
     def _write(self, properties: JsonObject) -> Flow[None]:
         name = self._class_name
-        response = yield operations.objects_class_patch.build(
-            name, CHECKPOINT_UUID, body={"class": name, "properties": properties}
+        body = {"class": name, "properties": properties}
+        response = yield from send_when_loaded(
+            name, operations.objects_class_patch.build(name, CHECKPOINT_UUID, body=body)
         )
         if response.status_code == 404:
             raise TakenOverError(f"another run has finished the migration of {self.name}: apply the schema again")
@@ -238,5 +254,5 @@ def _decoded(text: str) -> Checkpoint:
 
 
 def _read(class_name: str) -> Flow[JsonObject | None]:
-    response = yield operations.objects_class_get.build(class_name, CHECKPOINT_UUID)
+    response = yield from send_when_loaded(class_name, operations.objects_class_get.build(class_name, CHECKPOINT_UUID))
     return None if response.status_code == 404 else decode_object(response, f"Read {class_name}")["properties"]

@@ -56,10 +56,8 @@ def _unused_path(path: Path) -> Path:
 
 
 def _write_objects(access: ObjectAccess, name: str, part: Path) -> Flow[None]:
-    after = ""
-    while page := (yield from access.page(after, vectors=True)):
+    while page := (yield from access.next_page(vectors=True)):
         yield from blocking(_append, part, [_row(item, name, access.tenant) for item in page.values()])
-        after = max(page)
 
 
 def _append(part: Path, rows: list[JsonObject]) -> None:

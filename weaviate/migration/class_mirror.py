@@ -5,10 +5,13 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import has_tenants, properties_by_name, section
+from weaviate._core.definitions import has_tenants, omit, properties_by_name, section
 from weaviate._server import schema_calls
+from weaviate._server.error_texts import lacks_node, waits_for
+from weaviate._server.patience import Attempts, Patience
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import shard_states
+from weaviate.migration.checkpoints import IncompleteError
 from weaviate.migration.evidence import Writes
 from weaviate.migration.object_access import ObjectAccess, fingerprint, read_pairs
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
@@ -18,6 +21,7 @@ if TYPE_CHECKING:
     from contextlib import AbstractContextManager
     from typing import TypeAlias
 
+    from weaviate._core.objects import ObjectContent
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper, CopyOrder
     from weaviate.migration.gate import Gate
@@ -40,15 +44,18 @@ class ClassMirror:
     read both classes without vectors.
     """
 
-    def __init__(self, keeper: CheckpointKeeper, gate: Gate, bar: ProgressBar) -> None:
+    def __init__(self, keeper: CheckpointKeeper, gate: Gate, patience: Patience, bar: ProgressBar) -> None:
         self.writes = Writes()
         self._keeper = keeper
         self._gate = gate
+        self._patience = patience
         self._bar = bar
         self._order = keeper.state.order
         self._converter = ObjectConverter({}, {}, {}, {})
         self._verified: dict[str | None, dict[str, tuple[int | None, int | None]]] = {}
         self._failed: dict[tuple[str | None, str], str] = {}
+        self._stopped_at: dict[str | None, str] = {}
+        """The uuid after which a first round goes on when the server is back."""
 
     def catch_up(self, title: str) -> Flow[int]:
         """Run a round, and return the number of changes. Raises `MigrationError` for objects that can't be copied."""
@@ -93,8 +100,10 @@ class ClassMirror:
 
     def _follow_objects(self, tenant: str | None, advance: Callable[[int], None]) -> Flow[int]:
         source, copy = ObjectAccess(self._converter.old, tenant), ObjectAccess(self._converter.new, tenant)
-        is_first = tenant not in self._verified
-        known, after, changes = self._verified.setdefault(tenant, {}), "", 0
+        if tenant not in self._verified:
+            self._verified[tenant], self._stopped_at[tenant] = {}, ""
+        is_first, known, after = tenant in self._stopped_at, self._verified[tenant], self._stopped_at.get(tenant, "")
+        changes = int(after != "")  # half a round proves nothing
         while pairs := (yield from read_pairs(source, copy, after, vectors=is_first)):
             originals, copies = pairs.originals, pairs.copies
             changed = [
@@ -112,8 +121,12 @@ class ClassMirror:
                 yield from self._gate.delete_objects(copy, pairs.surplus)
             changes, after = changes + len(changed) + len(pairs.surplus), pairs.last
             advance(len(pairs.originals))
+            if is_first:
+                self._stopped_at[tenant] = after
+                self._patience.saw_response()
             if pairs.is_end and not self._keeper.state.is_read_only:
                 break  # while a program adds ascending uuids, no page is empty
+        self._stopped_at.pop(tenant, None)
         return changes
 
     def _count_writes(self, pairs: Pairs, changed: list[str], tenant: str | None) -> Flow[None]:
@@ -137,8 +150,7 @@ class ClassMirror:
         unequal = yield from copy.unequal(contents, copies)
         if not self._keeper.state.is_contended and unequal.keys() & copies.keys():
             yield from self._keeper.save(is_contended=True)
-        yield from self._keeper.check()
-        written, refused = yield from copy.write_verified(unequal)
+        written, refused = yield from self._write(copy, unequal)
         failed, copies = failed | refused, copies | written
         for uuid in originals.keys() - failed.keys():
             self._verified[tenant][uuid] = fingerprint(originals[uuid]), fingerprint(copies[uuid])
@@ -146,20 +158,36 @@ class ClassMirror:
         if len(self._failed) >= _MOST_FAILURES or len(refused) >= _MOST_REFUSALS:
             _raise_failures(self._order, self._failed, "at least ")
 
+    def _write(
+        self, copy: ObjectAccess, objects: Mapping[str, ObjectContent]
+    ) -> Flow[tuple[dict[str, JsonObject], dict[str, str]]]:
+        """`write_verified`, with waits for a provider's rate limit. They start anew whenever an object gets through."""
+        written, refused, attempts = dict[str, "JsonObject"](), dict[str, str](), Attempts()
+        while True:
+            yield from self._keeper.check()
+            stored, failed = yield from copy.write_verified(objects)
+            if lost := {(copy.tenant, uuid): reason for uuid, reason in failed.items() if lacks_node(reason)}:
+                raise IncompleteError(f"{copy.name} can't be written: check that all nodes are up", lost)
+            written, refused = written | stored, omit(refused, *objects) | failed
+            if len(failed) < len(objects):
+                attempts = Attempts()
+            objects = {uuid: objects[uuid] for uuid, reason in failed.items() if waits_for(reason)}
+            if not objects or not (yield from self._patience.wait_for(max(map(waits_for, failed.values())), attempts)):
+                return written, refused
+
 
 def try_conversion(order: CopyOrder) -> Flow[None]:
     """Raise `MigrationError` for the values of active tenants that don't fit the new class. Writes nothing."""
     converter = ObjectConverter(order.source_definition, order.definition, {}, order.renames, order.drops)
     failed: dict[tuple[str | None, str], str] = {}
     for tenant in (yield from schema_calls.active_tenants(converter.old)):
-        source, after = ObjectAccess(converter.old, tenant), ""
-        while page := (yield from source.page(after, vectors=False)):
+        source = ObjectAccess(converter.old, tenant)
+        while page := (yield from source.next_page(vectors=False)):
             failed |= {(tenant, uuid): reason for uuid, reason in convert_all(converter, page)[1].items()}
             if len(failed) >= _MOST_FAILURES:
                 _raise_failures(order, failed, "at least ")
             if len(page) < source.limit:
-                break
-            after = max(page)
+                break  # while a program adds ascending uuids, no page is empty
     _raise_failures(order, failed)
 
 

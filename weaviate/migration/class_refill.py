@@ -12,22 +12,21 @@ from typing import TYPE_CHECKING
 from weaviate._core.definitions import has_tenants, reference_targets
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
-from weaviate.connect.flow import Together
+from weaviate.connect.flow import concurrently
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import shard_states
-from weaviate.migration.checkpoints import REFILL_MARK
+from weaviate.migration.checkpoints import REFILL_MARK, IncompleteError
 from weaviate.migration.class_mirror import activate_tenants
 from weaviate.migration.evidence import Writes, identify, identify_by, is_identified, unplanned_settings
 from weaviate.migration.object_access import ObjectAccess, fingerprint, read_pairs
-from weaviate.migration.outages import IncompleteError
 from weaviate.migration.replicas import ReplicaError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping
 
     from weaviate._core.objects import ObjectContent
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow, Steps
+    from weaviate._server.patience import Patience
+    from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper
     from weaviate.migration.replicas import Replicas
     from weaviate.types import JsonObject
@@ -41,10 +40,8 @@ _IDENTIFYING_PAGES = 10
 class ClassRefill:
     """Brings the objects of the copy, which has this definition, back under the name of the class."""
 
-    def __init__(
-        self, connection: BaseConnection, keeper: CheckpointKeeper, copy: JsonObject, replicas: Replicas
-    ) -> None:
-        self._steps = connection.steps
+    def __init__(self, patience: Patience, keeper: CheckpointKeeper, copy: JsonObject, replicas: Replicas) -> None:
+        self._patience = patience
         self._keeper = keeper
         self._order = keeper.state.order
         self._copy = copy
@@ -55,14 +52,14 @@ class ClassRefill:
         """The fingerprints of the objects that were there before this run, which can't have replaced them."""
         self._pages = 0
 
-    def run(self, advance: Callable[[int], None]) -> Steps[None]:
+    def run(self, advance: Callable[[int], None]) -> Flow[None]:
         """Write all objects that are not back yet."""
-        yield from self._steps(self._prepare())
+        yield from self._prepare()
         if self._keeper.state.phase == "clean up":
             return
         if not has_tenants(self._copy):
             yield from self._fill(None, advance)
-        for tenant in sorted((yield from self._steps(schema_calls.read_tenants(self._copy)))):
+        for tenant in sorted((yield from schema_calls.read_tenants(self._copy))):
             if tenant >= self._keeper.state.refilled_to[0]:
                 yield from self._fill_tenant(tenant, advance)
 
@@ -102,10 +99,9 @@ class ClassRefill:
         if (yield from schema_calls.may_have_several_nodes()):
             return  # there, any earlier write is the sign of others that were lost
         for tenant in (yield from schema_calls.active_tenants(target)):
-            access, after = ObjectAccess(target, tenant), ""
-            while page := (yield from access.page(after, vectors=False)):
+            access = ObjectAccess(target, tenant)
+            while page := (yield from access.next_page(vectors=False)):
                 self._earlier |= {(tenant, uuid): fingerprint(item) for uuid, item in page.items()}
-                after = max(page)
 
     @property
     def _is_at_start(self) -> bool:
@@ -138,28 +134,29 @@ class ClassRefill:
                 break  # while a program adds ascending uuids, no page is empty
             after = pairs.last
 
-    def _fill_tenant(self, tenant: str, advance: Callable[[int], None]) -> Steps[None]:
+    def _fill_tenant(self, tenant: str, advance: Callable[[int], None]) -> Flow[None]:
         """Fill a tenant, which other programs may remove or deactivate at any time."""
         try:
             yield from self._fill(tenant, advance)
-            yield from self._steps(self._link_within(tenant))
+            yield from self._link_within(tenant)
         except (UnexpectedStatusCodeException, MigrationError):
-            status = (yield from self._steps(schema_calls.read_tenants(self._target))).get(tenant)
+            status = (yield from schema_calls.read_tenants(self._target)).get(tenant)
             if status is None:
                 return
             if status != "COLD":
                 raise
-            yield from self._steps(activate_tenants(self._target, self._keeper))
+            yield from activate_tenants(self._target, self._keeper)
             yield from self._fill_tenant(tenant, advance)
 
-    def _fill(self, tenant: str | None, advance: Callable[[int], None]) -> Steps[None]:
+    def _fill(self, tenant: str | None, advance: Callable[[int], None]) -> Flow[None]:
         copy, target = ObjectAccess(self._copy, tenant), ObjectAccess(self._target, tenant)
         last_tenant, after = self._keeper.state.refilled_to
         after = after if last_tenant == (tenant or "") else ""
-        while page := (yield from self._steps(copy.page(after, vectors=True))):
+        while page := (yield from copy.page(after, vectors=True)):
             yield from self._fill_page({uuid: copy.content(item) for uuid, item in page.items()}, target)
             after = max(page)
-            yield from self._steps(self._save_position(target, page))
+            yield from self._save_position(target, page)
+            self._patience.saw_response()
             advance(len(page))
 
     def _save_position(self, target: ObjectAccess, page: Collection[str]) -> Flow[None]:
@@ -169,34 +166,33 @@ class ClassRefill:
             identity = identify_by((yield from target.read(page)).values()) or identity
         yield from self._keeper.save(refilled_to=(target.tenant or "", max(page)), refilled_shards=identity)
 
-    def _fill_page(self, objects: Mapping[str, ObjectContent], target: ObjectAccess) -> Steps[None]:
-        present = yield from self._steps(target.read(objects))
+    def _fill_page(self, objects: Mapping[str, ObjectContent], target: ObjectAccess) -> Flow[None]:
+        present = yield from target.read(objects)
         missing = {uuid: content for uuid, content in objects.items() if uuid not in present}
         newer = {
             uuid for uuid, item in present.items() if target.differences(item, objects[uuid]) - self._references.keys()
         }
         if newer and not self._keeper.state.is_contended:
-            yield from self._steps(self._keeper.save(is_contended=True))
+            yield from self._keeper.save(is_contended=True)
         if self._keeper.state.is_contended:
             # A batch would replace what was written since the read above. Single requests are slower, but don't.
-            requests = [self._steps(target.create(uuid, content)) for uuid, content in missing.items()]
-            created = yield Together(requests, _REQUESTS_AT_ONCE)
+            requests = [target.create(uuid, content) for uuid, content in missing.items()]
+            created = yield from concurrently(requests, _REQUESTS_AT_ONCE)
             newer |= {uuid for uuid, is_created in zip(missing, created, strict=True) if not is_created}
         else:
-            self._check(target, (yield from self._steps(target.write(missing))))
+            self._check(target, (yield from target.write(missing)))
         if self._references:
-            stored = yield from self._steps(target.read(objects.keys() - newer))
-            self._check(target, (yield from self._steps(target.link(objects, stored))))
+            stored = yield from target.read(objects.keys() - newer)
+            self._check(target, (yield from target.link(objects, stored)))
 
     def _link_within(self, tenant: str) -> Flow[None]:
         """Add the references between the objects of a tenant that were refused, because their target was not back."""
         if not any(self._order.name in targets for targets in self._references.values()):
             return
-        copy, target, after = ObjectAccess(self._copy, tenant), ObjectAccess(self._target, tenant), ""
-        while page := (yield from copy.page(after, vectors=False)):
+        copy, target = ObjectAccess(self._copy, tenant), ObjectAccess(self._target, tenant)
+        while page := (yield from copy.next_page(vectors=False)):
             objects = {uuid: copy.content(item) for uuid, item in page.items()}
             self._check(target, (yield from target.link(objects, (yield from target.read(objects)))))
-            after = max(page)
 
     def _check(self, target: ObjectAccess, failed: Mapping[str, str]) -> None:
         if failed:

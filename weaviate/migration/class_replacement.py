@@ -12,10 +12,18 @@ from weaviate._core.definitions import has_tenants
 from weaviate._core.marks import marked_alias, with_marks
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
+from weaviate._server.patience import may_be_restart
 from weaviate.connect.flow import Pause
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import shard_states
-from weaviate.migration.checkpoints import FORMAT, REFILL_MARK, TakenOverError, has_shards, is_source_in_use
+from weaviate.migration.checkpoints import (
+    FORMAT,
+    REFILL_MARK,
+    SERVER_ERRORS,
+    TakenOverError,
+    has_shards,
+    is_source_in_use,
+)
 from weaviate.migration.class_mirror import ClassMirror, activate_tenants
 from weaviate.migration.class_refill import ClassRefill
 from weaviate.migration.class_settings import change_by_calls, check_settings, without_default_compression
@@ -23,12 +31,12 @@ from weaviate.migration.evidence import is_unmarked_copy
 from weaviate.migration.gate import Gate, delete_if_half_created
 from weaviate.migration.migration_plan import LOG
 from weaviate.migration.name_switch import NameSwitch
-from weaviate.migration.outages import SERVER_ERRORS, despite_outage
 from weaviate.migration.replicas import ReplicaError, Replicas
 
 if TYPE_CHECKING:
+    from weaviate._server.patience import Patience
     from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow, Steps
+    from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper
     from weaviate.migration.class_mirror import ProgressBar
     from weaviate.migration.migration_plan import ApplyOptions
@@ -56,24 +64,31 @@ class ClassReplacement:
     def __init__(
         self,
         connection: BaseConnection,
+        patience: Patience,
         keeper: CheckpointKeeper,
         version: tuple[int, ...],
         options: ApplyOptions,
         bar: ProgressBar,
     ) -> None:
         self.order = keeper.state.order
+        self.is_switched = False
         self._connection = connection
-        self._steps = connection.steps
+        self._patience = patience
         self._keeper = keeper
         self._version = version
         self._options = options
         self._bar = bar
         self._gate = Gate(keeper, version, options.accept)
-        self._mirror = ClassMirror(keeper, self._gate, bar)
+        self._mirror = ClassMirror(keeper, self._gate, patience, bar)
         self._replicas = Replicas(connection, is_accepted="replicas" in options.accept)
-        self._switch = NameSwitch(connection, keeper, self._gate, self._replicas, version)
+        self._switch = NameSwitch(keeper, self._gate, self._replicas, version)
         self._watches = "writers" not in options.accept and not connection.is_in_process
         self._condition: _Condition = "read-only" if keeper.state.is_read_only else "writable"
+
+    @property
+    def is_in_use(self) -> bool:
+        """True until the switch begins."""
+        return self._condition in {"writable", "read-only"}
 
     def upgrade_checkpoint(self) -> Flow[None]:
         """Give the copy of a checkpoint in format 1 its mark, if it is that copy."""
@@ -88,10 +103,9 @@ class ClassReplacement:
         read_only = [name for name, status in state.shards.items() if status == "READONLY"]
         yield from self._keeper.save(format=FORMAT, read_only_shards=read_only)
 
-    def copy(self, wanted: JsonObject) -> Flow[None]:
+    def copy(self) -> Flow[None]:
         """Copy while other programs write, until few changes are left or their number stops falling."""
         order, mirror = self.order, self._mirror
-        yield from self._create_copy(wanted)
         if self._keeper.state.phase == "switch":  # the run that was interrupted may have sent its delete
             yield from mirror.catch_up("compare")
             yield from self._gate.check_classes()
@@ -136,26 +150,20 @@ class ClassReplacement:
                 yield from self._replicas.repair(self.order.source_definition)
         raise self._restless()
 
-    def switch(self) -> Steps[None]:
-        """Take the frozen source out of use, and give its name to the complete successor."""
-        yield from self._steps(self._switch.check_room())
-        copy = yield from self._steps(self._pass_gate())
-        self._condition = "switching"
-        try:
-            yield from self._switch.begin(copy)
-        except SERVER_ERRORS as error:
-            # Without a clear refusal, the server may still delete the class, and with it any later write.
-            if isinstance(error, UnexpectedStatusCodeException) and error.status_code < 500:
-                self._condition = "read-only"
+    def switch(self) -> Flow[None]:
+        """Take the frozen source out of use, and give its name to the complete successor. Continues after an error."""
+        if self.is_in_use:
+            yield from self._switch.check_room()
+        if self.is_in_use or (self._condition == "switching" and (yield from self._is_source_in_use())):
+            copy = yield from self._pass_gate()
+            condition, self._condition = self._condition, "switching"
+            try:
+                yield from self._switch.begin(copy)
+            except UnexpectedStatusCodeException as error:
+                # Without a clear refusal, the server may still delete the class, and with it any later write.
+                self._condition = condition if error.status_code < 500 else "switching"
                 raise
-            yield from despite_outage(self._connection, f"switch {self.order.name}", self._repeat_switch)
         yield from self.finish_switch()
-
-    def _repeat_switch(self) -> Steps[None]:
-        if (yield from self._steps(self._is_source_in_use())):
-            copy = yield from self._steps(self._pass_gate())
-            self._condition = "switching"
-            yield from self._switch.begin(copy)
 
     def _pass_gate(self) -> Flow[JsonObject]:
         """Note the switch in the checkpoint, check that the gate is still open, and return the copy."""
@@ -169,19 +177,17 @@ class ClassReplacement:
             yield from self.freeze()
         raise self._restless()
 
-    def finish_switch(self) -> Steps[None]:
+    def finish_switch(self) -> Flow[None]:
         """Go on from the moment at which the source went out of use."""
         self._condition = "complete" if self._keeper.state.phase == "clean up" else "incomplete"
-        yield from despite_outage(self._connection, f"complete {self.order.name}", self._complete)
-
-    def _complete(self) -> Steps[None]:
         if self._keeper.state.phase == "switch":
             yield from self._switch.finish()
         if self.order.refills:
             yield from self._refill()
         self._condition = "complete"
-        yield from self._steps(self._keeper.save(phase="clean up", is_source_gone=True))
-        yield from self._steps(self._describe_successor())
+        yield from self._keeper.save(phase="clean up", is_source_gone=True)
+        yield from self._describe_successor()
+        self.is_switched = True
 
     def clean_up(self) -> Flow[None]:
         """Delete what is no longer needed, and give the successor the statuses that the source had."""
@@ -225,7 +231,7 @@ class ClassReplacement:
 
     def stop(self) -> Flow[None]:
         """Release the source after an error or Ctrl-C. Raises the server's error if another try is needed."""
-        if self._condition not in {"writable", "read-only"}:
+        if not self.is_in_use:
             return
         try:
             with suppress(*SERVER_ERRORS):  # its node may be down
@@ -275,7 +281,7 @@ class ClassReplacement:
     def _is_source_in_use(self) -> Flow[bool]:
         return (yield from is_source_in_use(self._keeper.state, (yield from read_inventory(self._version))))
 
-    def _create_copy(self, wanted: JsonObject) -> Flow[None]:
+    def create_copy(self, wanted: JsonObject) -> Flow[None]:
         """Create the copy unless it exists. If the server does not take its definition, nothing is left behind."""
         order, catalog = self.order, (yield from read_inventory(self._version))
         is_new = (yield from delete_if_half_created(order.copy, catalog)) or order.copy not in catalog.classes
@@ -299,8 +305,9 @@ class ClassReplacement:
             yield from self._switch.rehearse()
             yield from self._switch.check_room()
             yield from self._gate.check_classes()
-        except (UnexpectedStatusCodeException, MigrationError):
-            if is_new:
+        except (UnexpectedStatusCodeException, MigrationError) as error:
+            is_outage = may_be_restart(error) or getattr(error, "status_code", None) == 404
+            if is_new and not is_outage:
                 yield from self.discard()
             raise
 
@@ -310,6 +317,8 @@ class ClassReplacement:
             shards = yield from schema_calls.read_shards(self.order.source)
             read_only = [name for name, status in shards.items() if status == "READONLY"]
             yield from self._keeper.save(is_read_only=True, read_only_shards=read_only)
+        elif self._condition == "writable":  # an outage may have kept the last checkpoint from the server
+            yield from self._keeper.save()
         if self._condition == "writable":
             self._condition = "read-only"
         yield from self._set_shards("READONLY")
@@ -338,18 +347,18 @@ class ClassReplacement:
             "programs that add or deactivate tenants, then apply the schema again"
         )
 
-    def _refill(self) -> Steps[None]:
-        state, catalog = self._keeper.state, (yield from self._steps(read_inventory(self._version)))
+    def _refill(self) -> Flow[None]:
+        state, catalog = self._keeper.state, (yield from read_inventory(self._version))
         is_compared = state.doubt and self.order.name in catalog.classes
         if state.phase == "clean up" and (is_compared or not self.order.is_copy(catalog.classes.get(self.order.copy))):
             return
-        refill = ClassRefill(self._connection, self._keeper, self._gate.own_copy(catalog), self._replicas)
+        refill = ClassRefill(self._patience, self._keeper, self._gate.own_copy(catalog), self._replicas)
         with self._bar(f"{self.order.name}: refill") as advance:
             yield from refill.run(advance)
         self._condition = "complete"
         if self._watches:
             yield Pause(_WATCH_SECONDS)
-        yield from self._steps(refill.compare())
+        yield from refill.compare()
 
     def _describe_successor(self) -> Flow[None]:
         """Give a refilled class its description in place of the mark that it is incomplete."""

@@ -108,7 +108,7 @@ def unplanned_settings(order: CopyOrder, stored: JsonObject) -> str:
 def read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
     """Return all objects of a small class without tenants."""
     access, objects = ObjectAccess(definition, None), dict[str, "JsonObject"]()
-    while page := (yield from access.page(next(reversed(objects), ""), vectors=True)):
+    while page := (yield from access.next_page(vectors=True)):
         objects |= page
     return objects
 
@@ -161,13 +161,12 @@ def is_unmarked_copy(order: CopyOrder, catalog: Inventory, *, is_switched: bool)
     source, newest_shared, newest_other = catalog.classes[order.source], 0, 0
     tenants = yield from schema_calls.active_tenants(source)
     for tenant in (yield from schema_calls.active_tenants(copy)):
-        ours, after = ObjectAccess(copy, tenant), ""
-        while page := (yield from ours.page(after, vectors=False)):
+        ours = ObjectAccess(copy, tenant)
+        while page := (yield from ours.next_page(vectors=False)):
             shared = (yield from ObjectAccess(source, tenant).read(page)) if tenant in tenants else {}
             times = {uuid: item["creationTimeUnix"] for uuid, item in page.items()}
             newest_shared = max([newest_shared, *(times[uuid] for uuid in shared)])
             newest_other = max([newest_other, *(times[uuid] for uuid in page.keys() - shared.keys())])
-            after = max(page)
     return newest_other <= newest_shared + _BATCH_MILLISECONDS
 
 

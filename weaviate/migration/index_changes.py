@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import properties_by_name
 from weaviate._server import schema_calls
+from weaviate._server.catalog import send_when_loaded
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_object, expect
@@ -45,7 +46,7 @@ def can_change_in_place(
     name = stored["class"]
     if version < _FIRST_VERSION:
         return False, ()
-    response = yield operations.schema_objects_indexes_get.build(name)
+    response = yield from send_when_loaded(name, operations.schema_objects_indexes_get.build(name))
     if expect(response, f"Get the indexes of class {name}", 200, *_REFUSALS).status_code != 200:
         return False, ()
     if set((yield from schema_calls.read_tenants(stored)).values()) - {"HOT"}:
@@ -62,10 +63,9 @@ def can_change_in_place(
     return status in {403, 404}, (notes[status],) if status in notes else ()
 
 
-def change_indexes(stored: JsonObject, wanted: JsonObject) -> Flow[str | None]:
+def change_indexes(name: str, wanted: JsonObject) -> Flow[str | None]:
     """Give the properties of a class the wanted indexes. Return the first one that the server refuses to change."""
-    name = stored["class"]
-    for old, new in _properties(stored, wanted):
+    for old, new in _properties((yield from schema_calls.read_class(name)), wanted):
         key = old["name"]
         for index, body, result in _builds(old, new):
             if refused := (yield from _build(name, key, index, body, result)):
@@ -100,7 +100,9 @@ def _builds(old: JsonObject, new: JsonObject) -> list[tuple[IndexName, JsonObjec
 def _build(name: str, key: str, index: IndexName, body: JsonObject, result: JsonObject) -> Flow[str | None]:
     """Build an index, or join the task of an interrupted run, and wait until queries use it."""
     title = f"the {index} index of {name}.{key}"
-    response = yield operations.schema_objects_index_upsert.build(name, key, index, body=body)
+    response = yield from send_when_loaded(
+        name, operations.schema_objects_index_upsert.build(name, key, index, body=body)
+    )
     if response.status_code in _REFUSALS:
         return f"{title} ({response.status_code} {response.text.strip()})"
     task, idle_polls = decode_object(response, f"Build {title}").get("taskId"), 0

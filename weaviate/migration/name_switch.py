@@ -12,20 +12,18 @@ from typing import TYPE_CHECKING
 from weaviate._core.definitions import has_tenants, vectors_by_name
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
-from weaviate.connect.flow import Pause, Together
+from weaviate.connect.flow import Pause, concurrently
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
-from weaviate.migration.checkpoints import REFILL_MARK
+from weaviate.migration.checkpoints import REFILL_MARK, IncompleteError
 from weaviate.migration.class_mirror import adopt_properties
 from weaviate.migration.evidence import read_all, stray_vectors
 from weaviate.migration.gate import delete_if_half_created
 from weaviate.migration.object_access import ObjectAccess
-from weaviate.migration.outages import IncompleteError
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
 
 if TYPE_CHECKING:
     from weaviate._server.catalog import Inventory
-    from weaviate.connect.connection import BaseConnection
-    from weaviate.connect.flow import Flow, Steps
+    from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper
     from weaviate.migration.gate import Gate
     from weaviate.migration.replicas import Replicas
@@ -41,15 +39,7 @@ _SETTLE_SECONDS = 0.05
 class NameSwitch:
     """Switches a name from the source to its successor."""
 
-    def __init__(
-        self,
-        connection: BaseConnection,
-        keeper: CheckpointKeeper,
-        gate: Gate,
-        replicas: Replicas,
-        version: tuple[int, ...],
-    ) -> None:
-        self._steps = connection.steps
+    def __init__(self, keeper: CheckpointKeeper, gate: Gate, replicas: Replicas, version: tuple[int, ...]) -> None:
         self._keeper = keeper
         self._gate = gate
         self._replicas = replicas
@@ -74,44 +64,44 @@ class NameSwitch:
                     order.definition | {"class": order.name, "description": REFILL_MARK}
                 )
 
-    def begin(self, copy: JsonObject) -> Steps[None]:
+    def begin(self, copy: JsonObject) -> Flow[None]:
         """Take the source out of use. It must be read-only and equal to the copy, which has this definition."""
         order = self._order
         if order.name == order.source or order.refills:
             yield from self._replace(self._gate.free_name(), copy)
         else:
-            yield from self._steps(schema_calls.move_alias(order.name, order.copy))
+            yield from schema_calls.move_alias(order.name, order.copy)
 
-    def finish(self) -> Steps[None]:
+    def finish(self) -> Flow[None]:
         """Go on until the successor has the name, and all aliases of the source."""
         order, refusal = self._order, None
         for _ in range(_ATTEMPTS):
-            catalog = yield from self._steps(read_inventory(self._version))
+            catalog = yield from read_inventory(self._version)
             copy = self._gate.own_copy(catalog)
-            if (yield from self._steps(delete_if_half_created(order.name, catalog))):
+            if (yield from delete_if_half_created(order.name, catalog)):
                 continue
             found = catalog.classes.get(order.name)
             if found is not None and found.get("description") != REFILL_MARK:
                 yield from self._remove_stray(found, is_hidden=order.name in catalog.aliases)
             elif found is not None or order.name in catalog.aliases:
-                if not (yield from self._steps(self._has_late_stray())):
-                    yield from self._steps(self._move_aliases(catalog))
+                if not (yield from self._has_late_stray()):
+                    yield from self._move_aliases(catalog)
                     return
             else:
-                refusal = yield from self._steps(self._claim(copy))
+                refusal = yield from self._claim(copy)
         reason = refusal or "other programs create it again and again by writing to it. Pause them"
         raise IncompleteError(
             f"{order.name} is not available: {reason}. Its objects are safe in {order.copy}: apply the schema again"
         )
 
-    def _replace(self, free: Flow[None], copy: JsonObject) -> Steps[None]:
+    def _replace(self, free: Flow[None], copy: JsonObject) -> Flow[None]:
         """Free the name and claim it at the same time. A claim that waits for the answer loses to any busy writer."""
         self._is_freeing = True
-        yield Together([self._free(free), self._steps(self._claim(copy))], 2)
+        yield from concurrently([self._free(free), self._claim(copy)], 2)
 
-    def _free(self, free: Flow[None]) -> Steps[None]:
+    def _free(self, free: Flow[None]) -> Flow[None]:
         try:
-            yield from self._steps(free)
+            yield from free
         finally:
             self._is_freeing = False
 
@@ -142,15 +132,15 @@ class NameSwitch:
         yield from schema_calls.move_alias(order.name, order.copy)  # changes nothing, but waits for that queue
         return order.name in (yield from read_inventory(self._version)).classes
 
-    def _remove_stray(self, stray: JsonObject, *, is_hidden: bool) -> Steps[None]:
+    def _remove_stray(self, stray: JsonObject, *, is_hidden: bool) -> Flow[None]:
         name = self._order.name
         if is_hidden:  # its name leads to the copy, so it is read through another alias
-            yield from self._steps(self._gate.delete_spare_alias())
-            yield from self._steps(schema_calls.create_alias(self._order.spare_alias, name))
+            yield from self._gate.delete_spare_alias()
+            yield from schema_calls.create_alias(self._order.spare_alias, name)
             stray = stray | {"class": self._order.spare_alias}
-        copy, rescued = yield from self._steps(self._rescue(stray))
+        copy, rescued = yield from self._rescue(stray)
         delete = self._gate.delete_stray(stray, rescued)
-        yield from self._steps(delete) if is_hidden else self._replace(delete, copy)
+        yield from delete if is_hidden else self._replace(delete, copy)
 
     def _rescue(self, stray: JsonObject) -> Flow[tuple[JsonObject, dict[str, JsonObject]]]:
         """Make a stray class read-only and write its objects to the copy. Return the copy and the objects."""

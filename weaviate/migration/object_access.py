@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
+from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 import orjson
@@ -16,6 +17,8 @@ from weaviate._core.definitions import (
     vectors_by_name,
 )
 from weaviate._core.objects import ObjectContent, differences, vector_fields
+from weaviate._server.catalog import send_when_loaded
+from weaviate._server.error_texts import is_target_missing, is_tenant_missing, is_uuid_taken, takes_no_tenant
 from weaviate._server.pages import Pager
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object, expect
@@ -81,6 +84,10 @@ class ObjectAccess:
         """Return the next objects by uuid, in order. The first ones follow ""."""
         return {item["id"]: item for item in (yield from self._pager.page(after, "vector" if vectors else None))}
 
+    def next_page(self, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
+        """Return the page after the one that the last call returned. It is empty at the end."""
+        return {item["id"]: item for item in (yield from self._pager.next_page("vector" if vectors else None))}
+
     def read(self, uuids: Collection[str]) -> Flow[dict[str, JsonObject]]:
         """Return those of the objects of one page that exist, with their vectors."""
         found: dict[str, JsonObject] = {}
@@ -90,9 +97,11 @@ class ObjectAccess:
                 response = yield operations.objects_class_get.build(
                     self.name, uuid, include="vector", consistency_level=level, tenant=self.tenant
                 )
-                if response.status_code != 404:
-                    found[uuid] = decode_object(response, f"Get object {uuid} of class {self.name}")
-            return found
+                if response.status_code == 404:  # a starting node says that too, but gives no list
+                    break
+                found[uuid] = decode_object(response, f"Get object {uuid} of class {self.name}")
+            else:
+                return found
         first, last = uuid_number(min(uuids)), max(uuids)
         after = uuid_text(first - 1) if first else ""
         while after < last and (page := (yield from self.page(after, vectors=True))):
@@ -156,7 +165,7 @@ class ObjectAccess:
         """Create an object like `write`, unless it exists. Return True if it was created."""
         body = self._body(uuid, content)
         response = yield operations.objects_create.build(body=body, consistency_level=self.level)
-        if response.status_code == 422 and "already exists" in response.text:
+        if response.status_code == 422 and is_uuid_taken(response.text, uuid):
             return response.attempts > 1
         if response.status_code != 200 and self._unlinked(content) != content:
             return (yield from self.create(uuid, self._unlinked(content)))
@@ -198,7 +207,7 @@ class ObjectAccess:
         return {
             uuid: f"{name}: {error}"
             for (uuid, name, beacon), error in zip(missing, errors, strict=True)
-            if error and not _is_missing_target(error, beacon)
+            if error and not is_target_missing(error, target_of(beacon)[1])
         }
 
     def _replace_references(self, uuid: str, name: str, beacons: list[str]) -> Flow[dict[str, str]]:
@@ -224,10 +233,11 @@ class ObjectAccess:
     def _is_deleted(self, beacon: str, classes: list[str]) -> Flow[bool]:
         owner, uuid = target_of(beacon)
         for name in [owner] if owner else classes:
-            response = yield operations.objects_class_get.build(name, uuid, tenant=self.tenant)
-            if "multi-tenancy disabled" in response.text:
-                response = yield operations.objects_class_get.build(name, uuid)
-            if response.status_code != 404 and "tenant not found" not in response.text:
+            get = partial(operations.objects_class_get.build, name, uuid)
+            response = yield from send_when_loaded(name, get(tenant=self.tenant))
+            if response.status_code != 200 and takes_no_tenant(response.text):
+                response = yield from send_when_loaded(name, get())
+            if response.status_code == 200 or not (response.status_code == 404 or is_tenant_missing(response.text)):
                 return False
         return True
 
@@ -286,10 +296,6 @@ def _without(beacons: list[str], removed: list[str]) -> list[str]:
         if left[beacon] < 0:
             rest.append(beacon)
     return rest
-
-
-def _is_missing_target(error: str, beacon: str) -> bool:
-    return target_of(beacon)[1] in error and ("not found" in error or "does not exist" in error)
 
 
 def _error_of(result: JsonObject) -> str:

@@ -11,9 +11,11 @@ from weaviate._core.definitions import has_tenants, reference_targets
 from weaviate._core.terminal import progress_bar
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
+from weaviate._server.patience import Patience
 from weaviate.exceptions import MigrationError, WeaviateBaseError
 from weaviate.migration import gate
 from weaviate.migration.checkpoints import (
+    SERVER_ERRORS,
     Checkpoint,
     CheckpointKeeper,
     TakenOverError,
@@ -26,8 +28,8 @@ from weaviate.migration.class_replacement import ClassReplacement
 from weaviate.migration.class_settings import change_by_calls, check_settings, create_without_references
 from weaviate.migration.index_changes import change_indexes
 from weaviate.migration.migration_plan import LOG, PLAN_LOG, check_unasked
-from weaviate.migration.outages import SERVER_ERRORS, despite_outage
 from weaviate.migration.planning import read_plan, under_aliases
+from weaviate.migration.replicas import ReplicaError
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -43,9 +45,18 @@ def apply_schema(
     connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions
 ) -> Steps[MigrationPlan]:
     """Make a plan, carry it out if it is confirmed, and return it."""
-    catalog = yield from connection.steps(read_inventory())
+    patience = Patience(connection, "the schema change")
+    catalog = yield from connection.steps(patience.repeat(read_inventory))
     classes = under_aliases(classes, catalog)
-    plan = yield from _read_plan(connection, classes, options, catalog)
+    try:
+        plan = yield from connection.steps(patience.insist(partial(read_plan, connection, classes, options)))
+    except SERVER_ERRORS as error:
+        if unfinished := ", ".join(each.name for each in classes if has_checkpoint_class(each.name, catalog)):
+            error.add_note(
+                f"Nothing was changed. After the interrupted run, {unfinished} may be read-only, missing or incomplete "
+                "until the schema is applied again."
+            )
+        raise
     if plan.obstacles:
         raise MigrationError(f"nothing was changed. {'. '.join(plan.obstacles)}")
     if options.confirm is None:
@@ -57,40 +68,25 @@ def apply_schema(
             PLAN_LOG.warning("%s: %s", each.name, text)
     if not plan:
         return plan
-    catalog = yield from connection.steps(read_inventory())
-    again = yield from _Execution(connection, classes, options, catalog).run([each for each in plan.classes if each])
+    catalog = yield from connection.steps(patience.repeat(read_inventory))
+    execution = _Execution(connection, patience, classes, options, catalog)
+    again = yield from execution.run([each for each in plan.classes if each])
     return plan if again is None else (yield from apply_schema(connection, again, options)) or plan
-
-
-def _read_plan(
-    connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Inventory
-) -> Steps[MigrationPlan]:
-    """Wait for the server only if an interrupted run may have left a class read-only or incomplete."""
-
-    def attempt() -> Steps[MigrationPlan]:
-        return connection.steps(read_plan(connection, classes, options))
-
-    unfinished = ", ".join(each.name for each in classes if has_checkpoint_class(each.name, catalog))
-    if not unfinished:
-        return (yield from attempt())
-    try:
-        return (yield from despite_outage(connection, f"continue with {unfinished}", attempt))
-    except SERVER_ERRORS as error:
-        error.add_note(
-            f"Nothing was changed. After the interrupted run, {unfinished} may be read-only, missing or incomplete "
-            "until the schema is applied again."
-        )
-        raise
 
 
 class _Execution:
     """One run of a plan."""
 
     def __init__(
-        self, connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Inventory
+        self,
+        connection: BaseConnection,
+        patience: Patience,
+        classes: Sequence[WantedClass],
+        options: ApplyOptions,
+        catalog: Inventory,
     ) -> None:
         self._connection = connection
-        self._steps = connection.steps
+        self._patience = patience
         self._wanted = {each.name: each for each in classes}
         self._options = options
         self._catalog = catalog
@@ -100,15 +96,13 @@ class _Execution:
     def run(self, plans: Sequence[ClassPlan]) -> Steps[list[WantedClass] | None]:
         """Make the changes. Return the wanted classes if they need a new plan."""
         try:
-            return (yield from self._run(plans))
+            return (yield from self._connection.steps(self._run(plans)))
         except GeneratorExit:
             raise
         except BaseException as error:
             with suppress(*SERVER_ERRORS):  # the first error says more
-                if isinstance(error, Exception):
-                    yield from despite_outage(self._connection, "restore the classes", self._stop)
-                else:  # Ctrl-C and a canceled task don't wait
-                    yield from self._stop()
+                waits = isinstance(error, Exception)  # Ctrl-C and a canceled task don't
+                yield from self._connection.steps(self._patience.insist(self._stop) if waits else self._stop())
             notes = [note for each in self._unfinished.values() if (note := each.describe())]
             if isinstance(error, MigrationError) and notes:
                 raise MigrationError(" ".join([f"{error.args[0].rstrip('.')}.", *notes]), error.failed) from None
@@ -116,51 +110,66 @@ class _Execution:
                 error.add_note(note)
             raise
 
-    def _run(self, plans: Sequence[ClassPlan]) -> Steps[list[WantedClass] | None]:
-        steps = self._steps
+    def _run(self, plans: Sequence[ClassPlan]) -> Flow[list[WantedClass] | None]:
+        patience = self._patience
         for plan in plans:
-            yield from steps(self._take_over(plan))
+            yield from patience.insist(partial(self._take_over, plan))
         switched = [plan for plan in plans if plan.is_switched]
         for plan in switched:  # these are unavailable, so they are first
-            yield from self._unfinished[plan.name].finish_switch()
-        yield from steps(self._clean_up(switched))
+            yield from patience.insist(self._unfinished[plan.name].finish_switch)
+        yield from self._clean_up(switched)
         if any(plan.order and plan.order.request != self._wanted[plan.name].digest for plan in switched):
             return list(self._wanted.values())
         copied = [plan for plan in plans if plan.order and not plan.is_switched]
         for order in filter(None, (plan.order for plan in copied)):
-            yield from steps(try_conversion(order))
-        if self._options.switch and (refused := (yield from steps(self._change_indexes(plans)))):
-            yield from self._stop()
+            yield from patience.insist(partial(try_conversion, order))
+        if self._options.switch and (refused := (yield from self._change_indexes(plans))):
+            yield from patience.insist(self._stop)
             return list((self._wanted | {refused.name: refused}).values())
-        yield from steps(self._create_classes(plans))
+        yield from patience.outlast(self._create_classes(plans))
         yield from self._replace(copied)
         if self._options.switch:
-            yield from steps(self._change_by_calls(plans, copied))
+            yield from self._change_by_calls(plans, copied)
         return None
 
-    def _replace(self, plans: Sequence[ClassPlan]) -> Steps[None]:
-        """Switch no class until all have passed the gate."""
-        steps = self._steps
+    def _replace(self, plans: Sequence[ClassPlan]) -> Flow[None]:
+        patience = self._patience
         for plan in plans:
             if plan.name not in self._unfinished:
-                yield from steps(self._begin(plan))
-            yield from steps(self._unfinished[plan.name].copy(self._wanted[plan.name].definition))
+                yield from patience.repeat(partial(self._begin, plan), plan.stored_as)
+            replacement, wanted = self._unfinished[plan.name], self._wanted[plan.name].definition
+            # Here, status 422 is about the definition, so these two don't insist.
+            yield from patience.repeat(partial(replacement.create_copy, wanted), plan.stored_as)
+            yield from patience.insist(replacement.copy)
         replacements = list(self._unfinished.values())
         if self._options.backup is not None and replacements:
-            yield from steps(write_backup(self._options.backup, [each.order for each in replacements]))
+            yield from patience.insist(
+                partial(write_backup, self._options.backup, [each.order for each in replacements])
+            )
         elif self._options.backup is not None:
             LOG.info("No backup is written: no class is copied.")
-        if not self._options.switch:
-            for each in replacements:
-                yield from steps(each.release())
+        for each in replacements:
+            yield from patience.insist(each.look_for_writers if self._options.switch else each.release)
+            if not self._options.switch:
                 LOG.info("Copied and checked. %s", each.describe())
-            return
-        for each in replacements:
-            yield from steps(each.look_for_writers())
-        for each in replacements:
-            yield from steps(each.freeze())
-        for each in replacements:  # one by one, because references between tenants' objects need their targets
-            yield from each.switch()
+        if self._options.switch:
+            yield from patience.insist(self._switch)
+
+    def _switch(self) -> Flow[None]:
+        """Switch no class until all have passed the gate. After an error, those in use take writes during the wait."""
+        in_use = [each for each in self._unfinished.values() if each.is_in_use]
+        try:
+            for each in self._unfinished.values():
+                if not (each.is_in_use or each.is_switched):
+                    yield from each.switch()
+            for each in in_use:
+                yield from each.freeze()
+            for each in in_use:  # one by one, because references between tenants' objects need their targets
+                yield from each.switch()
+        except (*SERVER_ERRORS, ReplicaError):
+            with suppress(*SERVER_ERRORS):
+                yield from self._stop()
+            raise
 
     def _take_over(self, plan: ClassPlan) -> Flow[None]:
         """Continue or discard an interrupted copy."""
@@ -191,13 +200,14 @@ class _Execution:
 
     def _replacement(self, plan: ClassPlan, keeper: CheckpointKeeper) -> ClassReplacement:
         bar = partial(progress_bar, total=plan.objects, wanted=self._options.progress)
-        return ClassReplacement(self._connection, keeper, self._version, self._options, bar)
+        return ClassReplacement(self._connection, self._patience, keeper, self._version, self._options, bar)
 
     def _change_indexes(self, plans: Sequence[ClassPlan]) -> Flow[WantedClass | None]:
         """Change indexes in place. Return the first class for which the server refuses that."""
         for plan in plans:
-            stored, wanted = self._catalog.classes.get(plan.stored_as), self._wanted[plan.name]
-            if plan.order is None and stored and (index := (yield from change_indexes(stored, wanted.definition))):
+            wanted, is_kept = self._wanted[plan.name], plan.order is None and plan.stored_as in self._catalog.classes
+            change = partial(change_indexes, plan.stored_as, wanted.definition)
+            if is_kept and (index := (yield from self._patience.repeat(change, plan.stored_as))):
                 return replace(wanted, refused_index=index)
         return None
 
@@ -215,8 +225,8 @@ class _Execution:
         try:
             for plan in plans:
                 wanted = self._wanted[plan.name].definition
-                yield from change_by_calls(wanted, self._version)
-                yield from check_settings(wanted, plan.name, self._version)
+                yield from self._patience.repeat(partial(change_by_calls, wanted, self._version))
+                yield from self._patience.repeat(partial(check_settings, wanted, plan.name, self._version))
         except WeaviateBaseError:
             yield from self._clean_up(copied)
             raise
@@ -227,19 +237,19 @@ class _Execution:
         kept: list[str] = []
         for plan in plans:
             try:
-                yield from self._unfinished[plan.name].clean_up()
+                yield from self._patience.insist(self._unfinished[plan.name].clean_up)
             except MigrationError as error:
                 kept.append(error.args[0].rstrip("."))
             del self._unfinished[plan.name]
         if kept:
             raise MigrationError(". ".join(kept))
 
-    def _stop(self) -> Steps[None]:
+    def _stop(self) -> Flow[None]:
         """Release all classes, also if that fails for one."""
         errors: list[Exception] = []
         for replacement in self._unfinished.values():
             try:
-                yield from self._steps(replacement.stop())
+                yield from replacement.stop()
             except TakenOverError as error:
                 errors.insert(0, error)
             except SERVER_ERRORS as error:

@@ -337,7 +337,7 @@ def _count(connection: BaseConnection, definition: JsonObject) -> Flow[int]:
         )
         number = yield from reader.count()
         total += number or 0
-        access, after = ObjectAccess(definition, tenant), ""
-        while number is None and (page := (yield from access.page(after, vectors=False))):
-            total, after = total + len(page), max(page)
+        access = ObjectAccess(definition, tenant)
+        while number is None and (page := (yield from access.next_page(vectors=False))):
+            total += len(page)
     return total

@@ -59,7 +59,7 @@ def test_only_the_gate_can_delete():
         if path.name != "gate.py"
     }
 
-    assert deletes == {("replicas.py", "operations.batch_objects_delete")}  # a dry run, which counts objects
+    assert not deletes
 
 
 @pytest.mark.parametrize("way", ["refill", "alias to class"])

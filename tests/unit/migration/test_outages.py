@@ -1,11 +1,16 @@
-"""A run that loses the server waits for a minute to leave the class whole and writable, and else says what is left."""
+"""A run outlasts a restart and a rate limit. If it waits in vain, it says what is left."""
+
+import json
+from dataclasses import replace
+from itertools import count
 
 import pytest
 
 from tests.unit.migration.test_gate import AFTER_REFILL, BEFORE_SWITCH, UNCHANGED, crash_at
 from tests.unit.migration.test_interruptions import CONVERTED, THREE, WANTED, Scene, once
 from tests.unit.support import Clock, answer, connection_over
-from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.config import Retry
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.schema import Schema
 
 DOWN = answer(500, {"error": [{"message": "node down"}]})
@@ -28,14 +33,20 @@ class Outage(Scene):
             return None
 
         self.before, self.after = (lambda _: None, begin) if is_carried_out else (begin, lambda _: None)
-        connection = connection_over(self, clock=self.clock)
+        connection = connection_over(self, clock=self.clock, retry=Retry())
         connection.server_version, connection.apis.choice = "1.39.0", "graphql"
         # The claim of a name polls from a second thread, for as long as the delete takes.
-        connection._sleep = lambda seconds: seconds >= 1 and self.clock.sleep(seconds)
+        connection._sleep = lambda seconds: seconds >= 1 and self.sleep(seconds)
+        self.statuses_while_waiting = set()
         try:
             Schema(connection).apply(WANTED, alias=self.alias)
         finally:
             self.end = 0
+
+    def sleep(self, seconds):
+        self.clock.sleep(seconds)
+        if self.only == "Article_migration":
+            self.statuses_while_waiting.add(self.client.schema.get_class_shards("Article")[0]["status"])
 
     def is_down(self, request):
         return self.clock() < self.end and self.only in request.target
@@ -45,14 +56,91 @@ class Outage(Scene):
         return self.response if response is None or self.is_down(request) else response
 
 
-def test_the_class_takes_writes_and_has_its_tenants_as_before_when_the_server_is_back():
+class Starting(Outage):
+    """From one request on, a node behind a load balancer is starting: it has the leader's schema, and nothing else."""
+
+    def __init__(self, way, tenant, first):
+        super().__init__(way, tenant)
+        self.first, self.requests = first, count(1)
+
+    def is_down(self, request):
+        if request.method == "GET" and next(self.requests) == self.first:
+            self.end = self.clock() + 20
+        parts = ("/objects", "/shards", "/nodes/")
+        return self.clock() < self.end and any(part in request.target for part in parts)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("way", "tenant"), [("moved alias", None), ("refill", "a")])
+def test_a_node_that_starts_at_any_moment_is_waited_for(way, tenant):
+    for first in count(1, 19):
+        scene = Starting(way, tenant, first)
+
+        scene.apply_with_outage("never", 0, response=answer(404))
+
+        assert (scene.objects(), scene.is_tidy()) == (CONVERTED, True), first
+        assert not tenant or scene.tenants() == {"a": "HOT", "z": "COLD"}, first
+        if next(scene.requests) <= first:
+            break
+    assert first > 50
+
+
+def test_a_starting_node_does_not_make_a_run_delete_the_checkpoint():
+    scene = Outage("refill")
+    crash_at(scene, AFTER_REFILL)
+    scene.is_down = lambda request: scene.end and ("/objects" in request.target or "/nodes/" in request.target)
+
+    with pytest.raises(UnexpectedStatusCodeException, match="has not loaded yet"):
+        scene.apply_with_outage("", 3600, response=answer(404))
+
+    assert "finish the interrupted switch" in str(scene.client.schema.diff(WANTED))
+
+
+@pytest.mark.parametrize("moment", ["/batch/", "READONLY", BEFORE_SWITCH, "DELETE /v1/schema/Article_migration"])
+def test_a_run_outlasts_a_restart(moment):
     scene = Outage("new alias", "a")
 
-    with pytest.raises(UnexpectedStatusCodeException, match="has its old schema and takes writes"):
-        scene.apply_with_outage(BEFORE_SWITCH, 50)
+    scene.apply_with_outage(moment, 150)
 
-    assert (scene.objects(), scene.tenants()) == (UNCHANGED, {"a": "HOT", "z": "COLD"})
-    assert scene.client.data_object.create({}, "Article", tenant="a")
+    assert (scene.objects(), scene.tenants(), scene.is_tidy()) == (CONVERTED, {"a": "HOT", "z": "COLD"}, True)
+
+
+class RateLimit(Outage):
+    """A provider that embeds one object every 100 seconds, or refuses with another status."""
+
+    status, sent = 429, 0
+
+    def send(self, request, deadline):
+        if "/batch/" not in request.target:
+            return super().send(request, deadline)
+        objects = json.loads(request.content)["objects"]
+        taken = objects[: self.clock() >= self.end + 100] if self.end else []
+        self.end, self.sent = self.clock() if taken or not self.end else self.end, self.sent + 1
+        if taken:
+            self.server.send(replace(request, content=json.dumps({"objects": taken}).encode()), deadline)
+        error = {"errors": {"error": [{"message": f"connection to Cohere failed with status: {self.status}"}]}}
+        return answer(200, [{"result": {} if item in taken else error} for item in objects])
+
+    def is_down(self, _):
+        return False
+
+
+def test_a_copy_goes_on_as_long_as_a_rate_limit_lets_objects_through():
+    scene = RateLimit("new alias")
+
+    scene.apply_with_outage("never", 0)
+
+    assert scene.objects() == CONVERTED
+
+
+def test_a_wrong_key_is_not_waited_for():
+    scene = RateLimit("new alias")
+    scene.status = 401
+
+    with pytest.raises(MigrationError, match="2 objects can't be copied"):
+        scene.apply_with_outage("never", 0)
+
+    assert (scene.sent, scene.objects()) == (1, UNCHANGED)
 
 
 def test_the_class_takes_writes_at_once_if_only_the_node_of_the_checkpoint_is_down():
@@ -61,8 +149,7 @@ def test_the_class_takes_writes_at_once_if_only_the_node_of_the_checkpoint_is_do
     with pytest.raises(UnexpectedStatusCodeException, match="has its old schema and takes writes"):
         scene.apply_with_outage(BEFORE_SWITCH, 3600, only="Article_migration")
 
-    assert scene.put(THREE, 3)
-    assert not scene.clock.slept
+    assert scene.statuses_while_waiting == {"READY"}
 
 
 @pytest.mark.parametrize("is_carried_out", [False, True])
@@ -94,11 +181,12 @@ def test_the_run_after_a_crash_waits_for_the_node_of_the_checkpoint():
     assert scene.objects() == CONVERTED
 
 
-def test_objects_that_a_replica_refused_are_written_again():
+@pytest.mark.parametrize("name", ["Article_v2", "Article"])
+def test_objects_that_a_replica_refused_are_written_again(name):
     scene = Outage("refill")
     refusal = answer(200, [{"result": {"errors": {"error": [{"message": "cannot reach enough replicas"}]}}}] * 2)
 
-    scene.apply_with_outage('{"objects":[{"class":"Article"', 10, only="/batch/", response=refusal)
+    scene.apply_with_outage(f'{{"objects":[{{"class":"{name}"', 10, only="/batch/", response=refusal)
 
     assert scene.objects() == CONVERTED
 
@@ -126,13 +214,13 @@ def test_a_repeated_switch_keeps_what_a_restarted_node_accepted():
         ("refill", "clean up", "has the new schema and takes writes"),
     ],
 )
-def test_after_a_minute_the_error_says_what_is_left_and_the_next_run_finishes(way, moment, text):
+def test_after_three_minutes_the_error_says_what_is_left_and_the_next_run_finishes(way, moment, text):
     scene = Outage(way)
 
     with pytest.raises(UnexpectedStatusCodeException, match=text):
         scene.apply_with_outage(moment, 3600)
     scene.apply()
 
-    assert 60 <= sum(scene.clock.slept) < 70
+    assert 180 <= sum(scene.clock.slept) < 200
     assert scene.objects() == CONVERTED
     assert scene.is_tidy()

@@ -64,12 +64,13 @@ class Cluster(Remote):
 
     def find_on_any(self, body):
         assert body["dryRun"] is True
-        name, (first, last) = body["match"]["class"], (each["valueText"] for each in body["match"]["where"]["operands"])
+        name, where = body["match"]["class"], body["match"]["where"]
+        prefix = where["valueText"].removesuffix("*") if where["operator"] == "Like" else ""
         uuids = {item["id"] for item in self.client.data_object.iterate(name)} | set(
             self.newer if name == "Article" else ()
         )
-        found = [{"id": uuid} for uuid in sorted(uuids) if first <= uuid <= last]
-        return answer(200, {"results": {"matches": len(found), "objects": found[:2]}})
+        found = [{"id": uuid} for uuid in sorted(uuids) if uuid.startswith(prefix)]
+        return answer(200, {"results": {"matches": len(found), "objects": found}})
 
 
 FAR = str(UUID(int=2**127))
