@@ -2,19 +2,30 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING, Literal, TypeAlias
 
-from weaviate._core.definitions import creatable, has_tenants, section, without_named_vectors
+from weaviate._core.definitions import (
+    as_allowed,
+    creatable,
+    has_tenants,
+    properties_by_name,
+    references_of,
+    section,
+    without_named_vectors,
+    without_references,
+)
 from weaviate._server import catalog
 from weaviate._server.aliases import resolve
-from weaviate._server.error_texts import has_no_index, has_too_many_classes
+from weaviate._server.error_texts import has_no_index, has_too_many_classes, is_name_taken
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_list, expect, expect_success
-from weaviate.exceptions import MigrationError
+from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
+from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 
     from weaviate._server.catalog import Inventory
     from weaviate.connect.flow import Flow
@@ -42,11 +53,45 @@ def create_class(definition: JsonObject) -> Flow[None]:
     response = yield operations.schema_objects_create.build(body=body)
     if response.status_code in {422, 429} and has_too_many_classes(response.text):
         raise MigrationError(
-            f"{definition['class']} can't be created, because the server has reached its limit of collections. Each "
-            "copied class needs two more until the end, three if its alias becomes a class: delete some, change "
-            "fewer at once, or raise the limit"
+            f"{definition['class']} can't be created, because the server has reached its limit of collections: "
+            "delete some, or raise the limit. A schema change needs two more for each class that it copies, and three "
+            "if an alias becomes a class"
         )
     expect(response, f"Create class {definition['class']}", 200)
+
+
+def create_classes(
+    classes: Sequence[JsonObject], say: Callable[[str, str], None], existing: Container[str] = ()
+) -> Flow[None]:
+    """Create the classes of another server, and finish those that are `existing`. Safe to repeat.
+
+    References, and named vectors beside one without a name, can only be added afterwards. If the server does not allow
+    an index or a compression, it chooses its own, and `say` gets the class and the end of a sentence about that.
+    """
+    for item in classes:
+        if item["class"] not in existing:
+            yield from _send_as_allowed(create_class, without_references(without_named_vectors(item)), say)
+    for item in classes:
+        name = item["class"]
+        if without_named_vectors(item) != item:
+            named = {"class": name, "vectorConfig": item["vectorConfig"]}
+            yield from _send_as_allowed(partial(add_vectors, name), named, say)
+        yield from add_missing_properties(name, references_of(item))
+
+
+def _send_as_allowed(
+    send: Callable[[JsonObject], Flow[None]], definition: JsonObject, say: Callable[[str, str], None]
+) -> Flow[None]:
+    try:
+        yield from send(definition)
+    except UnexpectedStatusCodeException as error:
+        refusal = error.json if is_object(error.json) else {}
+        if (allowed := as_allowed(definition, refusal)) != definition:
+            kind = "compression" if refusal["restriction"] == "compression" else "vector index"
+            say(definition["class"], f"allows only {', '.join(refusal['allowed'])} as {kind}, and uses its default")
+            yield from _send_as_allowed(send, allowed, say)
+        elif not is_name_taken(str(error)):  # another program was faster
+            raise
 
 
 def add_vectors(name: str, definition: JsonObject) -> Flow[None]:
@@ -66,6 +111,18 @@ def add_properties(name: str, properties: Iterable[JsonObject]) -> Flow[None]:
     for item in properties:
         response = yield operations.schema_objects_properties_add.build(name, body=creatable(item))
         expect(response, f"Add property {item['name']} to class {name}", 200)
+
+
+def add_missing_properties(name: str, properties: Sequence[JsonObject]) -> Flow[None]:
+    """Add those properties that a class lacks, also if another program adds them at the same time."""
+    definition = (yield from read_class(name)) if properties else {}
+    for item in properties:
+        if item["name"] not in properties_by_name(definition):
+            try:
+                yield from add_properties(definition["class"], [item])
+            except UnexpectedStatusCodeException:
+                if item["name"] not in properties_by_name((yield from read_class(name))):
+                    raise
 
 
 def create_alias(alias: str, name: str) -> Flow[None]:
@@ -135,10 +192,22 @@ def active_tenants(definition: JsonObject) -> Flow[list[str | None]]:
 def set_tenants(definition: JsonObject, tenants: Iterable[str], status: str) -> Flow[None]:
     """Give tenants a status. Missing ones are created if they are to be active."""
     name, existing = definition["class"], (yield from read_tenants(definition))
-    bodies = [{"name": tenant, "activityStatus": status} for tenant in tenants if existing.get(tenant) != status]
-    for start in range(0, len(bodies), _TENANTS_PER_REQUEST):
-        part = bodies[start : start + _TENANTS_PER_REQUEST]
-        if changed := [item for item in part if item["name"] in existing]:
-            expect((yield operations.tenants_update.build(name, body=changed)), f"Update tenants of class {name}", 200)
-        if status == "HOT" and (new := [item for item in part if item["name"] not in existing]):
-            expect((yield operations.tenants_create.build(name, body=new)), f"Add tenants to class {name}", 200)
+    changed = [tenant for tenant in tenants if existing.get(tenant) != status]
+    yield from update_tenants(name, [tenant for tenant in changed if tenant in existing], status)
+    if status == "HOT":
+        yield from add_tenants(name, {tenant: status for tenant in changed if tenant not in existing})
+
+
+def add_tenants(name: str, statuses: Mapping[str, str]) -> Flow[None]:
+    for body in _tenant_bodies(statuses):
+        expect((yield operations.tenants_create.build(name, body=body)), f"Add tenants to class {name}", 200)
+
+
+def update_tenants(name: str, tenants: Iterable[str], status: str) -> Flow[None]:
+    for body in _tenant_bodies(dict.fromkeys(tenants, status)):
+        expect((yield operations.tenants_update.build(name, body=body)), f"Update tenants of class {name}", 200)
+
+
+def _tenant_bodies(statuses: Mapping[str, str]) -> list[list[JsonObject]]:
+    items = [{"name": tenant, "activityStatus": status} for tenant, status in statuses.items()]
+    return [items[start : start + _TENANTS_PER_REQUEST] for start in range(0, len(items), _TENANTS_PER_REQUEST)]

@@ -3,19 +3,23 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, TypeVar
+from functools import partial
+from typing import TYPE_CHECKING, ParamSpec, TypeVar
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import omit, reference_targets, replication_factor, section, vectors_by_name
+from weaviate._core.definitions import omit, reference_targets, section, vectors_by_name
+from weaviate._server.patience import Patience
+from weaviate._server.schema_calls import read_class
 from weaviate.cli.class_definitions import names_of_hashes
 from weaviate.cli.connection_options import connection_of
 from weaviate.cli.object_rows import NewObject, failed_row, new_object
+from weaviate.data.objects import delete_object
 from weaviate.migration.object_access import ObjectAccess, Pairs, fingerprint
 from weaviate.migration.replicas import ReplicaError, Replicas
 from weaviate.migration.value_conversion import ObjectConverter
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Callable, Iterator
 
     from weaviate._core.objects import ObjectContent
     from weaviate.cli.object_writer import ObjectWriter
@@ -24,6 +28,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
+P = ParamSpec("P")
 T = TypeVar("T")
 
 _ROUNDS = 10
@@ -62,30 +67,37 @@ class CopyCheck:
         return f"Copy checked, {count_text(self.checked)}: {'; '.join(found)}.{deleted}"
 
 
+class Side:
+    """The source or the target. What is sent through it outlasts a restart, so it must be safe to repeat."""
+
+    def __init__(self, client: Client) -> None:
+        self.connection = connection_of(client)
+        self.patience = Patience(self.connection, "the copy")
+
+    def run(self, flow: Callable[P, Flow[T]], *arguments: P.args, **options: P.kwargs) -> T:
+        """Run a flow for the schema, which the leader answers."""
+        return self.connection.run(self.patience.repeat(partial(flow, *arguments, **options)))
+
+
 class ClassEnd:
     """A class or one of its tenants, at the source or the target."""
 
-    def __init__(self, client: Client, name: str, tenant: str | None) -> None:
-        self.client = client
-        self.definition: JsonObject = client.schema.get(name)
+    def __init__(self, side: Side, name: str, tenant: str | None) -> None:
+        self.definition = side.run(read_class, name)
         self.objects = ObjectAccess(self.definition, tenant)
-        self._connection = connection_of(client)
+        self._side = side
 
-    def run(self, flow: Flow[T]) -> T:
-        """Run a flow on this server."""
-        return self._connection.run(flow)
+    def run(self, flow: Callable[P, Flow[T]], *arguments: P.args, **options: P.kwargs) -> T:
+        """Run a flow for objects, which may need any node."""
+        return self._side.connection.run(self._side.patience.insist(partial(flow, *arguments, **options)))
 
     def doubt_about_replicas(self) -> str | None:
         """Let the server repair replicas that are behind. Return why they may still differ."""
-        if replication_factor(self.definition) == 1:
-            return None
-        replicas = Replicas(self._connection)
         try:
-            self.run(replicas.check_nodes(self.definition))
-            failed = self.run(replicas.repair_objects(self.objects))
+            self.run(Replicas(self._side.connection).repair, self.definition, [self.objects.tenant])
         except ReplicaError as error:
             return error.reason
-        return f"the replicas of {self.objects.name} differ in {count_text(len(failed))}" if failed else None
+        return None
 
 
 class ObjectCopy:
@@ -118,13 +130,13 @@ class ObjectCopy:
             self._report.say(f"only one replica is checked, and nothing is deleted: {doubt}")
         target = self._target.objects
         for pairs, contents in self._pages(catch_up=True):
-            unequal, stored = self._target.run(target.unequal(contents, pairs.copies)), pairs.copies
+            unequal, stored = self._target.run(target.unequal, contents, pairs.copies), pairs.copies
             if unequal and self._references:
                 stored = stored | self._link(pairs, unequal)
-                unequal = self._target.run(target.unequal(unequal, stored))
+                unequal = self._target.run(target.unequal, unequal, stored)
             gone = [uuid for uuid in pairs.surplus if not doubts and (delete or uuid in self._written.created)]
             for uuid in gone:
-                self._target.client.data_object.delete(uuid, target.name, target.level, self._tenant)
+                self._target.run(_delete, target, uuid)
             result.checked += len(contents)
             newer = sum(self._is_newer(pairs, uuid, content) for uuid, content in unequal.items())
             result.newer += newer
@@ -139,7 +151,7 @@ class ObjectCopy:
         for end in (self._source, self._target):
             end.doubt_about_replicas()  # `check` reports what stays
         for pairs, contents in self._pages():
-            unequal = self._target.run(self._target.objects.unequal(contents, pairs.copies))
+            unequal = self._target.run(self._target.objects.unequal, contents, pairs.copies)
             if not overwrite:
                 unequal = {uuid: each for uuid, each in unequal.items() if not self._is_newer(pairs, uuid, each)}
             self._report.unchanged += len(contents) - len(unequal)
@@ -169,7 +181,7 @@ class ObjectCopy:
                 if self._is_newer(pairs, uuid, content):
                     known[uuid], outdated[uuid] = fingerprint(item), content
         if outdated:
-            self._target.run(self._target.objects.write(outdated))  # the comparison counts what is refused
+            self._target.run(self._target.objects.write, outdated)  # the comparison counts what is refused
         return bool(outdated)
 
     def _link(self, pairs: Pairs, unequal: dict[str, ObjectContent]) -> dict[str, JsonObject]:
@@ -180,7 +192,7 @@ class ObjectCopy:
             for uuid, content in unequal.items()
             if uuid in pairs.copies and target.differences(pairs.copies[uuid], content) <= self._references
         }
-        stored, failed = self._target.run(target.write_verified(unlinked))
+        stored, failed = self._target.run(target.write_verified, unlinked)
         for uuid, reason in failed.items() if self._tenant else ():  # the writer has reported the others
             row = failed_row(self._new_object(pairs.originals[uuid], unequal[uuid]), reason)
             self._report.fail(row, f"{target.name} {uuid}: {reason}")
@@ -199,7 +211,12 @@ class ObjectCopy:
             after, rounds = pairs.last, 0
 
     def _page(self, end: ClassEnd, after: str) -> dict[str, JsonObject]:
-        page = end.run(end.objects.page(after, vectors=True))
+        page = end.run(end.objects.page, after, vectors=True)
         return {
             uuid: item | {"properties": omit(section(item, "properties"), *self._hashes)} for uuid, item in page.items()
         }
+
+
+def _delete(objects: ObjectAccess, uuid: str) -> Flow[None]:
+    if (yield from objects.read([uuid])):  # an earlier attempt may have deleted it
+        yield from delete_object(uuid, objects.name, consistency_level=objects.level, tenant=objects.tenant)

@@ -59,6 +59,7 @@ class ObjectWriter:
         count = 0
         try:
             with self._batch as batch:
+                batch._engine.wait_as_import()  # pyright: ignore[reportPrivateUsage]
                 for item in objects:
                     self._add(item, linked)
                     self._report.advance(activity)

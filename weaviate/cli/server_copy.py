@@ -3,48 +3,39 @@
 from __future__ import annotations
 
 from contextlib import ExitStack, contextmanager
-from functools import partial
-from itertools import islice
 from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import (
     has_tenants,
-    omit,
+    portable,
     properties_by_name,
     reference_targets,
-    references_of,
     replication_factor,
     section,
     vectorizers,
     without_named_vectors,
     without_properties,
-    without_references,
 )
 from weaviate._core.marks import is_later_version, marked_alias, split_version
-from weaviate._server.aliases import as_programs_know, resolve, with_aliases
-from weaviate._server.catalog import read_inventory
-from weaviate._server.schema_calls import create_alias
-from weaviate.cli.class_definitions import as_allowed, differences, names_of_hashes, portable
-from weaviate.cli.connection_options import UsageError, connection_of
-from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, Written
+from weaviate._server import aliases, catalog, schema_calls
+from weaviate.cli.class_definitions import differences, names_of_hashes
+from weaviate.cli.connection_options import UsageError
+from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, Side, Written
+from weaviate.connect.flow import respond
+from weaviate.connect.operations import decode_object
+from weaviate.connect.startup import META
 from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.migration.object_access import ObjectAccess
-from weaviate.schema.crud_schema import Tenant, TenantActivityStatus
-from weaviate.types import is_object
+from weaviate.migration.gate import delete_if_half_created
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Generator, Mapping, Sequence
+    from collections.abc import Collection, Generator, Mapping, Sequence
 
     from weaviate.cli.object_writer import ObjectWriter
     from weaviate.cli.run_report import RunReport
     from weaviate.client import Client
+    from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
-
-_TENANTS_PER_REQUEST = 1_000
-
-_ACTIVE = frozenset({TenantActivityStatus.HOT, TenantActivityStatus.ACTIVE})
-_INACTIVE = frozenset({TenantActivityStatus.COLD, TenantActivityStatus.INACTIVE})
 
 
 class _Part(NamedTuple):
@@ -52,16 +43,17 @@ class _Part(NamedTuple):
 
     source: str
     target: str
-    tenant: Tenant | None
     written: Written
+    tenant: str | None = None
+    is_inactive: bool = False
 
 
 class ServerCopy:
     """Copies what the target lacks, or has differently."""
 
     def __init__(self, source: Client, target: Client, writer: ObjectWriter, report: RunReport) -> None:
-        self._source = source
-        self._target = target
+        self._source = Side(source)
+        self._target = Side(target)
         self._writer = writer
         self._report = report
         self._inactive: set[tuple[str, str]] = set()
@@ -73,18 +65,18 @@ class ServerCopy:
 
         Raises `UsageError` if an existing class is different.
         """
-        schema = self._target.schema.get()
-        classes = self._definitions(class_names, {item["class"] for item in schema["classes"] or ()})
-        definitions, wanted_names = list(classes.values()), [item["class"] for item in classes.values()]
-        found = connection_of(self._target).run(with_aliases(schema, wanted_names))
-        existing: dict[str, JsonObject] = {item["class"]: item for item in found["classes"]}
-        names = {*existing, *wanted_names}
-        is_replicated = any(replication_factor(item) > 1 for item in definitions)
-        nodes = len(self._target.cluster.get_nodes_status()) if is_replicated else 1
-        modules: JsonObject = self._target.get_meta().get("modules") or {}
+        target, inventory = self._target, self._target.run(catalog.read_inventory)
+        classes = self._definitions(class_names, inventory.classes)
+        definitions, names = list(classes.values()), [item["class"] for item in classes.values()]
+        found = target.run(aliases.with_aliases, {"classes": [*inventory.classes.values()]}, names)
+        broken = {name for name in names if target.run(delete_if_half_created, name, inventory)}
+        existing = {item["class"]: item for item in found["classes"] if item["class"] not in broken}
+        factor = max(map(replication_factor, definitions), default=1)
+        nodes = len(target.run(catalog.read_nodes) or ()) or factor if factor > 1 else 1
+        modules = section(decode_object(target.run(respond, META), "Get meta"), "modules")
         unfinished: list[JsonObject] = []
         for definition in definitions:
-            _check_references(definition, names)
+            _check_references(definition, {*existing, *names})
             wanted = portable(definition, nodes, modules)
             stored = existing.get(wanted["class"])
             if stored is None or self._is_unfinished(wanted, stored):
@@ -93,65 +85,39 @@ class ServerCopy:
                 _check_same(wanted, stored)
             for module in vectorizers(definition):
                 if module not in modules:
-                    text = f"the target has no {module}, so new objects there need to bring their vectors"
-                    self._report.say(f"{wanted['class']}: {text}")
-        self._create(unfinished, existing)
+                    self._say(wanted["class"], f"has no {module}, so new objects there need to bring their vectors")
+        target.run(schema_calls.create_classes, unfinished, self._say, existing)
         self._create_aliases({name for name, item in classes.items() if item["class"] == name})
         return classes
 
+    def _say(self, name: str, text: str) -> None:
+        self._report.say(f"{name}: the target {text}")
+
     def _is_unfinished(self, wanted: JsonObject, stored: JsonObject) -> bool:
-        """Return True if a class is as an interrupted `_create` leaves it. Tenants and objects come after that."""
-        references, vectors = _to_add(wanted, stored)
-        begun = without_properties(without_named_vectors(wanted) if vectors else wanted, references)
-        if not (references or vectors) or differences(begun, stored):
+        """Return True if a class lacks only what is added after its creation. Tenants and objects come after that."""
+        begun = wanted if section(stored, "vectorConfig") else without_named_vectors(wanted)
+        references = reference_targets(wanted).keys() - properties_by_name(stored).keys()
+        if (begun == wanted and not references) or differences(without_properties(begun, references), stored):
             return False
         if has_tenants(stored):
-            return not self._target.schema.get_class_tenants(stored["class"])
-        return not connection_of(self._target).run(ObjectAccess(stored, None).page("", vectors=False))
-
-    def _create(self, definitions: Sequence[JsonObject], existing: Mapping[str, JsonObject]) -> None:
-        """Create classes, or finish those that exist."""
-        schema = self._target.schema
-        for definition in definitions:
-            if definition["class"] not in existing:
-                self._send(schema.create_class, without_references(without_named_vectors(definition)))
-        for definition in definitions:
-            name: str = definition["class"]
-            references, vectors = _to_add(definition, existing.get(name, {}))
-            for reference in references.values():
-                schema.property.create(name, reference)
-            if vectors:
-                self._send(partial(schema.update_config, name), {"class": name, "vectorConfig": vectors})
-
-    def _send(self, send: Callable[[JsonObject], None], definition: JsonObject) -> None:
-        """Send a definition. If the target does not allow an index or a compression, it gets to choose its own."""
-        try:
-            send({**definition})
-        except UnexpectedStatusCodeException as error:
-            refusal = error.json if is_object(error.json) else {}
-            changed = as_allowed(definition, refusal)
-            if changed == definition:
-                raise
-            kind = "compression" if refusal["restriction"] == "compression" else "vector index"
-            allowed = ", ".join(refusal["allowed"])
-            self._report.say(f"{definition['class']}: the target allows only {allowed} as {kind}, and uses its default")
-            self._send(send, changed)
+            return not self._target.run(schema_calls.read_tenants, stored)
+        end = ClassEnd(self._target, stored["class"], None)
+        return not end.run(end.objects.page, "", vectors=False)
 
     def _definitions(self, class_names: Sequence[str] | None, at_target: Collection[str]) -> dict[str, JsonObject]:
         """Return the classes by their names at the source. Each has the name that it gets at the target."""
-        source = connection_of(self._source)
-        known = source.run(as_programs_know(self._source.schema.get()["classes"] or []))
+        known = self._source.run(aliases.as_programs_know, [*self._source.run(catalog.read_classes).values()])
         if class_names is None:  # an earlier copy under the stored name is continued
             return {
                 name: item | {"class": name}
-                if name in at_target and not self._target.schema.exists(item["class"])
+                if name in at_target and not self._target.run(catalog.find_class, item["class"])
                 else item
                 for name, item in known.items()
             }
         referenced = {name for item in known.values() for names in reference_targets(item).values() for name in names}
         chosen: dict[str, JsonObject] = {}
         for given in map(class_name_of, class_names):
-            name = given if given in known else source.run(resolve(given))
+            name = given if given in known else self._source.run(aliases.resolve, given)
             if name not in known:
                 raise UsageError(f"--class: the source has no class {given}, it has {', '.join(known) or 'none'}")
             chosen[name] = known[name] | {"class": name if name in referenced else given}
@@ -161,11 +127,11 @@ class ServerCopy:
         """Keep "Article" working where a class is copied as "Article_v2": without a mark, or for its references."""
         if all(split_version(name)[1] == 1 for name in names):
             return
-        source, target = (connection_of(each).run(read_inventory()) for each in (self._source, self._target))
+        source, target = (each.run(catalog.read_inventory) for each in (self._source, self._target))
         for alias, name in source.aliases.items():
             if name in names and is_later_version(name, alias) and alias not in {*target.classes, *target.aliases}:
                 try:
-                    connection_of(self._target).run(create_alias(alias, name))
+                    self._target.run(schema_calls.create_alias, alias, name)
                 except UnexpectedStatusCodeException as error:
                     self._report.say(f"{name} lacks its alias {alias} at the target: {error}")
 
@@ -183,78 +149,68 @@ class ServerCopy:
                 objects.check(result, delete=delete)
         for name, tenant in self._surplus_tenants:
             if delete:
-                self._target.schema.remove_class_tenants(name, [tenant])
+                self._target.run(aliases.delete_tenants, name, [tenant])
                 self._report.say(f"{name}: deleted the tenant {tenant}, which the source does not have")
             else:
                 result.surplus_tenants += 1
         return result
 
     def _parts(self, source: str, definition: JsonObject) -> list[_Part]:
+        """Return a class or its tenants, and create those that the target lacks."""
         target = definition["class"]
         for property_name in names_of_hashes(definition):
             self._report.say(f"{target}.{property_name} stays empty: the server has only the hashes of these blobs")
         if not has_tenants(definition):
-            return [_Part(source, target, None, Written())]
-        tenants = self._create_tenants(target, self._source.schema.get_class_tenants(source))
-        return [_Part(source, target, tenant, Written()) for tenant in tenants]
-
-    def _create_tenants(self, name: str, tenants: Sequence[Tenant]) -> list[Tenant]:
-        """Create the tenants that the target lacks. Return all that can be read."""
-        for tenant in tenants:
-            if tenant.activity_status not in _ACTIVE | _INACTIVE:
-                status = tenant.activity_status.value
-                self._report.skip(
-                    f"tenant {tenant.name} of {name} is offloaded ({status}): activate it, then copy again"
-                )
-        readable = [tenant for tenant in tenants if tenant.activity_status in _ACTIVE | _INACTIVE]
-        existing = {tenant.name: tenant for tenant in self._target.schema.get_class_tenants(name)}
-        missing = iter([tenant for tenant in readable if tenant.name not in existing])
-        while part := list(islice(missing, _TENANTS_PER_REQUEST)):
-            self._target.schema.add_class_tenants(name, part)
-        statuses = {tenant.name: tenant for tenant in readable} | existing
-        self._inactive |= {(name, key) for key, tenant in statuses.items() if tenant.activity_status not in _ACTIVE}
-        for surplus in sorted(existing.keys() - {tenant.name for tenant in tenants}):
-            self._surplus_tenants.append((name, surplus))
-        return readable
+            return [_Part(source, target, Written())]
+        tenants = self._source.run(schema_calls.read_tenants, definition | {"class": source})
+        readable = {tenant: status for tenant, status in tenants.items() if status in {"HOT", "COLD"}}
+        for tenant in sorted(tenants.keys() - readable.keys()):
+            self._report.skip(
+                f"tenant {tenant} of {source} is offloaded ({tenants[tenant]}): activate it, then copy again"
+            )
+        statuses = self._target.run(_add_tenants, definition, readable)
+        self._inactive |= {(target, tenant) for tenant, status in statuses.items() if status != "HOT"}
+        self._surplus_tenants += [(target, tenant) for tenant in sorted(statuses.keys() - tenants.keys())]
+        return [_Part(source, target, Written(), tenant, status == "COLD") for tenant, status in readable.items()]
 
     @contextmanager
     def _opened(self, part: _Part) -> Generator[ObjectCopy]:
         """Make an inactive tenant active for a while: at both ends, and in the classes that its references lead to."""
-        tenant = part.tenant.name if part.tenant else None
+        tenant = part.tenant
         source, target = ClassEnd(self._source, part.source, tenant), ClassEnd(self._target, part.target, tenant)
         with ExitStack() as stack:
-            if part.tenant is not None:
-                key = part.tenant.name
-                if part.tenant.activity_status not in _ACTIVE:
-                    _activate(stack, self._source, part.source, key)
-                    self._inactive.add((part.target, key))
-                elif (part.target, key) in self._inactive:
-                    self._target.schema.update_class_tenants(part.target, [Tenant(key)])
-                    self._inactive.remove((part.target, key))
+            if tenant is not None:
+                if part.is_inactive:
+                    stack.enter_context(_activated(self._source, part.source, tenant))
+                    self._inactive.add((part.target, tenant))
+                elif (part.target, tenant) in self._inactive:
+                    self._target.run(schema_calls.update_tenants, target.objects.name, [tenant], "HOT")
+                    self._inactive.remove((part.target, tenant))
                 for name in {part.target}.union(*reference_targets(target.definition).values()):
-                    if (name, key) in self._inactive:
-                        _activate(stack, self._target, name, key)
+                    if (name, tenant) in self._inactive:
+                        stored = target.objects.name if name == part.target else name
+                        stack.enter_context(_activated(self._target, stored, tenant))
             yield ObjectCopy(source, target, self._report, part.written)
 
 
-def _to_add(wanted: JsonObject, stored: JsonObject) -> tuple[JsonObject, JsonObject]:
-    """Return by name what a class lacks and no new class takes: references, and vectors beside one without a name."""
-    references = omit({item["name"]: item for item in references_of(wanted)}, *properties_by_name(stored))
-    is_later = not any(section(each, "vectorConfig") for each in (without_named_vectors(wanted), stored))
-    return references, section(wanted, "vectorConfig") if is_later else {}
+def _add_tenants(definition: JsonObject, statuses: Mapping[str, str]) -> Flow[dict[str, str]]:
+    """Add the tenants that a class lacks, and return the statuses of all."""
+    name = yield from aliases.resolve(definition["class"])
+    existing = yield from schema_calls.read_tenants(definition | {"class": name})
+    yield from schema_calls.add_tenants(name, {key: statuses[key] for key in statuses if key not in existing})
+    return {**statuses, **existing}
 
 
 def _check_references(definition: JsonObject, names: Collection[str]) -> None:
     """Raise `UsageError` if the class refers to others than `names`."""
-    name = definition["class"]
-    for reference in references_of(definition):
-        for target in reference["dataType"]:
+    for name, targets in reference_targets(definition).items():
+        for target in targets:
             if target not in names:
-                raise UsageError(f"{name}.{reference['name']} refers to {target}: add --class {target}")
+                raise UsageError(f"{definition['class']}.{name} refers to {target}: add --class {target}")
 
 
-def _check_no_foreign_alias(target: Client, name: str) -> None:
-    stored: JsonObject = target.schema.get(name)
+def _check_no_foreign_alias(target: Side, name: str) -> None:
+    stored = target.run(schema_calls.read_class, name)
     if name not in {stored["class"], marked_alias(stored)}:
         raise UsageError(
             f"--delete: {name} is an alias of {stored['class']} at the target, without the mark of schema apply. "
@@ -271,15 +227,14 @@ def _check_same(wanted: JsonObject, existing: JsonObject) -> None:
         )
 
 
-def _activate(stack: ExitStack, client: Client, name: str, tenant: str) -> None:
-    stack.callback(_deactivate, client, name, tenant)
-    client.schema.update_class_tenants(name, [Tenant(tenant)])
-
-
-def _deactivate(client: Client, name: str, tenant: str) -> None:
-    deactivate = partial(client.schema.update_class_tenants, name, [Tenant(tenant, TenantActivityStatus.COLD)])
+@contextmanager
+def _activated(side: Side, name: str, tenant: str) -> Generator[None]:
     try:
-        deactivate()
-    except KeyboardInterrupt:  # the next run would not know that the tenant was inactive
-        deactivate()
-        raise
+        side.run(schema_calls.update_tenants, name, [tenant], "HOT")
+        yield
+    finally:
+        try:
+            side.run(schema_calls.update_tenants, name, [tenant], "COLD")
+        except KeyboardInterrupt:  # the next run would not know that the tenant was inactive
+            side.run(schema_calls.update_tenants, name, [tenant], "COLD")
+            raise

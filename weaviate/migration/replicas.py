@@ -13,7 +13,7 @@ from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration.object_access import ObjectAccess
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Mapping, Sequence
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -27,6 +27,7 @@ class ReplicaError(MigrationError):
 
     def __init__(self, message: str = "", failed: Mapping[tuple[str | None, str], str] | None = None) -> None:
         super().__init__(f"{message}. --accept replicas takes the objects of one replica instead", failed)
+        self.reason = message.partition(". ")[0]
 
 
 class Replicas:
@@ -36,10 +37,10 @@ class Replicas:
         self._connection = connection
         self._is_accepted = is_accepted
 
-    def repair(self, definition: JsonObject) -> Flow[None]:
-        """Give all replicas of a class that takes writes the newest version of each object."""
+    def repair(self, definition: JsonObject, tenants: Sequence[str | None] = ()) -> Flow[None]:
+        """Give all replicas of a class that takes writes, or of some tenants, the newest version of each object."""
         try:
-            yield from self._for_each_tenant(definition, self._repair)
+            yield from self._for_each_tenant(definition, tenants, self._repair)
         except (ReplicaError, UnexpectedStatusCodeException):
             if not self._is_accepted:
                 raise
@@ -47,17 +48,20 @@ class Replicas:
     def check(self, definition: JsonObject) -> Flow[None]:
         """Raise `ReplicaError` unless all replicas of a read-only class have the same objects."""
         if not self._is_accepted:
-            yield from self._for_each_tenant(definition, self._check)
+            yield from self._for_each_tenant(definition, (), self._check)
 
     def _for_each_tenant(
-        self, definition: JsonObject, compare: Callable[[ObjectAccess], Flow[dict[str, str]]]
+        self,
+        definition: JsonObject,
+        tenants: Sequence[str | None],
+        compare: Callable[[ObjectAccess], Flow[dict[str, str]]],
     ) -> Flow[None]:
         if replication_factor(definition) == 1:
             return
         failed: dict[tuple[str | None, str], str] = {}
         try:
             yield from replicas.check_nodes(definition, self._connection.server_version)
-            for tenant in (yield from schema_calls.active_tenants(definition)):
+            for tenant in tenants or (yield from schema_calls.active_tenants(definition)):
                 reasons = yield from compare(ObjectAccess(definition, tenant))
                 failed |= {(tenant, uuid): reason for uuid, reason in reasons.items()}
             yield from replicas.check_nodes(definition, self._connection.server_version)

@@ -13,6 +13,7 @@ import pytest
 import weaviate
 from tests import copied_library
 from tests.copied_library import UUIDS
+from tests.unit.support import URL, Clock, ScriptedTransport, answer
 from weaviate.local import HashingVectorizer
 from weaviate.local.server import Server
 
@@ -131,6 +132,31 @@ def test_a_copy_goes_on_after_ctrl_c_at_any_request(command: Command, monkeypatc
         assert (again.status, again.out) == (0, "Copy checked, 5 objects: all are equal at the target.\n"), number
         assert copied_library.contents(connect("target")) == expected, number
     assert number > 50
+
+
+@pytest.mark.parametrize("moment", ["POST /v1/schema", "/properties", "/tenants", "GET /v1/objects", "/batch/"])
+def test_a_copy_outlasts_a_restart_of_the_target(command, library, monkeypatch, moment):
+    target, clock, ends = Server(), Clock(), []
+
+    def respond(request):
+        if moment in f"{request.method} {request.target}" and not ends:
+            ends.append(clock() + 100)
+        return answer(503) if ends and clock() < ends[0] else target.respond(request)
+
+    def connect(place, *_, **__):
+        if place != "target":
+            return weaviate.Client(path=place)
+        client = weaviate.Client(URL, transport=ScriptedTransport([respond]))
+        client._connection.clock, client._connection._sleep = clock, clock.sleep
+        client._connection.apis.choice = "graphql"
+        return client
+
+    monkeypatch.setattr("weaviate.cli.command_line.connect", connect)
+
+    done = command("copy", "--from", library, "--to", "target")
+
+    assert (done.status, done.out) == (0, "Copy checked, 5 objects: all are equal at the target.\n"), done.err
+    assert clock() >= ends[0]
 
 
 def test_a_class_with_objects_gets_no_reference_that_it_lacks(command: Command, library: Path, target: Path) -> None:
