@@ -117,10 +117,10 @@ class Warnings:
         "{} has a date {}. Weaviate compares such dates wrongly, so filters and deletes match other objects than they "
         "should. Use a date in the years 1678 to 2261, or store a number.",
     )
-    hybrid_aggregate_filtered = _Warning(
+    twin_vectors_differ = _Warning(
         UserWarning,
-        "Weaviate ignores the filter of this aggregate of {} in the keyword part of its hybrid search, so it may count "
-        "too many objects. Use alpha=1, or count the results of query.get.",
+        "An object has both vector and vectors.default, which stand for the same vector, and they differ. "
+        "vectors.default is stored: to store vector, remove the other one.",
     )
     weaviate_client_installed = _Warning(
         RuntimeWarning,

@@ -435,7 +435,7 @@ VectorIndexConfig = TypedDict(
         "dynamicEfMin": "int",
         "ef": "int",
         "efConstruction": "int",
-        "filterStrategy": "Literal['acorn', 'sweeping']",
+        "filterStrategy": "Literal['acorn', 'pathseer', 'sweeping']",
         "flat": "VectorIndexConfig",
         "flatSearchCutoff": "int",
         "hnsw": "VectorIndexConfig",

@@ -235,3 +235,21 @@ def test_the_default_rescore_limit_depends_on_the_bits(given, limit):
     client.schema.create_class({"class": "A", "vectorIndexConfig": {"rq": {"enabled": True, **given}}})
 
     assert client.schema.get("A")["vectorIndexConfig"]["rq"]["rescoreLimit"] == limit
+
+
+def test_settings_of_newer_servers_are_taken():
+    none = {"vectorizer": {"none": {}}}
+    vectors = {
+        "title": none | {"vectorIndexConfig": {"filterStrategy": "pathseer"}},
+        "words": none | {"vectorIndexType": "hfresh", "vectorIndexConfig": {"multivector": {"enabled": True}}},
+        "dropped": none | {"vectorIndexType": "none"},
+    }
+    with weaviate.Client(":memory:") as client:
+        client.schema.create_class({"class": "A", "vectorConfig": vectors})
+        client.schema.update_config("A", {"description": "Changed"})
+        client.data_object.create({"n": 1}, "A", vector={"title": [1, 0], "words": [[1, 0], [0, 1]]})
+
+        assert client.schema.get("A")["vectorConfig"]["dropped"] == vectors["dropped"]
+        assert rows(client.query.get("A", ["n"]).with_near_vector([[1, 0]], target="words")) == [{"n": 1}]
+        with pytest.raises(weaviate.UnexpectedStatusCodeException, match="no vector named 'dropped'"):
+            client.data_object.create({}, "A", vector={"dropped": [1, 0]})

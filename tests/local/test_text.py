@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
+from weaviate._core.tokenization import PATTERN_TOKENIZERS, TOKENIZERS
 from weaviate.local.objects.property_values import parse_date
-from weaviate.local.tokenization import PATTERN_TOKENIZERS, TOKENIZERS
 
 
 @pytest.mark.parametrize(

@@ -1,81 +1,203 @@
-"""Faults of the server: it gives the wrong result, and local mode the right one with a warning."""
+"""The known faults of the server. Each version has those that the list gives it, and the client repairs what it can.
 
+If a test fails because a new version is right, set `fixed` of that fault. Local mode is right, with a warning.
+"""
+
+import struct
+import sys
 import warnings
+from contextlib import nullcontext
 
+import httpx
 import pytest
 
+import weaviate
+from tests import servers
+from tests.docs.test_examples import ROOT
 from tests.local.conftest import prop, uid
+from tests.servers import NEWEST
+from tests.unit.support import client_of
+from weaviate._core import server_faults as faults
+from weaviate._core.arguments import release_numbers
 from weaviate.local import ProductionWarning
+from weaviate.search.replies import search
 
-pytestmark = pytest.mark.only("1.39")
+pytestmark = pytest.mark.not_for("file", "reopened", "http_without_graphql", reason="the same as other forms")
 PLACE = {"latitude": 52, "longitude": 4}
 ALL = {"path": ["n"], "operator": "GreaterThanEqual", "valueInt": 0}
+HERE = {
+    "path": ["place"],
+    "operator": "WithinGeoRange",
+    "valueGeoRange": {"geoCoordinates": PLACE, "distance": {"max": 100}},
+}
 
 
 @pytest.fixture
 def name(client, make_class):
-    properties = [prop("n", "int"), prop("odd", "int"), prop("at", "date"), prop("place", "geoCoordinates")]
-    name = make_class(*properties, invertedIndexConfig={"indexNullState": True})
+    """Four objects, written in the order 3, 2, 1, 0. The last one is in another place."""
+    types = {"n": "int", "odd": "int", "at": "date", "place": "geoCoordinates", "title": "text"}
+    name = make_class(*map(prop, types, types.values()), invertedIndexConfig={"indexNullState": True})
     for n in (3, 2, 1, 0):
-        values = {"n": n, "odd": n if n % 2 else None, "at": "2024-01-01T00:00:00Z", "place": PLACE}
-        client.data_object.create(values, name, uid(n))
+        place = PLACE if n else {"latitude": 0, "longitude": 0}
+        values = {"n": n, "odd": n if n % 2 else None, "at": "2024-01-01T00:00:00Z", "place": place, "title": f"sea{n}"}
+        client.data_object.create(values, name, uid(n), vector=[1, n])
     return name
 
 
 @pytest.fixture
-def check(back_end):
-    def check(ask, *, right, on_server):
+def check(client, back_end):
+    def check(fault, ask, *, right):
+        """Check the result of a request that reaches the server as it is."""
         with warnings.catch_warnings(record=True, action="always") as caught:
             result = ask()
-        assert result == (right if back_end.is_local else on_server)
-        assert any(each.category is ProductionWarning for each in caught) == (back_end.is_local and right != on_server)
+        is_wrong = not back_end.is_local and fault.is_in(release_numbers(client.get_meta()["version"]))
+        assert (result != right) == is_wrong, result
+        assert any(each.category is ProductionWarning for each in caught) == back_end.is_local
 
     return check
 
 
 @pytest.fixture
-def numbers(client, name):
-    def numbers(where, limit=10, sort=()):
-        query = client.query.get(name, ["n"]).with_where(where).with_limit(limit)
-        for each in sort:
-            query = query.with_sort({"path": [each], "order": "asc"})
-        return [row["n"] for row in query.do()["data"]["Get"][name]]
+def repaired(client, back_end, check):
+    def repaired(fault, query, *, right):
+        """Check that a query has the fault as it is written, and that the client answers it rightly."""
+        if "DISABLE_GRAPHQL" not in back_end.env:
+            check(
+                fault, lambda: numbers(client.rest.graphql.post(body={"query": query.build()}).to_dict()), right=right
+            )
+        assert numbers(query.do()) == numbers(client.query.raw(query.build())) == right
 
-    return numbers
-
-
-def test_a_page_of_a_range(check, numbers):
-    check(lambda: numbers(ALL, 2), right=[3, 2], on_server=[1, 0])
-    check(lambda: numbers(ALL, 2, ["n"]), right=[0, 1], on_server=[0, 1])
-    check(lambda: numbers({"operator": "And", "operands": [ALL, ALL]}, 2), right=[3, 2], on_server=[3, 2])
+    return repaired
 
 
-def test_a_sort_with_missing_values(check, numbers):
-    check(lambda: numbers(ALL, 4, ["odd"]), right=[2, 0, 1, 3], on_server=[1, 3])
-    check(lambda: numbers(ALL, 4, ["odd", "_id"]), right=[0, 2, 1, 3], on_server=[0, 2, 1, 3])
+def numbers(answer):
+    """Return `n` of each object, or the count of each group."""
+    ((rows,),) = (root.values() for root in answer["data"].values())
+    return rows and [row["meta"]["count"] if "meta" in row else row["n"] for row in rows]
 
 
-def test_a_property_that_was_added_later(client, name, check, numbers):
+def by(name, order="asc"):
+    return {"path": [name], "order": order}
+
+
+def test_a_range_or_a_pattern_with_a_sort_or_an_offset(client, name, repaired):
+    query, like = client.query.get(name, ["n"]), {"path": ["title"], "operator": "Like", "valueText": "sea*"}
+
+    repaired(faults.RANGE_PAGE, query.copy().with_where(ALL).with_sort(by("n", "desc")).with_limit(2), right=[3, 2])
+    repaired(faults.RANGE_PAGE, query.copy().with_where(like).with_offset(0).with_limit(1), right=[3])
+    alone = {"operator": "And", "operands": [ALL]}
+    assert numbers(query.copy().with_where(alone).with_offset(1).with_limit(1).do()) == [2]
+    assert numbers(query.with_where(ALL).with_sort(by("n")).with_offset(1).with_limit(2).do()) == [1, 2]
+
+
+def test_a_sort_with_missing_values(client, name, repaired, back_end):
+    query = client.query.get(name, ["n"]).with_where({"operator": "And", "operands": [ALL, ALL]})
+
+    repaired(faults.SORT_WITHOUT_VALUE, query.copy().with_sort(by("odd")).with_limit(4), right=[2, 0, 1, 3])
+    if back_end.name != "http":  # it can't know that the client will ask for the rest of the page
+        assert numbers(query.with_sort(by("odd", "desc")).with_offset(1).with_limit(2).do()) == [1, 2]
+
+
+def test_a_property_that_was_added_later(client, name, check, repaired, back_end):
     client.schema.property.create(name, prop("late", "text"))
     client.data_object.create({"n": 4}, name)
+    client.data_object.create({"n": 5, "late": "yes"}, name)
     is_null = {"path": ["late"], "operator": "IsNull", "valueBoolean": True}
+    query = client.query.get(name, ["n"]).with_where(is_null)
 
-    check(lambda: numbers(is_null), right=[3, 2, 1, 0, 4], on_server=[4])
-    has_no_value = {"operator": "Not", "operands": [is_null | {"valueBoolean": False}]}
-    check(lambda: numbers(has_no_value), right=[3, 2, 1, 0, 4], on_server=[3, 2, 1, 0, 4])
+    if back_end.version < "1.33":  # which has brought Not
+        check(faults.LATE_PROPERTY, lambda: numbers(query.do()), right=[3, 2, 1, 0, 4])
+        return
+    repaired(faults.LATE_PROPERTY, query, right=[3, 2, 1, 0, 4])
+    assert len(list(client.data_object.iterate(name, where=is_null))) == 5
+    assert client.batch.delete_objects(name, is_null | {"path": ["place"]}, dry_run=True)["results"]["matches"] <= 2
+    assert client.batch.delete_objects(name, is_null)["results"]["successful"] == 5
 
 
-def test_a_far_date(check, numbers):
+def test_a_geo_filter_in_an_aggregate_and_a_delete(client, name, repaired):
+    repaired(faults.GEO_FILTER, client.query.aggregate(name).with_where(HERE).with_meta_count(), right=[3])
+    nowhere = HERE | {"valueGeoRange": {"geoCoordinates": {"latitude": 9, "longitude": 9}, "distance": {"max": 1}}}
+    assert client.batch.delete_objects(name, nowhere)["results"]["matches"] == 0
+
+    response = client.batch.delete_objects(name, {"operator": "And", "operands": [HERE, ALL | {"valueInt": 2}]})
+
+    assert response["match"]["where"]["operands"][0]["operator"] == "WithinGeoRange"
+    assert sorted(numbers(client.query.get(name, ["n"]).do())) == [0, 1]
+
+
+@pytest.mark.only(NEWEST)
+@pytest.mark.not_for(f"{NEWEST}_without_graphql", reason="it takes a second")
+def test_a_geo_filter_with_many_matches(weaviate_url):
+    with weaviate.Client(weaviate_url) as client:
+        client.schema.create_class({"class": "ManyPlaces", "properties": [prop("place", "geoCoordinates")]})
+        places = [{"place": PLACE | {"latitude": 52 + n / 10**6}} for n in range(faults.GEO_MATCHES + 1)]
+        client.batch.import_objects(places, "ManyPlaces")
+
+        with pytest.warns(UserWarning, match="at most the 800 nearest"):
+            assert numbers(client.query.aggregate("ManyPlaces").with_where(HERE).with_meta_count().do()) == [800]
+        with pytest.raises(ValueError, match="would delete objects inside the area"):
+            client.batch.delete_objects("ManyPlaces", {"operator": "Not", "operands": [HERE]})
+        client.schema.delete_class("ManyPlaces")
+
+
+@pytest.mark.filterwarnings("ignore:.* has a date after")
+def test_a_far_date(client, name, check):
     before = {"path": ["at"], "operator": "LessThan", "valueDate": "9999-12-31T00:00:00Z"}
+    query = client.query.get(name, ["n"]).with_where(before)
 
-    check(lambda: numbers(before), right=[3, 2, 1, 0], on_server=[])
+    check(faults.FAR_DATE, lambda: numbers(query.do()), right=[3, 2, 1, 0])
 
 
-def test_a_batch_delete_by_geo_coordinates(client, name, check):
-    area = {"geoCoordinates": PLACE, "distance": {"max": 100}}
-    where = {"path": ["place"], "operator": "WithinGeoRange", "valueGeoRange": area}
+def test_an_aggregate_within_a_distance_in_a_flat_index(client, make_class):
+    name = make_class(prop("n", "int"), vectorIndexType="flat")
+    client.batch.import_objects([{"n": n % 2, "vector": [1, n / 1000]} for n in range(150)], name)
+    query = client.query.aggregate(name).with_near_vector([1, 0], distance=0.5).with_meta_count()
 
-    check(lambda: client.batch.delete_objects(name, where)["results"]["matches"], right=4, on_server=0)
+    assert query.do() == {"data": {"Aggregate": {name: [{"meta": {"count": 150}}]}}}
+    assert numbers(query.with_group_by_filter(["n"]).do()) == [75, 75]
+
+
+@pytest.fixture
+def doomed_url(server, tmp_path):
+    """A server with hfresh that is killed after the test."""
+    started = servers.start(server(NEWEST).version, tmp_path, {"DEFAULT_VECTOR_INDEX": "hfresh"})
+    yield started.url
+    started.database.process.kill()  # the guard, which takes the server with it
+    started.database.stop()
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere, the server would outlive its guard")
+def test_an_aggregate_within_a_distance_on_hfresh_ends_only_with_a_limit(doomed_url):
+    with weaviate.Client(doomed_url) as client:
+        client.batch.import_objects([{"vector": [1, n / 1000, 0.5, 0.25]} for n in range(450)], "Near")
+        query = client.query.aggregate("Near").with_near_vector([1, 0, 0.5, 0.25], distance=0.5).with_meta_count()
+
+        assert numbers(query.do()) == [450]
+        with pytest.raises(httpx.ReadTimeout):
+            httpx.post(f"{doomed_url}/v1/graphql", json={"query": query.build()}, timeout=1, trust_env=False)
+
+
+def test_the_limit_of_an_aggregate_is_said_when_it_is_reached():
+    answer = {"data": {"Aggregate": {"Near": [{"_objects": {"count": 10_000}, "n": {"sum": 7}}]}}}
+    client, _ = client_of(httpx.Response(403), httpx.Response(200, json=answer))
+    query = client.query.aggregate("Near").with_near_vector([1], certainty=0.5).with_fields("n { sum }")
+
+    with pytest.warns(UserWarning, match="the client sent 10,000. That limit was reached"):
+        assert query.do() == {"data": {"Aggregate": {"Near": [{"n": {"sum": 7}}]}}}
+
+
+def test_a_filter_and_properties_in_a_hybrid_aggregate(client, name):
+    query = client.query.aggregate(name).with_meta_count().with_object_limit(9)
+    client.schema.property.create(name, prop("note", "text"))
+    client.data_object.create({"note": "tides"}, name)
+    ignores_filter = faults.HYBRID_FILTER.is_in(release_numbers(client.get_meta()["version"]))  # local mode does too
+
+    with pytest.warns(UserWarning, match="ignores the filter") if ignores_filter else nullcontext():
+        filtered = query.copy().with_hybrid("sea0", alpha=0, vector=[1, 0]).with_where(ALL | {"valueInt": 1}).do()
+    with pytest.warns(UserWarning, match="ignores the properties"):
+        in_titles = query.with_hybrid("tides", alpha=0, vector=[1, 0], properties=["title"]).do()
+
+    assert (numbers(filtered), numbers(in_titles)) == ([int(ignores_filter)], [1])
 
 
 def test_an_aggregate_grouped_by_a_reference(client, name, check):
@@ -83,41 +205,58 @@ def test_an_aggregate_grouped_by_a_reference(client, name, check):
     client.data_object.reference.add(uid(1), "cites", uid(2), name, name)
     query = client.query.aggregate(name).with_where(ALL).with_group_by_filter(["cites"]).with_meta_count()
 
-    check(lambda: "errors" in query.do(), right=False, on_server=True)
+    check(faults.GROUP_BY_REFERENCE, lambda: numbers(query.do()), right=[1])
 
 
-def test_a_filtered_sort_with_a_far_date(client, name, check, numbers):
-    with warnings.catch_warnings(action="ignore"):
-        client.data_object.update({"at": "9999-12-31T00:00:00Z"}, name, uid(3))
+@pytest.mark.since("1.39")
+def test_a_boost_with_a_distance(client, name, check, back_end):
+    query = client.query.get(name, ["n"]).with_near_vector([1, 0], distance=0.4).with_limit(2)
+    query.with_boost({"conditions": [{"propertyValue": {"property": "n"}}], "weight": 1})
 
-    check(lambda: numbers(ALL, 4, ["at"]).index(3), right=3, on_server=0)
-
-
-def test_a_boost_with_a_distance(client, make_class, check):
-    name = make_class(prop("n", "int"))
-    for n, vector in enumerate([[1, 0], [1, 0.1], [0, 1]]):
-        client.data_object.create({"n": n}, name, vector=vector)
-
-    def boosted(limit):
-        query = client.query.get(name, ["n"]).with_near_vector({"vector": [1, 0], "distance": 0.5}).with_limit(limit)
-        result = query.with_boost({"conditions": [{"propertyValue": {"property": "n"}}], "weight": 1}).do()
-        return [row["n"] for row in result["data"]["Get"][name]]
-
-    check(lambda: boosted(2), right=[1, 0], on_server=[1])
-    check(lambda: boosted(3), right=[1, 0], on_server=[1, 0])
+    check(faults.BOOST_THRESHOLD, lambda: numbers(query.do()), right=[1, 0])
+    with nullcontext() if back_end.name == "memory" else pytest.warns(UserWarning, match="only after the boost"):
+        assert numbers(query.with_limit(4).do()) == [1, 0]
 
 
-def test_a_batch_that_adds_to_an_empty_list_of_references(client, name, check, numbers):
+@pytest.mark.since("1.39")
+@pytest.mark.not_for("memory", reason="its clients send GraphQL")
+def test_a_boost_by_a_property_that_is_not_returned(client, name, check):
+    boost = {"conditions": [{"propertyValue": {"property": "n"}}], "weight": 1}
+    near = {"vectorBytes": struct.pack("<2f", 1, 0)}
+    message = {"collection": name, "nearVector": near, "boost": boost, "properties": {}, "metadata": {"uuid": True}}
+    query = client.query.get(name).with_additional("id").with_near_vector([1, 0]).with_boost(boost)
+
+    check(faults.BOOST_PROPERTY, lambda: client._connection.run(search(message))["results"][0].uuid, right=uid(3))
+    assert query.do()["data"]["Get"][name][0]["_additional"]["id"] == uid(3)
+
+
+def test_a_pattern_for_trigrams(client, make_class, check):
+    name = make_class(prop("n", "int"), prop("title", "text", tokenization="trigram"))
+    client.data_object.create({"n": 1, "title": "Ökonomie"}, name)
+    query = client.query.get(name, ["n"]).with_where({"path": ["title"], "operator": "Like", "valueText": "öko?o"})
+
+    check(faults.TRIGRAM_PATTERN, lambda: numbers(query.do()), right=[1])
+
+
+def test_an_empty_list_of_references(client, name, check):
     client.schema.property.create(name, prop("cites", name))
     client.data_object.reference.update(uid(1), "cites", [], name, name)
+    citing = client.query.get(name, ["n"]).with_where({"path": ["cites"], "operator": "Equal", "valueInt": 1})
+
+    def delete():
+        try:
+            return client.data_object.reference.delete(uid(1), "cites", uid(2), name, name)
+        except weaviate.UnexpectedStatusCodeException as error:
+            return error
 
     def add_and_find():
         client.batch.configure(batch_size=None, dynamic=False, callback=None)
         client.batch.add_reference(uid(1), name, "cites", uid(2), name)
         client.batch.create_references()
-        return numbers({"path": ["cites"], "operator": "Equal", "valueInt": 1})
+        return numbers(citing.do())
 
-    check(add_and_find, right=[1], on_server=[])
+    check(faults.DELETE_FROM_EMPTY, delete, right=None)
+    check(faults.EMPTY_REFERENCES, add_and_find, right=[1])
 
 
 def test_references_from_a_tenant_to_a_class_without_tenants(client, name, make_class, check):
@@ -127,4 +266,11 @@ def test_references_from_a_tenant_to_a_class_without_tenants(client, name, make_
     client.data_object.reference.add(uid(9), "about", uid(2), note, name, tenant="anna")
     query = client.query.get(note, f"about {{ ... on {name} {{ n }} }}").with_tenant("anna")
 
-    check(lambda: query.do()["data"]["Get"][note], right=[{"about": [{"n": 2}]}], on_server=None)
+    check(faults.TARGET_WITHOUT_TENANTS, lambda: query.do()["data"]["Get"][note], right=[{"about": [{"n": 2}]}])
+
+
+def test_the_guide_has_a_row_for_each_fault():
+    table = (ROOT / "docs/guides/server-faults.md").read_text("utf-8").partition("\n## ")[0]
+    rows = [line for line in table.splitlines() if line.startswith("| ")]
+
+    assert len(rows[1:]) == sum(isinstance(each, faults.Fault) for each in vars(faults).values())

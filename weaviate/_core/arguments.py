@@ -11,6 +11,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast, get_args, overload
 
 from weaviate.types import ConsistencyLevel
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from types import UnionType
@@ -23,6 +24,9 @@ T = TypeVar("T")
 # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/schema/validation.go#L80-L96
 CLASS_NAME = re.compile(r"[A-Za-z_][_0-9A-Za-z]{0,254}")
 PROPERTY_NAME = re.compile(r"[A-Za-z_][_0-9A-Za-z]{0,230}")
+
+DEFAULT_VECTOR = "default"
+"""The name that auto-schema after 1.39.0 and weaviate-client 4 give to the only vector of a class."""
 
 PRIMITIVE_TYPES = frozenset(
     {"geoCoordinates", "blob", "blobHash", "phoneNumber"}
@@ -233,11 +237,21 @@ def is_single_row(vector: Any) -> bool:
     return len(shape) > 1 and all(length == 1 for length in shape[:-1])
 
 
+def without_twin(vectors: Mapping[str, T]) -> Mapping[str, T]:
+    """Return vectors by name without the unnamed one if there is `default`. Reads return that vector in both places."""
+    if "" not in vectors or vectors.get(DEFAULT_VECTOR) is None:
+        return vectors
+    unnamed, named = (cast("Any", vectors[name]) for name in ("", DEFAULT_VECTOR))
+    if unnamed is not None and unnamed is not named and get_vector(unnamed) != get_vector(named):
+        Warnings.twin_vectors_differ()
+    return {name: vector for name, vector in vectors.items() if name}
+
+
 def split_vectors(vector: VectorInput) -> tuple[list[Any] | None, dict[str, list[Any]] | None]:
     """Return the pair (vector, named vectors). One of them is None, unless a dict has a vector without a name, ""."""
     if not isinstance(vector, Mapping):
         return get_vector(vector), None
-    named = {name: get_vector(value) for name, value in vector.items()}
+    named = {name: get_vector(value) for name, value in without_twin(vector).items()}
     unnamed = named.pop("", None)
     named |= {name: SingleRow(values) for name, values in named.items() if is_single_row(vector[name])}
     return unnamed, named if named or unnamed is None else None

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate._core.arguments import PRIMITIVE_TYPES, class_name_of, property_name_of
+from weaviate._core.arguments import DEFAULT_VECTOR, PRIMITIVE_TYPES, class_name_of, property_name_of
 from weaviate.exceptions import SchemaValidationException
 from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 
@@ -111,6 +111,13 @@ def vectors_by_name(definition: JsonObject) -> dict[str, JsonObject]:
     if module := unnamed.get("vectorizer"):
         unnamed["vectorizer"] = {module: section(section(definition, "moduleConfig"), module)}
     return ({UNNAMED: unnamed} if unnamed else {}) | section(definition, "vectorConfig")
+
+
+def has_only_default_vector(definition: JsonObject | None) -> bool:
+    """Return True if the only vector of a class is named `default`, and is no multi-vector. v3 knows it as `vector`."""
+    vectors = vectors_by_name(definition or {})
+    index = section(section(vectors, DEFAULT_VECTOR), "vectorIndexConfig")
+    return vectors.keys() == {DEFAULT_VECTOR} and not section(index, "multivector").get("enabled")
 
 
 def with_vectors(definition: JsonObject, vectors: Mapping[str, JsonObject]) -> JsonObject:

@@ -7,7 +7,7 @@ import re
 from array import array
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from weaviate._core.arguments import PRIMITIVE_TYPES, get_valid_uuid, target_of
+from weaviate._core.arguments import DEFAULT_VECTOR, PRIMITIVE_TYPES, get_valid_uuid, target_of
 from weaviate._core.definitions import (
     NAMED_VECTOR,
     UNNAMED,
@@ -35,6 +35,12 @@ def vectors_of(item: Mapping[str, Any]) -> JsonObject:
     """
     vectors = {UNNAMED: item.get("vector"), **section(item, "vectors")}
     return {name: vector for name, vector in vectors.items() if vector is not None and len(vector)}
+
+
+def with_twin(item: JsonObject) -> JsonObject:
+    """Return an object of the REST API that has its vector `default` as `vector` too, where v3 programs read it."""
+    vector = section(item, "vectors").get(DEFAULT_VECTOR)
+    return item if vector is None else item | {"vector": vector}
 
 
 def vector_fields(vectors: JsonObject) -> JsonObject:

@@ -64,7 +64,10 @@ class AsyncRoles:
         await self._run(typed_result(operation, f"Remove permissions from role {role}"))
 
     async def has_permissions(self, role: str, permissions: PermissionList) -> bool:
-        """Return True if a role allows all of these."""
+        """Return True if a role has each of these permissions exactly as they were added.
+
+        Patterns are not matched: a role with a permission for "*" may read Article, but has none for "Article".
+        """
         return await self._run(_has_all(role, self._bodies(permissions)))
 
     async def get_users(self, role: str) -> list[RoleMember]:

@@ -7,12 +7,15 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate._core.arguments import check_type, class_name_of, release_numbers
+from weaviate._core.arguments import DEFAULT_VECTOR, check_type, class_name_of, release_numbers
 from weaviate._core.definitions import (
+    VECTOR_KEYS,
     checked_class,
+    has_only_default_vector,
     is_contained,
     merged,
     missing_references,
+    omit,
     references_of,
     without_references,
 )
@@ -153,6 +156,10 @@ class AsyncSchema:
         if self._check_keys:
             warn_of_unknown_keys(changes, "Class", f"class {name}")
         stored = await self.get(name)
+        if has_only_default_vector(stored) and (
+            index := {key: changes[key] for key in VECTOR_KEYS[1:] if key in changes}
+        ):
+            changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit(changes, *index))
         definition = merged(stored, changes)
         if marks := marks_of(stored):
             definition = with_marks(definition, marks)

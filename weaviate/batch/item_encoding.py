@@ -20,6 +20,7 @@ from weaviate._core.arguments import (
     is_single_row,
     reference_source,
     type_name,
+    without_twin,
 )
 from weaviate._core.vector_arrays import ColumnVector
 from weaviate._server.catalog import find_class, multi_vector_names, unless_hidden, with_rows
@@ -70,7 +71,7 @@ def encode_object(
     is_plain = values.find(_RESULT_KEY) < 0  # `in` takes longer, because it first tries an int
     if vector is None and tenant is None and not as_message:
         return b"".join((_class_part(class_name), values, b',"id":"', uuid.encode(), b'"}')), is_plain
-    has_single_row = vector is not None and _is_named(vector) and _has_single_row(vector)
+    has_single_row = vector is not None and _is_named(vector) and _has_single_row(vector := without_twin(vector))
     vectors = _message_vectors(vector) if as_message and not has_single_row else None
     if vectors is not None:
         return _object_message(values, class_name, uuid, vectors, tenant), is_plain

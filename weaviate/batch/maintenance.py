@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type, class_name_of
@@ -15,7 +15,7 @@ from weaviate.connect.flow import Pause
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, call
 from weaviate.connect.operations import decode_list, decode_object, expect
 from weaviate.data.uuid_ranges import uuid_text
-from weaviate.exceptions import QueryTypeError, QueryValueError, WeaviateConnectionError
+from weaviate.exceptions import QueryTypeError, QueryValueError, WeaviateConnectionError, WeaviateGraphQLError
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
@@ -59,9 +59,34 @@ def delete_objects(
     if output not in ("minimal", "verbose"):
         raise ValueError(f'output must be "minimal" or "verbose", {output!r} was given')
     deletion = _Deletion(connection, class_name_of(class_name), rest_where(where), output, tenant, consistency_level)
+    return _delete(deletion, dry_run=dry_run, repeat=repeat)
+
+
+def _delete(given: _Deletion, *, dry_run: bool, repeat: bool) -> Flow[JsonObject]:
+    deletion = yield from _with_right_filter(given)
     if dry_run:
-        return deletion.by_rest(dry_run=True)
-    return deletion.repeated(Patience(connection, "the deletion")) if repeat else deletion.once()
+        answer = yield from deletion.by_rest(dry_run=True)
+    else:
+        answer = yield from deletion.repeated(Patience(given.connection, "the deletion")) if repeat else deletion.once()
+    return answer if deletion is given else answer | {"match": section(answer, "match") | {"where": given.where}}
+
+
+def _with_right_filter(deletion: _Deletion) -> Flow[_Deletion]:
+    """Return a deletion whose filter matches the right objects despite the known faults of the server."""
+    from weaviate.gql.where import rest_where
+    from weaviate.search.filter_repairs import may_need_repair
+
+    if not may_need_repair(deletion.where):
+        return deletion
+    from weaviate.search.query_api import QueryApi
+
+    queries, where = QueryApi(deletion.connection), _without_array_keys(deletion.where)
+    try:
+        right = yield from queries.right_filter(deletion.class_name, where, deletion.tenant, deletes=True)
+    except WeaviateGraphQLError:
+        yield from deletion.by_rest(dry_run=True)  # raises the usual error for an unknown class or a wrong filter
+        raise
+    return deletion if right is where else replace(deletion, where=rest_where(right))
 
 
 @dataclass(frozen=True)

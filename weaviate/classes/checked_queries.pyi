@@ -215,6 +215,13 @@ class _PropertyClauses(Generic[_Other]):
 
 class _AggregateClauses(Generic[_Other, _Keywords, _Vector]):
     def with_group_by_filter(self, properties: Sequence[_Other]) -> Self: ...
+    def with_bm25(
+        self,
+        query: str,
+        properties: Sequence[_Keywords] | None = None,
+        *,
+        search_operator: graphql.SearchOperator | None = None,
+    ) -> Self: ...
     def with_hybrid(
         self,
         query: str,

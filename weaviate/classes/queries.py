@@ -350,6 +350,16 @@ class TypedAggregateQuery(
         self._fields.extend(parse_selection("groupedBy{path value}"))
         return self
 
+    def with_bm25(
+        self,
+        query: str,
+        properties: Sequence[str | Filterable[A]] | None = None,
+        *,
+        search_operator: AnyDict | None = None,
+    ) -> Self:
+        """Aggregate all hits of a keyword search, in all texts or in some: `[Article.title, Article.body]`."""
+        return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator)
+
     def with_hybrid(
         self,
         query: str,

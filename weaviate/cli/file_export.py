@@ -172,14 +172,15 @@ class FileExport:
         writer: Any = None
         with ExitStack() as stack:
             for batch in self._export:
-                table: Any = batch.to_arrow().replace_schema_metadata(metadata)
+                table: Any = batch.to_arrow().select(self._columns).replace_schema_metadata(metadata)
                 writer = writer or stack.enter_context(parquet.ParquetWriter(file, table.schema, compression="zstd"))
                 writer.write_table(table.cast(writer.schema))
                 for item in batch._objects if dates else ():  # pyright: ignore[reportPrivateUsage]
                     self._check_dates(item, dates)
                 self._report.advance(self._definition["class"], len(batch))
             if writer is None:
-                parquet.write_table(self._export.to_arrow().replace_schema_metadata(metadata), file)
+                empty: Any = self._export.to_arrow().select(self._columns)
+                parquet.write_table(empty.replace_schema_metadata(metadata), file)
 
     def _check_dates(self, item: JsonObject, properties: Sequence[JsonObject]) -> None:
         for each in properties:

@@ -31,6 +31,7 @@ class ArrowColumns:
     """The columns `id`, one for each property, and `vector` or one `vectors.NAME` for each named vector.
 
     Vectors are lists of fixed size, if `learn_dimensions` found a vector. Servers don't tell the number of dimensions.
+    With `has_twin`, the vector `default` is also in the column `vector`.
     """
 
     def __init__(
@@ -38,6 +39,7 @@ class ArrowColumns:
     ) -> None:
         self.properties = properties
         self.vectors = vectors
+        self.has_twin = False
         self._dimensions: dict[str, int] = {}
         self._multi = {
             name
@@ -80,6 +82,8 @@ class ArrowColumns:
             vectors: list[Any] = [self.packed_vector(item, name) for item in objects]
             dimensions = self._dimensions.get(name)
             column = _lists(pa, vectors, dimensions) if name in self._multi else _vectors(pa, vectors, dimensions)
+            if self.has_twin:
+                columns.setdefault("vector", column)  # a property may have that name
             columns[vector_column(name)] = column
         return pa.table(columns)
 

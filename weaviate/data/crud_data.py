@@ -336,9 +336,7 @@ class DataObject:
             return self._connection.run(object_origin.typed_list(class_name, page, tenant, self._connection))
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
         found = get_object(identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant)
-        return self._connection.run(
-            object_origin.typed(class_name, found, tenant, arrays=self._connection.returns_arrays)
-        )
+        return self._connection.run(object_origin.typed(class_name, found, tenant, self._connection))
 
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> Iterator[A]: ...

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, Literal
 from weaviate._server.catalog import is_hidden
 from weaviate._server.pages import Pager
 from weaviate._server.patience import Patience
+from weaviate.data.object_origin import with_twins
 from weaviate.data.reconciliation import reconcile
 from weaviate.data.uuid_ranges import UuidRange, uuid_number
 from weaviate.exceptions import UnexpectedStatusCodeException
@@ -63,8 +64,12 @@ class Cursor:
     def next_page(self) -> Flow[list[JsonObject]]:
         """Return the next objects, and none at the end."""
         if self._matches is not None:
-            return self._next_matches(self._matches)
-        return self._patience.repeat(self._next_listed, self._pager.class_name)
+            page = yield from self._next_matches(self._matches)
+        else:
+            page = yield from self._patience.repeat(self._next_listed, self._pager.class_name)
+        if self._include is None:
+            return page
+        return (yield from self._patience.repeat(partial(with_twins, page, self._connection), self._pager.class_name))
 
     def _next_listed(self) -> Flow[list[JsonObject]]:
         yield from reconcile(self._connection, self._pager.class_name, self._pager.tenant, None, self._unreconciled)

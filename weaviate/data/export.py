@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast
 
 from weaviate._core.arguments import check_count, check_type, count_text
 from weaviate._core.imports import optional_package
+from weaviate._core.objects import with_twin
 from weaviate._core.terminal import is_shown, progress_bar
 from weaviate._core.vector_arrays import with_arrays
 from weaviate.connect.background import BackgroundTasks, BackgroundThreads
@@ -66,7 +67,8 @@ class ObjectBatch(Generic[T]):
 
     def to_dicts(self) -> list[JsonObject]:
         """Return the objects as `data_object.get` does: `{"id": ..., "class": ..., "properties": {...}, ...}`."""
-        return [with_arrays(item) for item in self._objects] if self._arrays else unpacked(self._objects)
+        objects = [with_arrays(item) for item in self._objects] if self._arrays else unpacked(self._objects)
+        return [with_twin(item) for item in objects] if self._columns.has_twin else objects
 
     def to_arrow(self) -> ArrowTable:
         """Return a `pyarrow.Table` with the columns `id`, the properties, and `vector` or `vectors.NAME`."""

@@ -4,7 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast
 
+from weaviate._core.arguments import DEFAULT_VECTOR
+from weaviate._core.definitions import has_only_default_vector, section
+from weaviate._core.objects import with_twin
 from weaviate._core.vector_arrays import with_arrays
+from weaviate._server.catalog import Catalog, find_class, unless_hidden
 from weaviate.types import TypedClass, is_object
 from weaviate.warnings import Warnings
 
@@ -81,12 +85,28 @@ def mark_stored(data_object: object, uuid: str, tenant: str | None = None) -> No
         mark(cast("Model", data_object), uuid, tenant)
 
 
+def with_twins(page: list[JsonObject], connection: BaseConnection) -> Flow[list[JsonObject]]:
+    """Return objects that were read, with `vector` where the only vector of their class is `default`."""
+    names = {item["class"] for item in page if section(item, "vectors").keys() == {DEFAULT_VECTOR}}
+    for name in sorted(names):
+        catalog = Catalog.of(connection)
+        if not ((known := catalog.recall(name)).is_current and has_only_default_vector(known.value)):
+            definition = yield from catalog.learn(name, unless_hidden(find_class(name)))
+            if definition is not None and not has_only_default_vector(definition):
+                names.remove(name)
+    return [with_twin(item) if item["class"] in names else item for item in page] if names else page
+
+
 def typed(
-    class_name: ClassName | None, flow: Flow[JsonObject | None], tenant: str | None, *, arrays: bool
+    class_name: ClassName | None, flow: Flow[JsonObject | None], tenant: str | None, connection: BaseConnection
 ) -> Flow[Any]:
     """Return the object that a flow returns, as an object of `class_name` if that is a typed class."""
     found = yield from flow
-    return None if found is None else typed_page(class_name, [found], tenant, arrays=arrays)[0]
+    if found is None:
+        return None
+    return typed_page(
+        class_name, (yield from with_twins([found], connection)), tenant, arrays=connection.returns_arrays
+    )[0]
 
 
 def typed_list(
@@ -94,7 +114,7 @@ def typed_list(
 ) -> Flow[Any]:
     """Return the page that a flow returns, as a list of objects if `class_name` is a typed class."""
     page = yield from flow
-    listed = with_tenant((page or {}).get("objects") or [], tenant, connection)
+    listed = yield from with_twins(with_tenant((page or {}).get("objects") or [], tenant, connection), connection)
     found = typed_page(class_name, listed, tenant, arrays=connection.returns_arrays)
     if isinstance(class_name, type):
         return found

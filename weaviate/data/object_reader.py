@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Unpack, cast
 import orjson
 
 from weaviate._core.arguments import PRIMITIVE_TYPES, check_count, check_type, class_name_of
-from weaviate._core.definitions import UNNAMED, properties_by_name
+from weaviate._core.definitions import UNNAMED, has_only_default_vector, properties_by_name
 from weaviate._server.catalog import read_class
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.pages import Pager
@@ -38,6 +38,7 @@ if TYPE_CHECKING:
     from weaviate.gql.aggregate import AggregateQuery
     from weaviate.gql.argument_checker import Where
     from weaviate.gql.get import GetQuery
+    from weaviate.search.query_api import QueryApi
     from weaviate.search.replies import FoundObject
     from weaviate.types import AnyDict, ClassName, JsonObject
 
@@ -89,6 +90,7 @@ class ObjectReader:
         self.returns_arrays = connection.returns_arrays
         self._connection = connection
         self._where = None if where is None else _checked(where)
+        self._right_where: JsonObject | None = None  # what the server needs for the same matches
         self._properties = None if properties is None else _names(properties, "properties")
         self._vectors = vectors if isinstance(vectors, bool) else _names(vectors, "vectors")
         self.has_only_uuids = False
@@ -133,7 +135,9 @@ class ObjectReader:
             if self._where is None:
                 page = yield from self._read_all(part, columns)
             else:
-                page = yield from self._read_matches(part, self._where, columns)
+                if self._right_where is None:
+                    self._right_where = yield from self._queries().right_filter(self.name, self._where, self.tenant)
+                page = yield from self._read_matches(part, self._right_where, columns)
         except (RefusedCall, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             # The matches of a filter take one more.
             if (maximum := lower_limit(size + 1, error)) and size > 1:
@@ -161,11 +165,14 @@ class ObjectReader:
 
     def _answer(self, query: GetQuery[Any] | AggregateQuery[Any]) -> Flow[JsonObject]:
         """Send a query to the API that the server has."""
-        from weaviate.search.query_api import QueryApi
-
         if self.tenant is not None:
             query.with_tenant(self.tenant)
-        return (yield from QueryApi(self._connection).execute(query))
+        return (yield from self._queries().execute(query))
+
+    def _queries(self) -> QueryApi:
+        from weaviate.search.query_api import QueryApi
+
+        return QueryApi(self._connection)
 
     def _read_columns(self) -> Flow[ArrowColumns]:
         """Read the definition of the class. Raises `ValueError` for unknown properties and vectors."""
@@ -179,7 +186,9 @@ class ObjectReader:
         if not isinstance(self._vectors, bool):
             self._check_known(self._vectors, vectors, "vector")
             vectors = self._vectors
-        return ArrowColumns(list(properties.values()), vectors if self._vectors else [], definition)
+        columns = ArrowColumns(list(properties.values()), vectors if self._vectors else [], definition)
+        columns.has_twin = self._vectors is True and has_only_default_vector(definition)
+        return columns
 
     def _check_known(self, names: Sequence[str], known: Collection[str], kind: str) -> None:
         for name in names:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.arguments import PRIMITIVE_TYPES
+from weaviate._core.arguments import DEFAULT_VECTOR, PRIMITIVE_TYPES, release_numbers
 from weaviate._core.definitions import (
     UNNAMED,
     as_allowed,
@@ -63,6 +63,8 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
     try:
         if plan.definition is None:
             inferred: JsonObject = {"class": class_name, "properties": _unique(list(definitions.values())), **vectors}
+            if not vectors and UNNAMED in plan.vector_columns():
+                inferred |= yield from _vector_of_auto_schema()
             if plan.request.tenant:
                 inferred["multiTenancyConfig"] = {"enabled": True, "autoTenantCreation": True}
             classes = (yield from _for_this_server(plan.classes, say)) if plan.classes else [inferred]
@@ -105,8 +107,15 @@ def _vector_settings(plan: ImportPlan) -> JsonObject:
     if is_mapping(first.get(UNNAMED)):
         first |= first.pop(UNNAMED)
     named = {name: _named_vector(value) for name, value in first.items() if name != UNNAMED}
-    unnamed = {"vectorIndexType": "hnsw", "vectorizer": "none"} if first.get(UNNAMED) is not None else {}
+    has_unnamed = first.get(UNNAMED) is not None and DEFAULT_VECTOR not in named  # exports have that one twice
+    unnamed = {"vectorIndexType": "hnsw", "vectorizer": "none"} if has_unnamed else {}
     return {"vectorConfig": named, **unnamed} if named else {}
+
+
+def _vector_of_auto_schema() -> Flow[JsonObject]:
+    """Return the settings that auto-schema gives to a vector without a name, so that a class is the same either way."""
+    names_it = release_numbers(decode_object((yield META), "Get meta")["version"]) > (1, 39, 0)
+    return {"vectorConfig": {DEFAULT_VECTOR: {"vectorizer": {"none": {}}}}} if names_it else {}
 
 
 def _named_vector(first: Any) -> JsonObject:

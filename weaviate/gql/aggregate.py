@@ -10,7 +10,6 @@ from weaviate.gql.argument_checker import from_text
 from weaviate.gql.builder import Answer, ClassQuery, GraphQL, VectorName
 from weaviate.gql.document import field_node, query_document
 from weaviate.gql.selection import merge, parse_selection, property_nodes
-from weaviate.gql.wrong_answers import warn_of_hybrid_filter
 from weaviate.types import JsonObject
 
 if TYPE_CHECKING:
@@ -18,9 +17,10 @@ if TYPE_CHECKING:
 
     from graphql.language import DocumentNode, SelectionNode
 
+    from weaviate.gql.argument_checker import SearchOperator
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.searches import HybridOptions
-    from weaviate.types import Vector
+    from weaviate.types import AnyDict, Vector
 
 
 class AggregateQuery(ClassQuery[Answer, VectorName]):
@@ -61,6 +61,20 @@ class AggregateQuery(ClassQuery[Answer, VectorName]):
         """Aggregate only the first `limit` results of a search."""
         return self._set_count("objectLimit", from_text(limit), 1)
 
+    def with_bm25(
+        self,
+        query: str,
+        properties: Sequence[str] | None = None,
+        *,
+        search_operator: SearchOperator | AnyDict | None = None,
+    ) -> Self:
+        """Aggregate all objects that a keyword search finds, for its total and its facets. See `GetBuilder.with_bm25`.
+
+        Servers have no such clause, so `do` sends the words as a filter. It reads the class for that, and raises
+        `QueryValueError` or `ServerTooOldError` if no filter finds the same objects.
+        """
+        return self._set("bm25", searches.bm25_content(query, properties, search_operator))
+
     def with_hybrid(
         self,
         query: str,
@@ -71,12 +85,7 @@ class AggregateQuery(ClassQuery[Answer, VectorName]):
     ) -> Self:
         """Aggregate the results of a hybrid search. Needs `with_object_limit`. See `GetBuilder.with_hybrid`."""
         given = self._search_options(options)
-        self._set("hybrid", searches.hybrid_content(query, alpha, vector, properties, None, **given))
-        return self._check_filter()
-
-    def _check_filter(self) -> Self:
-        warn_of_hybrid_filter(self._class_name, self._arguments)
-        return self
+        return self._set("hybrid", searches.hybrid_content(query, alpha, vector, properties, None, **given))
 
     def ast(self) -> DocumentNode:
         """Return the query as a graphql-core document."""
@@ -89,7 +98,8 @@ class AggregateQuery(ClassQuery[Answer, VectorName]):
         return query_document(field_node("Aggregate", [field]))
 
     def _argument_types(self) -> Mapping[str, str]:
-        return self._settings.checker.tables.AGGREGATE_ARGUMENTS
+        tables = self._settings.checker.tables
+        return {"bm25": tables.GET_ARGUMENTS["bm25"], **tables.AGGREGATE_ARGUMENTS}
 
 
 class AggregateBuilder(AggregateQuery[JsonObject, str], GraphQL[JsonObject]):

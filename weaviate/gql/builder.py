@@ -157,7 +157,7 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         self._arguments["where"] = where_node(content, self._settings.checker)
         if earlier is not None and earlier != self._arguments["where"]:
             Warnings.filter_replaced()
-        return self._check_filter()
+        return self
 
     def and_where(self, content: Where | AnyDict | None) -> Self:
         """Add a filter: objects must match it and the earlier ones. It can be the first. None adds nothing."""
@@ -165,7 +165,7 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
             return self
         earlier, added = self._arguments.get("where"), where_node(content, self._settings.checker)
         self._arguments["where"] = added if earlier is None else both_filters(earlier, added)
-        return self._check_filter()
+        return self
 
     def with_near_vector(
         self, content: Vector | NearVector | AnyDict, **options: Unpack[SearchOptions[VectorName]]
@@ -251,16 +251,11 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
             return self
         if name in searches.SEARCHES:
             return self._set_search(name, searches.near_content(value, name))
-        self._set(name, value)
-        return self._check_filter() if name == "hybrid" else self
+        return self._set(name, value)
 
     @abstractmethod
     def _argument_types(self) -> Mapping[str, str]:
         """Return the generated table of the arguments."""
-
-    def _check_filter(self) -> Self:
-        """Warn if servers ignore the filter beside the other arguments."""
-        return self
 
     def _argument_nodes(self) -> list[ArgumentNode]:
         given = self._arguments

@@ -21,7 +21,6 @@ from weaviate.exceptions import (
 from weaviate.gql.argument_checker import ArgumentChecker, default_checker
 from weaviate.gql.document import print_node
 from weaviate.gql.parsing import parse_document
-from weaviate.gql.wrong_answers import warn_of_text
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -125,8 +124,6 @@ class QueryDocument:
 
 def send_query(query: QueryLike, settings: QuerySettings, operation_name: str | None = None) -> Flow[JsonObject]:
     """Send a query and return the server's answer: `{"data": ..., "errors": [...]}`."""
-    if isinstance(query, (QueryDocument, QueryText)):
-        warn_of_text(query.build())
     if settings.send is not None:
         return (yield from settings.send(query, operation_name))
     return decode_object((yield from post_graphql(query, operation_name)), "Query")

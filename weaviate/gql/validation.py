@@ -168,9 +168,10 @@ def is_about_addition(error: str, tables: MessageTables) -> bool:
 
 
 def _is_for_messages(error: GraphQLError) -> bool:
-    """Return True if the error is about something that search messages have: an argument, or a multi-vector."""
+    """Return True if the error is about a multi-vector, or an argument that the client does not send by GraphQL."""
+    names = {*MESSAGE_ARGUMENTS, "bm25"}  # which aggregates lack
     return any(
-        node.name.value in MESSAGE_ARGUMENTS if isinstance(node, ArgumentNode) else isinstance(node, ListValueNode)
+        node.name.value in names if isinstance(node, ArgumentNode) else isinstance(node, ListValueNode)
         for node in error.nodes or ()
     )
 

@@ -7,7 +7,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local import server_faults
+from weaviate._core import server_faults
 from weaviate.local.errors import DepthRefusal, Refusal, invalid
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects
@@ -214,7 +214,7 @@ def _append_reference(store: Store, body: Body, shown: Body) -> None:
     if stored is None:
         raise Refusal(f"{collection.name}/{id} does not exist")
     if stored.properties.get(name) == []:
-        store.faults.append(server_faults.EMPTY_REFERENCES.format(name))
+        store.faults.append(server_faults.EMPTY_REFERENCES.about(name))
     references = [*stored.properties.get(name, []), target.stored]
     store.set_properties(collection, tenant, stored, {name: references}, reindex=False)
 

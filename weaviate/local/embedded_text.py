@@ -10,9 +10,9 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.tokenization import lower_case
 from weaviate.local.jsonvalues import mapping
 from weaviate.local.modules import MODULE
-from weaviate.local.tokenization import lower_case
 from weaviate.local.value_texts import json_text, value_text
 from weaviate.types import is_list, is_object
 

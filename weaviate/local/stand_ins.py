@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate.local.tokenization import TOKENIZERS
+from weaviate._core.tokenization import TOKENIZERS
 
 if TYPE_CHECKING:
     from collections.abc import Sequence

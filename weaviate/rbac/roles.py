@@ -79,7 +79,10 @@ class Roles:
         self._run(typed_result(operation, f"Remove permissions from role {role}"))
 
     def has_permissions(self, role: str, permissions: PermissionList) -> bool:
-        """Return True if a role allows all of these."""
+        """Return True if a role has each of these permissions exactly as they were added.
+
+        Patterns are not matched: a role with a permission for "*" may read Article, but has none for "Article".
+        """
         return self._run(_has_all(role, self._bodies(permissions)))
 
     def get_users(self, role: str) -> list[RoleMember]:

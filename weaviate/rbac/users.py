@@ -27,6 +27,7 @@ class User:
     """A user with an API key. `is_static` is True for one from the server's environment, whose key can't change here.
 
     `key_prefix` is the beginning of the key. `last_used_at` is None unless it was asked for and the key was used.
+    A key stops working at `expires_at`, whatever `is_active` says. Servers before 1.41 have no such time.
     """
 
     name: str
@@ -36,6 +37,7 @@ class User:
     key_prefix: str | None
     created_at: datetime | None
     last_used_at: datetime | None
+    expires_at: datetime | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -187,4 +189,5 @@ def _user(body: JsonObject) -> User:
         key_prefix=body.get("apiKeyFirstLetters") or None,
         created_at=moment_of(body.get("createdAt")),
         last_used_at=moment_of(body.get("lastUsedAt")),
+        expires_at=moment_of(body.get("expiresAt")),
     )

@@ -34,7 +34,7 @@ def vector_paths(fields: Iterable[Field], parent: str = "") -> Iterator[KeyPath]
 def convert_vectors(data: JsonObject, paths: Iterable[KeyPath], *, arrays: bool) -> None:
     """Replace the packed vectors in the data of an answer by lists, or all its vectors by arrays."""
     for *keys, last in paths:
-        found = [(owner, owner.get(last)) for owner in _objects_at(data, keys)]
+        found = [(owner, owner.get(last)) for owner in objects_at(data, keys)]
         numbers = read_all_floats([vector for _, vector in found if isinstance(vector, bytes)])
         for owner, vector in found:
             if isinstance(vector, bytes):
@@ -45,7 +45,8 @@ def convert_vectors(data: JsonObject, paths: Iterable[KeyPath], *, arrays: bool)
                 owner[last] = list(read_all_floats(vector))
 
 
-def _objects_at(data: JsonObject, keys: Iterable[str]) -> list[JsonObject]:
+def objects_at(data: JsonObject, keys: Iterable[str]) -> list[JsonObject]:
+    """Return the objects that some keys lead to, through lists."""
     objects = [data]
     for key in keys:
         values: list[Any] = [item.get(key) for item in objects]

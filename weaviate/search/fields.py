@@ -179,7 +179,7 @@ def document_of(roots: Iterable[Field]) -> DocumentNode:
 
 
 def _field_node(item: Field) -> FieldNode:
-    arguments = [argument_node(name, _value_node(value)) for name, value in item.arguments.items() if value is not None]
+    arguments = [argument_node(name, value_node(value)) for name, value in item.arguments.items() if value is not None]
     selections = None if item.selection is None else _selection_nodes(item.selection)
     return field_node(item.name, selections, arguments=arguments, alias=None if item.key == item.name else item.key)
 
@@ -189,13 +189,12 @@ def _selection_nodes(selection: Selection) -> list[SelectionNode]:
     return [*map(_field_node, selection.fields), *fragments]
 
 
-def _value_node(value: Any) -> ValueNode:
+def value_node(value: Any) -> ValueNode:
+    """Return the node for the value of an argument. The reverse of `entries`."""
     if is_mapping(value):
-        return object_node((key, _value_node(item)) for key, item in value.items() if item is not None)
+        return object_node((key, value_node(item)) for key, item in value.items() if item is not None)
     if is_list(value):
-        return (
-            VectorValueNode(vector=value) if value and type(value[0]) is float else list_node(map(_value_node, value))
-        )
+        return VectorValueNode(vector=value) if value and type(value[0]) is float else list_node(map(value_node, value))
     return enum_node(str(value)) if isinstance(value, EnumName) else json_value(value, "an argument")
 
 

@@ -28,13 +28,18 @@ from weaviate.exceptions import (
     WeaviateQueryError,
     WeaviateTimeoutError,
 )
+from weaviate.gql.document import field_node
 from weaviate.gql.execute import QueryText, post_graphql
 from weaviate.search.aliased_classes import complete_for_aliases
 from weaviate.search.answer_vectors import KeyPath, convert_vectors, vector_paths
+from weaviate.search.class_repairs import ClassRepair
+from weaviate.search.default_vector import answer_with_default_vectors
 from weaviate.search.fields import selected_fields
 from weaviate.search.introspection import answer_introspection, is_introspection
 from weaviate.search.known_names import KnownNames
 from weaviate.search.plans import PlannedQuery, planned
+from weaviate.search.query_nodes import with_arguments
+from weaviate.search.repairs import answer_repaired
 from weaviate.search.thresholds import answer_whole, may_take_several_requests
 from weaviate.search.translation import Translation, answer_document
 from weaviate.types import is_object
@@ -83,13 +88,29 @@ class QueryApi:
     """
 
     def __init__(self, connection: BaseConnection) -> None:
-        self._apis = connection.apis
+        self._connection, self._apis = connection, connection.apis
         self._is_in_process = connection.is_in_process  # then all objects within a distance come at once
         self._arrays = connection.returns_arrays
         self._names = KnownNames(connection.apis, Catalog.of(connection))
 
     def execute(self, query: QueryLike, operation_name: str | None = None) -> Flow[JsonObject]:
-        """Send a query and return the server's answer: `{"data": ..., "errors": [...]}`."""
+        """Send a query and return the right answer: `{"data": ..., "errors": [...]}`."""
+        return answer_repaired(query, operation_name, self._send_for_vectors, self._connection)
+
+    def right_filter(
+        self, name: str, where: JsonObject, tenant: str | None, *, deletes: bool = False
+    ) -> Flow[JsonObject]:
+        """Return the filter that finds the right objects of a class in a batch delete or an export.
+
+        Raises `WeaviateGraphQLError` if it needs a search, and that fails.
+        """
+        repair = ClassRepair(with_arguments(field_node(name), {"tenant": tenant}), self._send, self._connection)
+        return repair.right_filter(where, deletes=deletes)
+
+    def _send_for_vectors(self, query: QueryLike, operation_name: str | None) -> Flow[JsonObject]:
+        return answer_with_default_vectors(query, operation_name, self._send, self._connection)
+
+    def _send(self, query: QueryLike, operation_name: str | None) -> Flow[JsonObject]:
         apis, spending = self._apis, _Spending()
         if apis.choice == "search":
             return (yield from self._answer(query, operation_name, _NO_MESSAGES))

@@ -63,7 +63,7 @@ def _index_schemas() -> Json:
             integer="cleanupIntervalSeconds dynamicEfFactor dynamicEfMax dynamicEfMin ef efConstruction "
             "flatSearchCutoff maxConnections maxPostingSizeKB replicas searchProbe threshold vectorCacheMaxObjects",
             distance=_enum("cosine dot hamming l2-squared manhattan"),
-            filterStrategy=_enum("acorn sweeping"),
+            filterStrategy=_enum("acorn pathseer sweeping"),
             multivector=_ref("MultivectorConfig"),
             **dict.fromkeys(("flat", "hnsw"), _ref("VectorIndexConfig")),
             **dict.fromkeys(("bq", "pq", "rq", "sq"), _ref("CompressionConfig")),

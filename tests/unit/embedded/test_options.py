@@ -9,7 +9,7 @@ import sys
 import pytest
 
 import weaviate
-from tests.servers import VERSIONS
+from tests.local_mode import VERSION
 from tests.unit.support import runs_embedded_server
 from weaviate.embedded.options import EmbeddedOptions, release_tag
 from weaviate.exceptions import WeaviateEmbeddedInvalidVersion
@@ -27,7 +27,7 @@ def test_the_defaults():
     assert options_in({"HOME": "/home/ada"}) == {
         "persistence_data_path": "/home/ada/.local/share/weaviate",
         "binary_path": "/home/ada/.cache/weaviate-embedded",
-        "version": f"{VERSIONS[-1]}.0",
+        "version": f"{VERSION}.0",
         "port": 8079,
         "hostname": "127.0.0.1",
         "additional_env_vars": None,

@@ -48,12 +48,13 @@ def test_a_far_date(use, near, far, side):
 
 def test_a_filter_in_a_hybrid_aggregate():
     query, where = client_of()[0].query, before("2024-01-01T00:00:00Z")
-    query.aggregate("Event").with_where(where).with_hybrid("sea", alpha=1)
+    filtered = query.aggregate("Event").with_meta_count().with_where(where)
+    filtered.copy().with_hybrid("sea", alpha=1).do()
     query.raw(query.get("Event", ["at"]).with_where(where).with_hybrid("Aggregate").build())
 
     with pytest.warns(UserWarning, match="keyword part") as warned:
-        query.aggregate("Event").with_where(where).with_hybrid("sea")
-        query.aggregate("Event").with_where(where).with_argument("hybrid", {"query": "sea"})
-        query.raw(query.aggregate("Event").with_hybrid("sea").with_where(where).with_meta_count().build())
+        filtered.copy().with_hybrid("sea").do()
+        filtered.copy().with_argument("hybrid", {"query": "sea"}).do()
+        query.raw(filtered.with_hybrid("sea").build())
 
-    assert len(warned) == 4
+    assert len(warned) == 3

@@ -68,3 +68,10 @@ def test_a_missing_endpoint_does_not_pass_for_a_deleted_user(body):
 
     with pytest.raises(UnexpectedStatusCodeException, match="Delete user anna"):
         client.users.delete("anna")
+
+
+def test_a_user_shows_when_the_key_expires():
+    body = {"userId": "anna", "roles": [], "dbUserType": "db_user", "active": True, "expiresAt": "2027-01-02T03:04:05Z"}
+    client, _ = client_of(httpx.Response(200, json=body))
+
+    assert client.users.get("anna").expires_at.isoformat() == "2027-01-02T03:04:05+00:00"

@@ -27,7 +27,8 @@ from weaviate.search.query_api import QueryApi
 GRAPHQL_OFF = answer(422, {"error": [{"message": "graphql api is disabled"}]})
 MESSAGES_OFF = answer(404, {"code": 404, "message": "path /v1/grpc-web/... was not found"})
 GRAPHQL_ANSWER = {"data": {"Get": {"Article": [{"title": "from GraphQL"}]}}}
-ROW = {"properties": {"nonRefProps": {"fields": {"title": {"textValue": "from messages"}}}}, "metadata": {"id": ""}}
+TITLE = {"nonRefProps": {"fields": {"title": {"textValue": "from messages"}}}}
+ROW = {"properties": TITLE, "metadata": {"id": "", "vectorBytes": bytes(4)}}
 MESSAGES_ANSWER = {"data": {"Get": {"Article": [{"title": "from messages"}]}}}
 
 

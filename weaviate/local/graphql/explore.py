@@ -37,7 +37,7 @@ def explore(server: Server, arguments: Mapping[str, Any], selected: AbstractSet[
     near = near_argument(arguments)
     if near is None:
         raise Refusal("Explore needs nearVector, nearObject or nearText")
-    collections = list(server.store.collections.values())
+    collections = [each for each in server.store.collections.values() if each.vector_indexes]
     metrics = {metric_of(each, next(iter(each.vector_indexes))) for each in collections}
     if len(metrics) > 1:
         raise Refusal(f"Explore needs classes with the same distance metric, these have {', '.join(sorted(metrics))}")

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from typing import TYPE_CHECKING
 
-from weaviate.local import server_faults
+from weaviate._core import server_faults
 from weaviate.local.errors import Refusal
 from weaviate.local.messages.boosting import Boosting
 from weaviate.local.messages.generative_search import ModuleCalls
@@ -105,7 +105,7 @@ class SearchCall:
             by_distance = False
             is_moved = [each.stored for each in rows] != [each.stored for each in candidates[self.offset : end]]
             if is_moved or (len(candidates) > 1 and self.metadata.get("score")):
-                self.server.store.faults += map(server_faults.BOOST_PROPERTY.format, self.hidden_properties(boosting))
+                self.server.store.faults += map(server_faults.BOOST_PROPERTY.about, self.hidden_properties(boosting))
             self.note_late_threshold(boosting, candidates, rows)
         else:
             rows = [each for each in self.search(self.offset, self.limit) if isinstance(each, Row)]
@@ -129,7 +129,7 @@ class SearchCall:
             boosted = boosting.rescore([*candidates, *self.too_far], by_distance=True)[self.offset :][: self.limit]
             near = {each.stored.id for each in candidates}
             if [each.stored for each in boosted if each.stored.id in near] != [each.stored for each in page]:
-                self.server.store.faults.append(server_faults.BOOST_THRESHOLD)
+                self.server.store.faults.append(server_faults.BOOST_THRESHOLD.about())
 
     def groups(self, group_by: JsonObject) -> list[RowGroup]:
         """Group the results."""

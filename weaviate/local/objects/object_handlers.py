@@ -6,7 +6,7 @@ import uuid
 from itertools import islice
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local import server_faults
+from weaviate._core import server_faults
 from weaviate.local.errors import Refusal, ServerError, empty, or_404
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects, parse_uuid
@@ -250,7 +250,7 @@ def delete_reference(server: Server, request: LocalRequest) -> LocalResponse:
     deleted = classed(target, definition).beacon
     before: list[dict[str, str]] = stored.properties.get(definition["name"], [])
     if stored.properties.get(definition["name"]) == []:
-        server.store.faults.append(server_faults.DELETE_FROM_EMPTY.format(definition["name"]))
+        server.store.faults.append(server_faults.DELETE_FROM_EMPTY.about(definition["name"]))
     after = [each for each in before if each["beacon"] != deleted]
     if len(after) != len(before):
         server.store.set_properties(collection, _tenant_of(request), stored, {definition["name"]: after})

@@ -19,7 +19,7 @@ from weaviate.local.schema.properties import (
     complete_all,
 )
 from weaviate.local.schema.text_analysis import check_presets, stopword_settings
-from weaviate.local.schema.vector_indexes import new_index, updated_index
+from weaviate.local.schema.vector_indexes import DROPPED, new_index, updated_index
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -163,6 +163,8 @@ def _named_vector(name: str, config: Mapping[str, Any], server: Server) -> Docum
         raise Refusal(f"vectorizer of vector '{name}' must be an object with one key, {excerpt(given)} was given")
     module = _vectorizer(next(iter(given)), server)
     _check_module_settings(given)
+    if config.get("vectorIndexType") == DROPPED:
+        return {"vectorizer": given, "vectorIndexType": DROPPED}
     return {"vectorizer": given, **_vector_index(config, module, server, named=True)}
 
 
@@ -192,7 +194,7 @@ def _updated_vectors(old: Document, body: Mapping[str, Any], server: Server) -> 
 
 def _updated_named_vector(name: str, old: Document, config: Mapping[str, Any]) -> Document:
     """Return the settings of a named vector after an update."""
-    if (config.get("vectorIndexType") or old["vectorIndexType"]) != old["vectorIndexType"]:
+    if old["vectorIndexType"] == DROPPED or config.get("vectorIndexType") not in {None, "", old["vectorIndexType"]}:
         return old  # servers report success, and change nothing
     modules = [
         {key: mapping(value) for key, value in _modules(each.get("vectorizer")).items()} for each in (old, config)

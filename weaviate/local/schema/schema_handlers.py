@@ -5,6 +5,7 @@ from __future__ import annotations
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
 from weaviate.local.errors import Refusal, empty, invalid, or_404, schema_refused
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects
@@ -19,7 +20,6 @@ from weaviate.local.schema.properties import (
 )
 from weaviate.local.schema.text_analysis import analyzer_settings, check_presets, stopword_settings
 from weaviate.local.storage.partition import CLOSED, OPEN
-from weaviate.local.tokenization import TOKENIZERS, Analyzer, stopwords_of
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Mapping

@@ -71,6 +71,9 @@ HFRESH: Document = {
     "rq": {"enabled": True, "bits": 1, "rescoreLimit": 350},
 }
 DYNAMIC: Document = {"distance": "cosine", "threshold": 10000, "hnsw": HNSW, "flat": FLAT}
+DROPPED = "none"
+"""The type that a named vector has on newer servers after its index was deleted. It can't be written or searched."""
+
 INDEX_DEFAULTS = {"hnsw": HNSW, "flat": FLAT, "hfresh": HFRESH, "dynamic": DYNAMIC}
 FIXED = {
     "hnsw": "distance efConstruction maxConnections cleanupIntervalSeconds"
@@ -103,7 +106,10 @@ def _with_defaults(index_type: str, config: Mapping[str, Any]) -> Document:
     given = config.get("vectorIndexConfig")
     if given is not None and not is_object(given):
         raise Refusal(f"vectorIndexConfig must be an object, {excerpt(given)} was given")
-    return _merge(INDEX_DEFAULTS[index_type], mapping(given))
+    is_newer = index_type == "hfresh" and "multivector" in mapping(given)  # servers have that from 1.40 on
+    return _merge(
+        INDEX_DEFAULTS[index_type] | ({"multivector": HNSW["multivector"]} if is_newer else {}), mapping(given)
+    )
 
 
 def _check_fixed(index_type: str, old: Document, new: Document) -> None:
@@ -150,7 +156,7 @@ def _check_flat(settings: Document) -> None:
 def _check_hnsw(settings: Document) -> None:
     _check_range(settings, "maxConnections", 4, 2047)
     _check_range(settings, "efConstruction", 4)
-    _check_choice("filterStrategy", settings["filterStrategy"], ("sweeping", "acorn"))
+    _check_choice("filterStrategy", settings["filterStrategy"], ("sweeping", "acorn", "pathseer"))
     if settings["pq"]["enabled"]:
         _check_range(settings["pq"], "segments", 0)
         _check_choice("pq.encoder.type", settings["pq"]["encoder"]["type"], ("kmeans", "tile"))

@@ -6,7 +6,7 @@ from collections import Counter
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local import server_faults
+from weaviate._core import server_faults
 from weaviate.local.errors import Refusal
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import date_text, nanoseconds
@@ -51,7 +51,7 @@ def aggregate(
         and path[0] in collection.references
         and any(each.properties.get(path[0]) for each in objects)
     ):
-        server.store.faults.append(server_faults.GROUP_BY_REFERENCE.format(path[0]))
+        server.store.faults.append(server_faults.GROUP_BY_REFERENCE.about(path[0]))
     return [
         ObjectMetrics(collection, members, {"path": list(path), "value": value}, exact=True)
         for value, members in _grouped(collection, objects, path, arguments.get("limit"))

@@ -10,10 +10,10 @@ from heapq import nsmallest
 from math import log
 from typing import TYPE_CHECKING
 
+from weaviate._core.tokenization import Analyzer
 from weaviate.local.errors import Refusal
 from weaviate.local.storage.columns import float32s
 from weaviate.local.storage.text_index import FEW, TextIndex
-from weaviate.local.tokenization import Analyzer
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence

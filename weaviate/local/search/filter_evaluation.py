@@ -8,14 +8,14 @@ from functools import reduce
 from math import asin, cos, radians, sin, sqrt
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local import server_faults
+from weaviate._core import server_faults
+from weaviate._core.tokenization import Analyzer
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, parse_uuid
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.schema.properties import FLAGS
 from weaviate.local.search.filtering import CONTAINS, IDS, TIMES, WhereClause, measured_property
-from weaviate.local.tokenization import Analyzer
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -71,6 +71,9 @@ class Evaluation:
         if clause.operator in CONTAINS:
             return self.contained(clause)
         name = clause.path[0]
+        if name in IDS and clause.operator == "Equal":  # needs no index
+            stored = self.partition.objects.get(_single(clause))
+            return set() if stored is None else {stored.document}
         if name in IDS:
             return self.compared(clause, self.partition.index("_id", lambda stored: (stored.id,)), [_single(clause)])
         if name in TIMES:
@@ -100,7 +103,7 @@ class Evaluation:
             first_document, time = added
             older = (self.partition.documents[each] for each in documents if each < first_document)
             if any(each.updated <= time and name not in each.properties for each in older):
-                self.store.faults.append(server_faults.LATE_PROPERTY.format(name))
+                self.store.faults.append(server_faults.LATE_PROPERTY.about(name))
 
     def note_far_dates(self, clause: WhereClause, index: TermIndex, term: int, found: set[int]) -> None:
         """Note the fault if a comparison has another result with dates that overflow."""
@@ -109,7 +112,7 @@ class Evaluation:
             name = clause.path[0]
             wrong = self.partition.index(f"int64 {name}", lambda stored: map(overflowed, index.terms_of(stored)))
             if self.compared(clause, wrong, [overflowed(term)]) != found:
-                self.store.faults.append(server_faults.FAR_DATE.format(name))
+                self.store.faults.append(server_faults.FAR_DATE.about(name))
 
     def combined(self, operator: str, results: list[set[int]]) -> set[int]:
         """Combine the results of operands or values."""
@@ -143,7 +146,9 @@ class Evaluation:
                 raise _missing_index(name)
             found = self.nearby(name, clause.value)
             if found and not self.has_geo_index:
-                self.store.faults.append(server_faults.GEO_FILTER.format(name))
+                self.store.faults.append(server_faults.GEO_FILTER.about(name))
+            elif len(found) > server_faults.GEO_MATCHES * len(self.partition.shards):
+                self.store.faults.append(server_faults.GEO_LIMIT.about(name))
             return found
         if clause.operator == "WithinGeoRange":
             return set()
@@ -164,7 +169,7 @@ class Evaluation:
         if clause.operator == "Like":
             tokens = analyzer.patterns(text)
             if analyzer.tokenization == "trigram" and not all(map(str.isascii, tokens)):
-                self.store.faults.append(server_faults.TRIGRAM_PATTERN.format(definition["name"]))
+                self.store.faults.append(server_faults.TRIGRAM_PATTERN.about(definition["name"]))
         else:
             stopwords = self.collection.stopwords(definition["name"])
             tokens = [token for token in analyzer.tokens(text) if token not in stopwords]

@@ -6,7 +6,7 @@ from functools import partial
 from heapq import nsmallest
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local import server_faults
+from weaviate._core import server_faults
 from weaviate.local.errors import Refusal
 from weaviate.local.expiry import has_expired
 from weaviate.local.jsonvalues import objects, sequence
@@ -92,7 +92,7 @@ class ObjectSearch:
         name = settings["deleteOn"]
         is_search = self.near is not None or any(map(self.arguments.get, ("where", "bm25", "hybrid")))
         if len(kept) < len(results) and is_search and name in self.collection.properties and not is_returned(name):
-            self.server.store.faults.append(server_faults.EXPIRED_OBJECTS.format(name))
+            self.server.store.faults.append(server_faults.EXPIRED_OBJECTS.about(name))
         return kept
 
     def all_results(self) -> Sequence[Row | grouping.RowGroup]:
@@ -124,7 +124,7 @@ class ObjectSearch:
         if self.clause is not None and len(self.allowed or ()) > end:
             name, read = self.evaluation.found_by_server(self.clause, end) or ("", None)
             if name and self.first_objects(read, end)[offset:] != first[offset:]:
-                self.server.store.faults.append(server_faults.RANGE_PAGE.format(name))
+                self.server.store.faults.append(server_faults.RANGE_PAGE.about(name))
         self.note_sort_faults(first, end)
         return first[offset:]
 
@@ -138,7 +138,7 @@ class ObjectSearch:
 
     def note_sort_faults(self, first: Sequence[StoredObject], limit: int) -> None:
         """Note what a server gets wrong if it sorts by reading an inverted index."""
-        if len(self.sort_keys) != 1 or self.allowed is None:
+        if len(self.sort_keys) != 1 or len(objects(self.arguments["sort"])) != 1 or self.allowed is None:
             return
         (key,) = self.sort_keys
         definition = self.collection.properties.get(key.name, {})
@@ -150,11 +150,11 @@ class ObjectSearch:
         if index_cost > 590 * min(limit, matches) + 1700 * max(matches - limit, 0):
             return
         if any(key.name not in each.properties for each in first):
-            self.server.store.faults.append(server_faults.SORT_WITHOUT_VALUE.format(key.name))
+            self.server.store.faults.append(server_faults.SORT_WITHOUT_VALUE.about(key.name))
         if definition["dataType"] == ["date"]:
             index = self.partition.index(f"far {key.name}", partial(_far_dates, key.name))
             if not index.having_any(index.postings).isdisjoint(self.allowed):
-                self.server.store.faults.append(server_faults.FAR_DATE.format(key.name))
+                self.server.store.faults.append(server_faults.FAR_DATE.about(key.name))
 
     def near_results(self, near: Near) -> Sequence[Row | grouping.RowGroup]:
         """Search by vector: take the nearest objects up to the end of the page, apply the threshold, then sort."""

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from weaviate.local.server_faults import TARGET_WITHOUT_TENANTS
+from weaviate._core.server_faults import TARGET_WITHOUT_TENANTS
 
 if TYPE_CHECKING:
     from array import array
@@ -62,5 +62,5 @@ class Row:
         partition = collection.partitions.get(tenant)
         if partition is not None and id in partition.objects:
             if tenant != self.tenant:
-                self.store.faults.append(TARGET_WITHOUT_TENANTS.format(collection.name))
+                self.store.faults.append(TARGET_WITHOUT_TENANTS.about(collection.name))
             yield Row(self.store, collection, partition, tenant, partition.objects[id], score=None)

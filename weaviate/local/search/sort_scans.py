@@ -11,9 +11,9 @@ from functools import partial
 from itertools import takewhile
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from weaviate._core.tokenization import lower_case
 from weaviate.local.objects.property_values import date_text, nanoseconds
 from weaviate.local.storage.sort_order import Split
-from weaviate.local.tokenization import lower_case
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping

@@ -6,13 +6,13 @@ from itertools import islice
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.tokenization import lower_case
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, parse_uuid
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.search.sort_scans import scan_for
 from weaviate.local.storage.sort_order import SortKey, sort
-from weaviate.local.tokenization import lower_case
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -48,7 +48,7 @@ def sort_keys(collection: Collection, wanted: Iterable[tuple[Sequence[str], str]
     # "listing" in tests/local/recordings/objects.json
     return [
         SortKey(path[0], value, order == "desc", scan_for(collection.properties.get(path[0])))
-        for path, order in wanted
+        for path, order in dict.fromkeys((tuple(path), order) for path, order in wanted)  # a repetition changes nothing
         if (value := _key_of(collection, path))
     ]
 

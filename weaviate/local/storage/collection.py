@@ -9,13 +9,13 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import has_tenants
+from weaviate._core.tokenization import Analyzer, stopwords_of
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.modules import TEXT_VECTORIZERS
 from weaviate.local.objects.beacons import is_reference
 from weaviate.local.storage.columns import MultiVector, float32s
 from weaviate.local.storage.text_index import tokens_of
-from weaviate.local.tokenization import Analyzer, stopwords_of
 from weaviate.types import is_list
 
 if TYPE_CHECKING:
@@ -125,7 +125,8 @@ class Collection:
     @cached_property
     def vector_indexes(self) -> dict[str, dict[str, Any]]:
         """`vectorIndexType` and `vectorIndexConfig` by the vector's name. The default vector has the empty name."""
-        named: dict[str, dict[str, Any]] = self.document.get("vectorConfig") or {}
+        defined: dict[str, dict[str, Any]] = self.document.get("vectorConfig") or {}
+        named = {name: index for name, index in defined.items() if "vectorIndexConfig" in index}  # others were dropped
         return {"": self.document, **named} if "vectorIndexType" in self.document else named
 
     @property

@@ -11,7 +11,7 @@ from zlib import crc32
 
 import numpy as np
 
-from weaviate.local.tokenization import SEPARATOR, encoded_token
+from weaviate._core.tokenization import SEPARATOR, encoded_token
 
 if TYPE_CHECKING:
     from collections.abc import Iterable

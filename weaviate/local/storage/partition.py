@@ -18,7 +18,7 @@ if TYPE_CHECKING:
     from array import array
     from collections.abc import Callable, Iterable, Iterator, Mapping
 
-    from weaviate.local.tokenization import Analyzer
+    from weaviate._core.tokenization import Analyzer
 
 OPEN, CLOSED = "READY", "READONLY"
 """The statuses of a shard."""

@@ -8,14 +8,14 @@ from collections import Counter
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from weaviate.local.tokenization import SEPARATOR
+from weaviate._core.tokenization import SEPARATOR
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
+    from weaviate._core.tokenization import Analyzer
     from weaviate.local.storage.packed_postings import PackedPostings
     from weaviate.local.storage.partition import StoredObject
-    from weaviate.local.tokenization import Analyzer
 
 FEW = 500
 """Up to this number of objects, numpy is not worth its import."""

@@ -1,0 +1,113 @@
+"""The known faults of the server, with the versions that have them.
+
+The client repairs requests by this list, or warns (`search/repairs.py`). Local mode does not copy the faults, and warns
+if one applies to a request and its data. `tests/server/test_known_faults.py` asks each server if it still has them, and
+`docs/guides/server-faults.md` lists them for users.
+"""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+
+from weaviate.warnings import warn_caller
+
+
+@dataclass(frozen=True, slots=True)
+class Fault:
+    """A fault of the versions from `first` on and before `fixed`. `text` follows the word "Weaviate" in a warning."""
+
+    text: str
+    first: tuple[int, ...] = ()
+    fixed: tuple[int, ...] | None = None
+
+    def is_in(self, release: tuple[int, ...]) -> bool:
+        """Return True if a server of this version has the fault."""
+        return self.first <= release and (self.fixed is None or release < self.fixed)
+
+    def about(self, *values: object) -> str:
+        """Return the text with the values for its placeholders."""
+        return self.text.format(*values)
+
+    def warn(self, *values: object) -> None:
+        """Warn of an answer that the client can't repair."""
+        warn_caller(f"Weaviate {self.about(*values)}", UserWarning)
+
+
+GEO_MATCHES = 800
+"""The most objects that a geo filter finds in one shard."""
+
+# Filters and sorts
+
+RANGE_PAGE = Fault(
+    "returns other objects: for a single range or Like filter on '{}' it reads only the lowest values, up to offset"
+    " plus limit. So its pages repeat and skip objects. Use And with this filter as both of its operands."
+    " weaviate-typed repairs a query that has a sort or an offset, so give the first page the offset 0."
+)
+SORT_WITHOUT_VALUE = Fault(
+    "can leave out the objects without a value when it sorts by '{}' alone. Add a second sort key, such as _id.",
+    first=(1, 25),
+)
+LATE_PROPERTY = Fault(
+    "misses objects: those from before the property '{}' was added are not in its indexes for null and length."
+    " Use Not with IsNull false, which finds them."
+)
+GEO_FILTER = Fault(
+    "finds nothing with a geo filter on '{}' in an aggregate or a batch delete. Search first, and use the ids.",
+    fixed=(1, 40),
+)
+GEO_LIMIT = Fault(
+    f"finds at most the {GEO_MATCHES} nearest objects of each shard with a geo filter on '{{}}', so some may be"
+    " missing. Use smaller areas, or filter by latitude and longitude as two numbers."
+)
+FAR_DATE = Fault(
+    "finds other objects: dates before 1678 or after 2261 overflow in filters and sorts on '{}'. Use dates in between."
+)
+TRIGRAM_PATTERN = Fault(
+    "fails or finds nothing: it splits the pattern of Like for the trigrams of '{}' into bytes, not into letters."
+    " Use Equal for text that is not ASCII."
+)
+
+# Searches
+
+BOOST_PROPERTY = Fault(
+    "ignores a boost by '{}', because the query does not return that property. Return it too.", first=(1, 38)
+)
+BOOST_THRESHOLD = Fault(
+    "can return other objects: it applies the distance or certainty only after the boost has chosen the page, so far"
+    " objects take the places of near ones. Leave the threshold out, and filter the results by their distance.",
+    first=(1, 38),
+)
+EXPIRED_OBJECTS = Fault(
+    "can return expired objects, because the query does not return their date '{}'. Return it too.", first=(1, 35)
+)
+
+# Aggregates
+
+OPEN_DISTANCE = Fault(
+    "never ends an aggregate within a distance in this index of {} without an object limit, so the client sent {:,}."
+    " That limit was reached, and more objects may be in range. Set a higher one with with_object_limit."
+)
+HYBRID_FILTER = Fault(
+    "ignores the filter of this aggregate of {} in the keyword part of its hybrid search, so it may count too many"
+    " objects. Use alpha=1, or with_bm25 for keywords alone.",
+    fixed=(1, 40),
+)
+HYBRID_PROPERTIES = Fault(
+    "ignores the properties of the hybrid search in this aggregate of {}, and looks for the keywords in all texts."
+    " Use with_bm25 for keywords alone."
+)
+GROUP_BY_REFERENCE = Fault(
+    "fails to group a filtered or searched aggregate by the reference '{}'. Group by a plain property."
+)
+
+# References
+
+EMPTY_REFERENCES = Fault(
+    "fails to add references in a batch while '{}' is an empty list, and then filters miss them."
+    " Add the first one with a single request."
+)
+DELETE_FROM_EMPTY = Fault("fails to delete a reference while '{}' is an empty list. Delete only references that exist.")
+TARGET_WITHOUT_TENANTS = Fault(
+    "fails to return references to {} in the query of a tenant, because that class has no tenants."
+    " Read the targets with a second request."
+)

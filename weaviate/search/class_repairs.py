@@ -1,0 +1,255 @@
+"""The repairs of the query for one class. `prepare` changes it before it is sent, `complete` changes its rows."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import properties_by_name, vectors_by_name
+from weaviate._server.catalog import Catalog, find_class, unless_hidden
+from weaviate._server.error_texts import lower_limit
+from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
+from weaviate.gql.document import field_node, query_document
+from weaviate.gql.execute import QueryDocument
+from weaviate.gql.selection import parse_selection
+from weaviate.search.argument_types import check_arguments
+from weaviate.search.fields import EnumName, entries
+from weaviate.search.filter_repairs import (
+    combined,
+    listed,
+    lone_range,
+    needs_value,
+    no_object,
+    property_of,
+    with_late_objects,
+    with_uuids_for_areas,
+)
+from weaviate.search.query_nodes import calls_models, fields_of, key_of, selections, with_arguments, with_selections
+from weaviate.search.replies import inner
+from weaviate.search.thresholds import MOST_RESULTS, has_threshold, needs_embedding
+
+if TYPE_CHECKING:
+    from graphql import FieldNode
+
+    from weaviate._core.server_faults import Fault
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.search.thresholds import Send
+    from weaviate.types import JsonObject
+
+_METADATA = frozenset({"_creationTimeUnix", "_id", "_lastUpdateTimeUnix", "id"})
+_COUNT = "_objects"
+"""The alias of a count that the client adds to an aggregate."""
+
+
+class ClassRepair:
+    """What the repairs of queries, batch deletes and exports share: those of the filter.
+
+    `send` sends a query as it is. If a further query fails, the methods raise `WeaviateGraphQLError`.
+    """
+
+    def __init__(self, given: FieldNode, send: Send, connection: BaseConnection) -> None:
+        self.given, self.is_changed = given, False
+        self.arguments = {
+            name: value for name, value in entries(given.arguments or (), {}).items() if value is not None
+        }
+        self._name, self._send, self._connection = given.name.value, send, connection
+
+    def field(self) -> FieldNode:
+        """Return the query with its repairs."""
+        return with_arguments(self.given, self.arguments)
+
+    def right_filter(self, where: Any, *, deletes: bool = False) -> Flow[Any]:
+        """Return the filter for a request that works on all matches. It is the same object if nothing is wrong."""
+        where = yield from self._with_late_objects(where)
+        if self._has(server_faults.GEO_FILTER) or self._has(server_faults.GEO_LIMIT):
+            return (yield from with_uuids_for_areas(where, self._find, deletes=deletes))
+        return where
+
+    def _with_late_objects(self, where: Any) -> Flow[Any]:
+        return with_late_objects(where, self._connection.apis.release, self._definition)
+
+    def _has(self, fault: Fault) -> bool:
+        return fault.is_in(self._connection.apis.release)
+
+    def _change(self, **arguments: Any) -> None:
+        if any(value is not self.arguments.get(name) for name, value in arguments.items()):
+            self.arguments, self.is_changed = self.arguments | arguments, True
+
+    def _searches(self) -> list[str]:
+        return [name for name in self.arguments if name.startswith(("ask", "bm25", "hybrid", "near"))]
+
+    def _definition(self, *, fresh: bool = False) -> Flow[JsonObject]:
+        """Return the class. It is empty if the class is missing, or if the user may not read it."""
+        look_up = (
+            unless_hidden(find_class(self._name)) if fresh else Catalog.of(self._connection).recent_class(self._name)
+        )
+        return (yield from look_up) or {}
+
+    def _rows(self, root: str, arguments: JsonObject, selection: str | None = None) -> Flow[list[JsonObject]]:
+        """Send a further query for the class. By default, it selects the same."""
+        node = self.given if selection is None else with_selections(self.given, parse_selection(selection))
+        document = query_document(field_node(root, [with_arguments(node, arguments)]))
+        answer = yield from self._send(QueryDocument(document), None)
+        if answer.get("errors"):
+            raise WeaviateGraphQLError(answer["errors"], answer.get("data"))
+        return listed(inner(answer.get("data"), root).get(key_of(node)))
+
+    def _find(self, area: JsonObject, limit: int = MOST_RESULTS) -> Flow[list[str] | None]:
+        """Return the uuids of the objects in an area. None if there are too many for a search of local mode."""
+        arguments = {
+            "where": area | {"operator": EnumName(area["operator"])},
+            "limit": limit,
+            "tenant": self.arguments.get("tenant"),
+        }
+        try:
+            rows = yield from self._rows("Get", arguments, "_additional{id}")
+        except WeaviateGraphQLError as error:
+            if (lower := lower_limit(limit, error)) is None:
+                raise
+            return (yield from self._find(area, lower))
+        if len(rows) < limit:
+            return [row["_additional"]["id"] for row in rows]
+        if self._connection.is_in_process:
+            return None
+        raise QueryValueError(
+            f"the geo filter on {property_of(area)} matches {limit:,} objects or more, which is all that the server"
+            " returns (QUERY_MAXIMUM_RESULTS). This request needs their uuids: use smaller areas"
+        )
+
+
+class GetRepair(ClassRepair):
+    """The repairs of a query for objects. Raises `QueryTypeError` for arguments of the wrong type."""
+
+    def __init__(self, given: FieldNode, send: Send, connection: BaseConnection) -> None:
+        super().__init__(given, send, connection)
+        check_arguments("Get", self.arguments)
+        self._may_end_early = False
+
+    def prepare(self) -> Flow[None]:
+        """Change the arguments, or warn."""
+        has_late_threshold = "boost" in self.arguments and has_threshold(self.arguments)
+        # Local mode knows if the fault touches the data.
+        if has_late_threshold and self._has(server_faults.BOOST_THRESHOLD) and not self._connection.is_in_process:
+            server_faults.BOOST_THRESHOLD.warn()
+        self._change(where=(yield from self._with_late_objects(self.arguments.get("where"))))
+        if not self._searches():
+            keys = listed(self.arguments.get("sort"))
+            self._sort_objects(keys)
+            yield from self._read_all_matches(keys)
+
+    def _sort_objects(self, keys: list[JsonObject]) -> None:
+        """With a second key, a server sorts the objects themselves, not an index that lacks those without a value."""
+        name = property_of(keys[0]) if len(keys) == 1 else None
+        if name is None or name in _METADATA or not self._has(server_faults.SORT_WITHOUT_VALUE):
+            return
+        if needs_value(self.arguments.get("where"), name):
+            return
+        # The index is far faster. In descending order those objects come last, so a full page from it is right.
+        is_page = keys[0].get("order") == "desc" and self.arguments.get("limit", 0) > 0
+        is_divisible = "group" not in self.arguments and not calls_models(self.given)
+        self._may_end_early = is_page and is_divisible and not self._connection.is_in_process
+        if not self._may_end_early:
+            self._change(sort=keys * 2)
+
+    def _read_all_matches(self, keys: list[JsonObject]) -> Flow[None]:
+        """A server reads all matches of a filter with two operands. Any first matches are right for a limit alone."""
+        lone = lone_range(self.arguments.get("where")) if keys or "offset" in self.arguments else None
+        if lone is None or not self._has(server_faults.RANGE_PAGE):
+            return
+        if not (keys and (yield from self._asks_for_lowest(lone, keys[0]))):
+            self._change(where=combined("Or", lone, no_object()))
+
+    def _asks_for_lowest(self, lone: JsonObject, key: JsonObject) -> Flow[bool]:
+        """Return True if a sort begins with the values that the server reads first. Pages by key must stay fast."""
+        name = property_of(lone) or ""
+        if property_of(key) != name or key.get("order") == "desc":
+            return False
+        if name in _METADATA or lone.keys().isdisjoint({"valueDate", "valueInt", "valueNumber"}):
+            return name in _METADATA
+        item = inner(properties_by_name((yield from self._definition())), name)
+        return item.get("dataType") in (["date"], ["int"], ["number"])
+
+    def complete(self, rows: list[JsonObject]) -> Flow[None]:
+        """Add the objects without a value to a page that is not full."""
+        if not self._may_end_early or (missing := self.arguments["limit"] - len(rows)) < 1:
+            return
+        keys = listed(self.arguments["sort"])
+        shown = [key_of(each) for each in fields_of(self.given) if each.name.value == property_of(keys[0])]
+        if not rows or not shown or _may_be_from_index(rows[-1].get(shown[0])):
+            rest = {"offset": self.arguments.get("offset", 0) + len(rows), "limit": missing, "sort": keys * 2}
+            rows += yield from self._rows("Get", self.arguments | rest)
+
+
+class AggregateRepair(ClassRepair):
+    """The repairs of a query for metrics. Raises `QueryTypeError` for arguments of the wrong type."""
+
+    def __init__(self, given: FieldNode, send: Send, connection: BaseConnection) -> None:
+        super().__init__(given, send, connection)
+        check_arguments("Aggregate", self.arguments)
+        check_arguments("Get", {"bm25": self.arguments.get("bm25")})
+        self._has_own_limit = False
+
+    def field(self) -> FieldNode:
+        """Return the query with its repairs."""
+        count = parse_selection(f"{_COUNT}:meta{{count}}") if self._has_own_limit else ()
+        return with_selections(super().field(), [*selections(self.given), *count])
+
+    def prepare(self) -> Flow[None]:
+        """Change the arguments, or warn."""
+        if "hybrid" in self.arguments and (hybrid := self.arguments["hybrid"]).get("alpha") != 1:
+            if "where" in self.arguments and self._has(server_faults.HYBRID_FILTER):
+                server_faults.HYBRID_FILTER.warn(self._name)
+            if hybrid.get("properties") and self._has(server_faults.HYBRID_PROPERTIES):
+                server_faults.HYBRID_PROPERTIES.warn(self._name)
+        self._change(where=(yield from self.right_filter(self.arguments.get("where"))))
+        if "bm25" in self.arguments:
+            yield from self._filter_by_keywords()
+        elif "objectLimit" not in self.arguments and (yield from self._needs_limit()):
+            self._has_own_limit = True
+            self._change(objectLimit=MOST_RESULTS)
+
+    def _filter_by_keywords(self) -> Flow[None]:
+        from weaviate.search.keyword_filters import keyword_filter
+
+        if others := sorted({*self._searches(), "objectLimit"} & self.arguments.keys() - {"bm25"}):
+            raise QueryValueError(
+                f"an aggregate with bm25 is of all objects that have the words: leave {others[0]} out"
+            )
+        if not (definition := (yield from self._definition(fresh=True))):
+            raise QueryValueError(
+                f"bm25 needs the definition of {self._name}: it does not exist, or you may not read it"
+            )
+        words = yield from keyword_filter(self.arguments["bm25"], definition, self._connection.apis.release)
+        where = self.arguments.get("where")
+        self._change(bm25=None, where=words if where is None else combined("And", where, words))
+
+    def _needs_limit(self) -> Flow[bool]:
+        """Return True for a search within a distance that would never end: only hnsw stops without a limit."""
+        if not has_threshold(self.arguments) or not self._has(server_faults.OPEN_DISTANCE):
+            return False
+        near: JsonObject = next(value for name, value in self.arguments.items() if name.startswith("near"))
+        # Servers refuse a distance from 2 on without a limit. With one, they would ignore it.
+        if self._connection.is_in_process or (near.get("distance") or 0) >= 2:
+            return False
+        vectors = vectors_by_name((yield from self._definition(fresh=True)))
+        targets = listed(near.get("targetVectors") or inner(near, "targets").get("targetVectors")) or vectors
+        return not targets or any(inner(vectors, name).get("vectorIndexType") != "hnsw" for name in targets)
+
+    def complete(self, rows: list[JsonObject]) -> Flow[None]:
+        """Warn if the limit that the client has set was reached."""
+        if not self._has_own_limit:
+            return
+        count = sum(row.pop(_COUNT)["count"] for row in rows)
+        # Groups lack the objects without a value. A second search by a text would cost an embedding.
+        if "groupBy" in self.arguments and count < MOST_RESULTS and not needs_embedding(self.arguments):
+            total = yield from self._rows("Aggregate", self.arguments | {"groupBy": None, "limit": None}, "meta{count}")
+            count = sum(row["meta"]["count"] for row in total)
+        if count >= MOST_RESULTS:
+            server_faults.OPEN_DISTANCE.warn(self._name, MOST_RESULTS)
+
+
+def _may_be_from_index(value: Any) -> bool:
+    """Return True for a number or a date. GraphQL returns null for an integer beyond 32 bits."""
+    return value is None or type(value) in {float, int} or bool(isinstance(value, str) and re.match(r"\d{4}-", value))

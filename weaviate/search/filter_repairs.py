@@ -1,0 +1,129 @@
+"""Filters that find on a server what the given ones should. They are plain dicts with the keys of GraphQL."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import properties_by_name
+from weaviate.exceptions import QueryValueError
+from weaviate.search.fields import EnumName
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator
+
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+RANGES = frozenset({"GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual"})
+
+REPAIRED_OPERATORS = frozenset({"IsNull", "WithinGeoRange"})
+"""A filter without these is right as it is, unless it is for a page."""
+
+_NEED_A_VALUE = RANGES | {"ContainsAll", "ContainsAny", "Equal", "Like"}
+_FIRST_WITH_NOT = (1, 33)
+_WITH_NULL_INDEX = frozenset({"boolean", "date", "int", "number", "text", "uuid"})
+
+
+def condition(name: str, operator: str, **value: Any) -> JsonObject:
+    """Return a filter on one property: `condition("title", "Equal", valueText="Tides")`."""
+    return {"path": [name], "operator": EnumName(operator), **value}
+
+
+def combined(operator: str, *operands: JsonObject) -> JsonObject:
+    """Return And, Or or Not of some filters."""
+    return {"operator": EnumName(operator), "operands": list(operands)}
+
+
+def no_object() -> JsonObject:
+    """Return a filter that matches nothing, at the cost of one look-up."""
+    return condition("_id", "Equal", valueText="none")
+
+
+def property_of(clause: Any) -> str | None:
+    """Return the path of a condition or a sort key if it is one property, None for any other value."""
+    path = listed(clause.get("path")) if is_object(clause) else []
+    return path[0] if len(path) == 1 and isinstance(path[0], str) else None
+
+
+def listed(value: Any) -> list[Any]:
+    """Return a value as a list. GraphQL takes a single value in place of one."""
+    return [] if value is None else value if is_list(value) else [value]
+
+
+def conditions(where: Any) -> Iterator[JsonObject]:
+    """Yield the conditions of a filter, at any depth."""
+    if is_object(where) and where.get("operands") is None:
+        yield where
+    elif is_object(where):
+        for operand in listed(where["operands"]):
+            yield from conditions(operand)
+
+
+def may_need_repair(where: JsonObject) -> bool:
+    """Return True if a filter has one of `REPAIRED_OPERATORS`."""
+    return any(each.get("operator") in REPAIRED_OPERATORS for each in conditions(where))
+
+
+def lone_range(where: Any) -> JsonObject | None:
+    """Return the range or pattern that is all of a filter, None if there is none. Servers stop reading it early."""
+    while is_object(where) and str(where.get("operator")) in {"And", "Or"} and len(listed(where.get("operands"))) == 1:
+        (where,) = listed(where["operands"])
+    return where if property_of(where) and str(where.get("operator")) in {*RANGES, "Like"} else None
+
+
+def needs_value(where: Any, name: str) -> bool:
+    """Return True if a filter matches only objects that have a value for a property."""
+    if is_object(where) and where.get("operator") == "And":
+        return any(needs_value(operand, name) for operand in listed(where.get("operands")))
+    return property_of(where) == name and str(where.get("operator")) in _NEED_A_VALUE
+
+
+def with_late_objects(where: Any, release: tuple[int, ...], definition: Callable[[], Flow[JsonObject]]) -> Flow[Any]:
+    """Return a filter whose conditions for null also match the objects that are older than their property."""
+    is_possible = server_faults.LATE_PROPERTY.is_in(release) and release >= _FIRST_WITH_NOT
+    if not is_possible or not (nulls := [each for each in conditions(where) if _asks_for_null(each)]):
+        return where
+    types = {name: each["dataType"][0] for name, each in properties_by_name((yield from definition())).items()}
+    # The index for null has no entries for other types, so Not would match every object.
+    indexed = [each for each in nulls if types.get(property_of(each) or "", "").removesuffix("[]") in _WITH_NULL_INDEX]
+    return _replaced(where, [(each, combined("Not", each | {"valueBoolean": False})) for each in indexed])
+
+
+def _asks_for_null(clause: JsonObject) -> bool:
+    return clause.get("operator") == "IsNull" and clause.get("valueBoolean") is True and bool(property_of(clause))
+
+
+def _areas(where: Any) -> list[JsonObject]:
+    """Return the geo conditions on the class itself. Those behind a reference are searches of their own."""
+    return [each for each in conditions(where) if each.get("operator") == "WithinGeoRange" and property_of(each)]
+
+
+def with_uuids_for_areas(
+    where: Any, find: Callable[[JsonObject], Flow[list[str] | None]], *, deletes: bool
+) -> Flow[Any]:
+    """Return a filter that has the objects of each area in place of its geo condition. `find` searches them."""
+    replacements: list[tuple[JsonObject, JsonObject]] = []
+    for area in _areas(where):
+        if (uuids := (yield from find(area))) is None:
+            continue
+        if len(uuids) >= server_faults.GEO_MATCHES:
+            if deletes and _is_negated(where, area):
+                problem = server_faults.GEO_LIMIT.about(property_of(area))
+                raise QueryValueError(f"Not would delete objects inside the area: Weaviate {problem}")
+            server_faults.GEO_LIMIT.warn(property_of(area))
+        replacements.append((area, condition("_id", "ContainsAny", valueText=uuids) if uuids else no_object()))
+    return _replaced(where, replacements)
+
+
+def _is_negated(where: JsonObject, clause: JsonObject) -> bool:
+    if where.get("operator") == "Not":
+        return clause in conditions(where)
+    return any(_is_negated(operand, clause) for operand in listed(where.get("operands")))
+
+
+def _replaced(where: Any, replacements: list[tuple[JsonObject, JsonObject]]) -> Any:
+    if replacements and is_object(where) and where.get("operands") is not None:
+        return where | {"operands": [_replaced(operand, replacements) for operand in listed(where["operands"])]}
+    return next((new for old, new in replacements if old is where), where)

@@ -1,0 +1,101 @@
+"""The nodes of a query, for code that changes a part of it. Unlike `fields.py`, this keeps the order of the rest."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from graphql import FieldNode, OperationDefinitionNode, OperationType
+
+from weaviate.connect.repeatable import PAID_FIELDS
+from weaviate.gql.document import argument_node, field_node
+from weaviate.gql.execute import QueryDocument, QueryText
+from weaviate.search.fields import document_of, selected_fields, value_node
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from graphql import DocumentNode, InlineFragmentNode, SelectionNode
+
+    from weaviate.gql.execute import QueryLike
+    from weaviate.types import JsonObject
+
+
+@dataclass(frozen=True, slots=True)
+class ParsedQuery:
+    """A query whose document is made only once. `roots` have no named fragments, variables or directives."""
+
+    query: QueryLike
+    document: DocumentNode
+    roots: Sequence[FieldNode]
+
+    @classmethod
+    def of(cls, query: QueryLike, operation_name: str | None) -> ParsedQuery:
+        """Read a query. Raises `graphql.GraphQLError` or `WeaviateQueryError` if it is not valid."""
+        if isinstance(query, ParsedQuery):
+            return query
+        document = query.ast()
+        text = written_text(query)
+        if text is None or (not operation_name and _is_plain(document, text)):
+            return cls(query, document, _roots(document))
+        return cls(query, document, _roots(document_of(selected_fields(document, {}, operation_name).of_any().fields)))
+
+    def ast(self) -> DocumentNode:
+        """Return the query as a graphql-core document."""
+        return self.document
+
+    def build(self) -> str:
+        """Return the query as text."""
+        return self.query.build()
+
+
+def written_text(query: QueryLike) -> str | None:
+    """Return the text of a query that the user wrote, None for one of a builder."""
+    return query.build() if isinstance(query, (QueryDocument, QueryText)) else None
+
+
+def _is_plain(document: DocumentNode, text: str) -> bool:
+    operation, *others = document.definitions
+    if others or "@" in text or "$" in text or not isinstance(operation, OperationDefinitionNode):
+        return False
+    nodes = [*operation.selection_set.selections, *(each for root in _roots(document) for each in selections(root))]
+    return operation.operation is OperationType.QUERY and all(isinstance(each, FieldNode) for each in nodes)
+
+
+def _roots(document: DocumentNode) -> list[FieldNode]:
+    operation = document.definitions[0]
+    return fields_of(operation) if isinstance(operation, OperationDefinitionNode) else []
+
+
+def selections(node: FieldNode | InlineFragmentNode | OperationDefinitionNode) -> Sequence[SelectionNode]:
+    """Return what a node selects."""
+    return () if node.selection_set is None else node.selection_set.selections
+
+
+def fields_of(node: FieldNode | OperationDefinitionNode) -> list[FieldNode]:
+    """Return the fields that a node selects, without its fragments."""
+    return [each for each in selections(node) if isinstance(each, FieldNode)]
+
+
+def key_of(node: FieldNode) -> str:
+    """Return the key of a field in the answer."""
+    return (node.alias or node.name).value
+
+
+def calls_models(query: FieldNode) -> bool:
+    """Return True if the query for a class selects a field for which a module calls a model."""
+    additional = (each for each in fields_of(query) if each.name.value == "_additional")
+    return any(node.name.value in PAID_FIELDS for each in additional for node in fields_of(each))
+
+
+def with_selections(node: FieldNode, chosen: Iterable[SelectionNode]) -> FieldNode:
+    """Return a field that selects something else."""
+    alias = None if node.alias is None else node.alias.value
+    return field_node(node.name.value, [*chosen] or None, arguments=node.arguments or (), alias=alias)
+
+
+def with_arguments(node: FieldNode, arguments: JsonObject) -> FieldNode:
+    """Return a field with other arguments. Those that are None are left out."""
+    nodes = [argument_node(name, value_node(value)) for name, value in arguments.items() if value is not None]
+    alias = None if node.alias is None else node.alias.value
+    return field_node(node.name.value, selections(node) or None, arguments=nodes, alias=alias)
