@@ -6,10 +6,10 @@ import uuid
 import httpx
 import numpy
 import pytest
-from weaviate.data.comparison import is_same_object
 
 import weaviate
 from tests.local_mode import IN_PROCESS
+from weaviate._core.objects import ObjectContent, differences
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
 
 WHEN = datetime.datetime(2024, 5, 1, 12, 30, tzinfo=datetime.timezone(datetime.timedelta(hours=2)))
@@ -97,8 +97,9 @@ def test_an_object_is_recognised_although_the_server_has_completed_it(client, ty
     client.data_object.create(sent["properties"], typed, KEY, sent["vector"])
     stored = client.data_object.get_by_id(KEY, class_name=typed, with_vector=True)
 
-    assert is_same_object(sent, stored)
-    assert not is_same_object(sent | {"properties": VALUES}, stored)
+    content, definition = ObjectContent.of(stored), client.schema.get(typed)
+    assert differences(ObjectContent.of(sent), content, definition) == set()
+    assert differences(ObjectContent.of(sent | {"properties": VALUES}), content, definition) == {"text"}
 
 
 class LosesTheFirstAnswer(httpx.HTTPTransport):
