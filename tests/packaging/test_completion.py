@@ -64,9 +64,9 @@ OFFERED = {
     "checked filter": {"path", "operator", "valueInt"},
 }
 ONLY = {
-    "text property": {"agg", "asc", "boost", "desc", "is_null", "length", "like"}
+    "text property": {"agg", "asc", "boost", "desc", "is_null", "length", "like", "name", "path"}
     | {"contains_all", "contains_any", "contains_none"},
-    "reference": {"count", "is_null", "on"},
+    "reference": {"count", "is_null", "name", "on", "path"},
     "vector names": {"body_vector", "title_vector"},
     "class names": {"Article", "Author", "Category", "Journal"},
     "response": {"Category"},

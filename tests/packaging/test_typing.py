@@ -1,6 +1,7 @@
 """mypy and basedpyright report every marked line of mistakes.py, and no other line."""
 
 import json
+import re
 import subprocess
 import sys
 from pathlib import Path
@@ -42,3 +43,19 @@ def test_basedpyright_reports_every_mistake():
 
     found = {item["range"]["start"]["line"] + 1 for item in json.loads(printed)["generalDiagnostics"]}
     assert found == marked()
+
+
+@pytest.mark.parametrize("stub", sorted(ROOT.glob("tests/releases/*/library.pyi")), ids=lambda path: path.parent.name)
+def test_every_name_that_a_released_stub_uses_resolves(stub, tmp_path):
+    """Stubs ignore their own errors, so a name that has moved would become `Any` in silence."""
+    pytest.importorskip("mypy")
+    text = stub.read_text()
+    imports = re.findall(r"(?m)^(?:from|import) .*", text)
+    names = {line.split()[-1] for line in imports if " weaviate" in line}
+    names |= set(re.findall(r"\b(?:dicts|queries|weaviate|wv)\.[A-Z]\w*", text))
+    tmp_path.joinpath("names.py").write_text("\n".join([*imports, *(f"reveal_type({name})" for name in sorted(names))]))
+
+    messages = checkers.mypy(tmp_path, "names.py")
+
+    assert len(names) > 100
+    assert [item.text for item in messages if item.is_error or item.text.endswith('is "Any"')] == []

@@ -42,6 +42,7 @@ def properties_of_a_class_are_expressions() -> None:
     assert_type(
         (Article.word_count > 1) & Article.title.like("*") | Article.tags.contains_any(["a"]), Condition[Article]
     )
+    assert_type((Article.title.name, Article.title.path()), tuple[str, list[str]])
     assert_type(Article.title.desc(), Ordering[Article])
     assert_type(Article.additional.distance, Value[Article, float])
     assert_type(Article.additional.vectors("body_vector"), Value[Article, dict[str, Any]])
@@ -70,6 +71,7 @@ def objects_have_python_values(article: Article, author: Author) -> None:
     assert_type(article.revisions, list[datetime] | None)
     assert_type(article.has_authors, list[Author] | None)
     assert_type(article.mentions, list[Article | Author | Category] | None)
+    assert_type(article.uuid, UUID)
     assert_type(article.additional.id, UUID | None)
     assert_type(article.additional.distance, float | None)
     assert_type(article.additional.creation_time, datetime | None)
@@ -142,7 +144,8 @@ def a_typed_aggregate_returns_metrics(client: weaviate.Client) -> None:
     for row in query.do():
         assert_type(row, Aggregated[Article])
         assert_type(row[mean], float | None)
-        assert_type(row[top], list[Occurrence] | None)
+        assert_type(row[top], list[Occurrence])
+        assert_type(row.count, int)
         assert_type(row.grouped_by, GroupedBy | None)
 
 

@@ -29,6 +29,8 @@ client, aclient, article, uuid, now = TypedClient(), AsyncTypedClient(), Article
 metrics = client.query.aggregate(Article).do()[0]
 query = client.query.get({})
 """
+MARKED = ("typed_client.py", "everyday.py", "computed.py")
+"""Programs in which both checkers flag the lines with "# mistake", and mypy those with "# mypy"."""
 FIRST_LINE = START.count("\n") + 1
 STYLES = {"classes": (0, "Article, [Article.title]"), "dicts": (-1, '"Article", ["title"]')}
 
@@ -43,11 +45,17 @@ CAUSES = {
     "filtered property": "wordcount",
     "operator": "Matches",
     "sort order": "descending",
+    "additional field": "distnce",
+    "keywords in a number": "wordCount",
+    "fusion type": "'ranked'",
+    "provider": "open_ai",
+    "backend of a backup": "aws",
+    "nested property": "ArticleDetails",
     "vector name in a search": "body_vector",
     "option of a search": "maxDistance",
     "query without a tenant": "TenantMissing",
     "property of a result": "titel",
-    "written property": "titel|WrongDict",
+    "written property": "titel",
     "write without a tenant": "[Tt]enant",
     "consistency level of a write": "TWO",
     "name of a reference": "'title'",
@@ -60,7 +68,15 @@ CAUSES = {
 def write_programs(folder: Path) -> list[str]:
     for name, schema in ("library", "introspection/library"), ("odd", "typing/odd"):
         codegen(["classes", "--client", f"--schema={DATA / schema}.schema.json", f"--out={folder / name}.py"])
-    shutil.copy(DATA / "typing" / "typed_client.py", folder)
+    folder.joinpath("own_uuid.json").write_text(
+        '{"class": "Ticket", "properties": [{"name": "uuid", "dataType": ["text"]}]}'
+    )
+    codegen(["classes", f"--schema={folder / 'own_uuid.json'}", f"--out={folder / 'own_uuid.py'}"])
+    for name in MARKED:
+        shutil.copy(DATA / "typing" / name, folder)
+    everyday = folder.joinpath("everyday.py").read_text()
+    plain = re.sub(r"library import (Async)?TypedClient as \w+", r"weaviate import \1Client", everyday)
+    folder.joinpath("everyday_plain.py").write_text(plain)
     programs = {"results": ("classes", [f"reveal_type({result})" for result in RESULTS])}
     for style, (index, _) in STYLES.items():
         for form, part in ("wrong", r"\1"), ("right", r"\2"):
@@ -69,7 +85,7 @@ def write_programs(folder: Path) -> list[str]:
     for name, (style, lines) in programs.items():
         cases = "".join(f"async def case_{number}() -> None: {line}\n" for number, line in enumerate(lines))
         folder.joinpath(f"{name}.py").write_text(START.format(STYLES[style][1]) + cases)
-    return [*(f"{name}.py" for name in programs), "typed_client.py", "library.pyi", "odd.pyi"]
+    return [*(f"{name}.py" for name in programs), *MARKED, "everyday_plain.py", "own_uuid.py", "library.pyi", "odd.pyi"]
 
 
 @pytest.mark.tools
@@ -80,8 +96,13 @@ def test_mistakes_are_found_right_forms_pass_and_results_are_typed(checker: str,
     messages: list[checkers.Message] = getattr(checkers, checker)(tmp_path, *write_programs(tmp_path))
 
     errors = {(item.file, item.line): item.text for item in messages if item.is_error}
-    program = tmp_path.joinpath("typed_client.py").read_text().splitlines()
-    marked = {("typed_client.py", number) for number, line in enumerate(program, 1) if "# mistake" in line}
+    marked = {
+        (name, number)
+        for name in MARKED
+        for number, line in enumerate(tmp_path.joinpath(name).read_text().splitlines(), 1)
+        if line.endswith(("# mistake", f"# {checker}"))
+    }
+    assert tmp_path.joinpath("everyday.py").read_text().count("def piece_") == len(MISTAKES) == 60
     assert {at: text for at, text in errors.items() if at not in marked and not at[0].startswith("wrong")} == {}
     assert marked <= errors.keys()
     for style, expected in NOT_FOUND.items():

@@ -20,8 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet, AsyncTypedMultiGet
-    from weaviate.classes.expressions import Selectable
-    from weaviate.classes.queries import HasRows
+    from weaviate.classes.queries import HasRows, Selection
     from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import AsyncConnection
     from weaviate.gql.builder import AnyName
@@ -61,12 +60,10 @@ class AsyncQuery:
 
     @overload
     def get(
-        self, class_name: WithVectorNames[A, V], properties: Sequence[Selectable[A]] | Selectable[A] | None = None
+        self, class_name: WithVectorNames[A, V], properties: Selection[A] | None = None
     ) -> AsyncTypedGet[A, V, A]: ...
     @overload
-    def get(
-        self, class_name: type[A], properties: Sequence[Selectable[A]] | Selectable[A] | None = None
-    ) -> AsyncTypedGet[A, AnyName, A]: ...
+    def get(self, class_name: type[A], properties: Selection[A] | None = None) -> AsyncTypedGet[A, AnyName, A]: ...
     @overload
     def get(self, class_name: str, properties: Properties | None = None) -> AsyncGetBuilder: ...
     def get(self, class_name: Any, properties: Any = None) -> AsyncGetBuilder | AsyncTypedGet[Any, Any, Any]:

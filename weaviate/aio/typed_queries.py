@@ -5,28 +5,54 @@
 
 from __future__ import annotations
 
+from typing import TYPE_CHECKING, Any, Generic, overload
+
 from weaviate.aio.builder import AsyncGraphQL
-from weaviate.classes.queries import Aggregated, Row, T, TypedAggregateQuery, TypedGetQuery, TypedMultiGetQuery
+from weaviate.classes.queries import (
+    Aggregated,
+    GetClauses,
+    OtherText,
+    Row,
+    T,
+    Tenancy_co,
+    TypedAggregateQuery,
+    TypedMultiGetQuery,
+)
 from weaviate.classes.record import A
 from weaviate.gql.builder import Answer, VectorName
 
+if TYPE_CHECKING:
+    from weaviate.classes.queries import Ready, ReadyQuery
 
-class AsyncTypedGet(TypedGetQuery[A, VectorName, Row], AsyncGraphQL["list[Row]"]):
+
+class AsyncTypedGet(
+    GetClauses[A, VectorName, Row, OtherText],
+    AsyncGraphQL["list[Row]"],
+    Generic[A, VectorName, Row, OtherText, Tenancy_co],
+):
     """A query for objects of a typed class. Clauses take properties of the class, or the dicts and names of v3.
 
-    In annotations, write `TypedGet[Article]`. The other parameters are the names of its vectors and the result class.
+    In annotations, write `TypedGet[Article]`. The next parameters are the names of its vectors and the result class.
     """
 
-    def into(self, result_class: type[T]) -> AsyncTypedGet[A, VectorName, T]:
+    @overload  # type: ignore[override]
+    def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
+    @overload
+    def with_tenant(self, tenant: str) -> AsyncTypedGet[A, VectorName, Row, OtherText, Ready]: ...
+    def with_tenant(self, tenant: str) -> Any:
+        """Query the objects of one tenant. Multi-tenant classes need it."""
+        return super().with_tenant(tenant)
+
+    def into(self, result_class: type[T]) -> AsyncTypedGet[A, VectorName, T, OtherText, Tenancy_co]:
         """Return a copy of the query that selects the fields of a pydantic model, dataclass or attrs class.
 
         `do` then returns objects of that class, and raises `ResultValueError` if one lacks a required value. Fields
         match properties and additional values by name, or by `require(...)` and `pick(...)` as their default.
         """
-        query: AsyncTypedGet[A, VectorName, T] = self._into(result_class)
+        query: AsyncTypedGet[A, VectorName, T, OtherText, Tenancy_co] = self._into(result_class)
         return query
 
-    async def do(self) -> list[Row]:
+    async def do(self: AsyncTypedGet[Any, Any, Row, Any, Ready]) -> list[Row]:
         """Run the query and return the objects. `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return await super().do()
@@ -46,10 +72,20 @@ class AsyncTypedMultiGet(TypedMultiGetQuery[Answer], AsyncGraphQL[Answer]):
         return await super().do()
 
 
-class AsyncTypedAggregate(TypedAggregateQuery[A, VectorName], AsyncGraphQL["list[Aggregated[A]]"]):
+class AsyncTypedAggregate(
+    TypedAggregateQuery[A, VectorName], AsyncGraphQL["list[Aggregated[A]]"], Generic[A, VectorName, Tenancy_co]
+):
     """A query for metrics of a typed class. The result has one row, or one for each group."""
 
-    async def do(self) -> list[Aggregated[A]]:
+    @overload  # type: ignore[override]
+    def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
+    @overload
+    def with_tenant(self, tenant: str) -> AsyncTypedAggregate[A, VectorName, Ready]: ...
+    def with_tenant(self, tenant: str) -> Any:
+        """Aggregate the objects of one tenant. Multi-tenant classes need it."""
+        return super().with_tenant(tenant)
+
+    async def do(self: AsyncTypedAggregate[A, Any, Ready]) -> list[Aggregated[A]]:
         """Run the query and return the metrics. `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return await super().do()

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from weaviate.classes.additional import Additional, MultiVectorAdditional
     from weaviate.classes.expressions import Condition, Ordering, R, Selectable, Step, all_of, any_of
     from weaviate.classes.property import GeoCoordinates, PhoneNumber
-    from weaviate.classes.queries import Aggregated, TypedAggregate, TypedGet
+    from weaviate.classes.queries import Aggregated, TypedAggregate, TypedAggregateQuery, TypedGet, TypedGetQuery
     from weaviate.classes.record import Model, Nested, Properties, Ref, VectorNames
     from weaviate.classes.relations import Object, ObjectList, Path, Reference
     from weaviate.classes.result_classes import pick, require
@@ -74,7 +74,9 @@ __all__ = [
     "Text",
     "TextList",
     "TypedAggregate",
+    "TypedAggregateQuery",
     "TypedGet",
+    "TypedGetQuery",
     "Uuid",
     "UuidList",
     "VectorNames",
@@ -94,7 +96,7 @@ if not TYPE_CHECKING:  # type checkers would accept any name
         additional=["Additional", "MultiVectorAdditional"],
         expressions=["Condition", "Ordering", "R", "Selectable", "Step", "all_of", "any_of"],
         property=["GeoCoordinates", "PhoneNumber"],
-        queries=["Aggregated", "TypedAggregate", "TypedGet"],
+        queries=["Aggregated", "TypedAggregate", "TypedAggregateQuery", "TypedGet", "TypedGetQuery"],
         record=["Model", "Nested", "Properties", "Ref", "VectorNames"],
         relations=["Object", "ObjectList", "Path", "Reference"],
         result_classes=["pick", "require"],

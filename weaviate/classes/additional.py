@@ -166,7 +166,7 @@ class _Value(Generic[T]):
         self._attribute = name
 
     def __get__(self, instance: AdditionalValues[Any, Any], owner: object) -> T | None:
-        raw = instance._data.get(self._name)
+        raw = instance._data.get(self._name, instance._origin.uuid if self._name == "id" else None)
         if raw is None and self._name not in instance._data and self._name in instance._origin.selectable:
             Warnings.additional_not_selected(f"{instance._model.__name__}.additional.{self._attribute}")
         return None if raw is None or (isinstance(raw, str) and not raw) else self._decode(raw)
@@ -198,7 +198,7 @@ def _generated(raw: JsonObject) -> Generated:
 
 
 class AdditionalValues(Generic[M, V]):
-    """The additional values of an object. Those that were not selected are None, an id or score with a warning.
+    """The additional values of an object. Those that were not selected are None, a score with a warning.
 
     `additional["name"]` returns any value as the server's JSON.
     """
@@ -293,7 +293,10 @@ class Group(Generic[M]):
     @property
     def hits(self) -> list[M]:
         """The hits, nearest first."""
-        return [from_row(self._model, item, origin=self._origin) for item in self._data.get("hits") or ()]
+        return [
+            from_row(self._model, item, origin=self._origin._replace(uuid=None))
+            for item in self._data.get("hits") or ()
+        ]
 
 
 class AdditionalField(Selectable[R]):

@@ -2,7 +2,8 @@
 
 # Responses are dicts for old annotations, and take only their own keys.
 # mypy: disable-error-code="override, overload-overlap"
-# pyright: reportIncompatibleMethodOverride=false, reportOverlappingOverload=false
+# pyright: reportIncompatibleMethodOverride=false, reportOverlappingOverload=false, reportRedeclaration=false
+# ruff: noqa: PYI011
 
 from collections.abc import Mapping, Sequence
 from datetime import date
@@ -12,7 +13,10 @@ from weaviate_graphql import types as graphql
 from weaviate_rest import results, settings
 
 from weaviate import responses
+from weaviate.classes.computed import COMPUTED, BuiltPath, Computed, FilterVariable, ListVariable
+from weaviate.classes.computed import Untyped as Untyped
 from weaviate.data.replication import ConsistencyLevel
+from weaviate.gql.get import LinkTo
 from weaviate.types import UUID, SequenceNotStr, Vector
 
 _T = TypeVar("_T")
@@ -20,10 +24,14 @@ _Name = TypeVar("_Name", bound=str)
 _Root = TypeVar("_Root", bound=str)
 
 Level: TypeAlias = ConsistencyLevel | graphql.ConsistencyLevel
+FusionType: TypeAlias = graphql.FusionType
 Backend: TypeAlias = Literal["azure", "filesystem", "gcs", "s3"]
 Output: TypeAlias = Literal["minimal", "verbose"]
 ShardStatus: TypeAlias = Literal["READONLY", "READY"]
 Vectors: TypeAlias = Vector | Mapping[_Name, Vector]
+
+Selected: TypeAlias = LinkTo
+"""What every class can select beside its properties."""
 
 # Definitions
 
@@ -105,8 +113,7 @@ class BooleanListFilter(_ListFilter[_Name], total=False):
 class Operands(TypedDict):
     operator: Literal["And", "Not", "Or"]
 
-class AnyFilter(TypedDict, total=False):
-    operator: graphql.WhereOperator
+class _Values(TypedDict, total=False):
     valueBoolean: graphql.BooleanOrList
     valueBooleanArray: list[bool]
     valueBooleanList: list[bool]
@@ -127,6 +134,31 @@ class AnyFilter(TypedDict, total=False):
     valueTextList: list[UUID]
     valueGeoRange: graphql.GeoRange
 
+class AnyFilter(_Values, total=False):
+    operator: graphql.WhereOperator
+
+MYPY = False  # mypy takes this name for True
+
+if MYPY:  # it names a wrong path only if the keys fit a single TypedDict
+    ComputedFilter: TypeAlias = Never
+else:
+    class _ComputedPath(_Values):
+        path: BuiltPath
+        operator: str
+
+    class _BuiltOperands(TypedDict):
+        operator: str
+        operands: ListVariable
+
+    class _OperandVariables(Operands):
+        operands: list[FilterVariable]
+
+    ComputedFilter: TypeAlias = _ComputedPath | _BuiltOperands | _OperandVariables
+
+class ComputedOperator(_Values, Generic[_T]):
+    path: Sequence[str]
+    operator: _T
+
 _Unfit = TypedDict("_Unfit", {"(an operator and a value that fit the path)": Never})
 
 class Unfit(_Unfit):
@@ -137,6 +169,14 @@ class Unfit(_Unfit):
 class Sort(TypedDict, Generic[_Name]):
     path: Sequence[_Name | Literal["id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"]] | _Name
     order: NotRequired[graphql.SortOrder]
+
+class ComputedSort(TypedDict):
+    path: BuiltPath
+    order: NotRequired[str]
+
+class ComputedOrder(TypedDict, Generic[_T]):
+    path: Sequence[str]
+    order: _T
 
 class Targets(TypedDict, Generic[_Name], total=False):
     combinationMethod: graphql.CombinationMethod
@@ -166,13 +206,15 @@ class NearObject(_Near[_Name], total=False):
 class NearImage(_Near[_Name]):
     image: object
 
-class HybridOptions(TypedDict, Generic[_Name], total=False):
+class HybridNames(TypedDict, Generic[_Name], total=False):
     target: _Name | Sequence[_Name] | None
     target_vectors: Sequence[_Name]
-    targets: Targets[_Name]
     searches: Sequence[graphql.HybridSearch]
     max_vector_distance: float
     bm25_search_operator: graphql.SearchOperator
+
+class HybridOptions(HybridNames[_Name], total=False):
+    targets: Targets[_Name]
 
 # Values
 
@@ -281,6 +323,9 @@ class Error(TypedDict):
     locations: list[dict[str, int]]
 
 class Only(dict[str, Any], Generic[_Name, _T]):
+    @overload
+    def __getitem__(self, key: Computed, /, *, _: Computed = COMPUTED) -> _T: ...
+    @overload
     def __getitem__(self, key: _Name, /) -> _T: ...
 
 class Response(dict[str, Any], Generic[_Root, _Name, _T]):

@@ -1,37 +1,40 @@
-"""The query builders of `TypedClient`. At run time, they are the usual ones."""
+"""The query builders of `TypedClient` for names and dicts. At run time, they are the usual ones.
+
+A clause has overloads for computed arguments (see `computed.pyi`), and for written ones, whose errors are the useful
+ones. pyright reports the last overload with the fewest wrong arguments, so some of the former have three keywords.
+"""
 
 # These classes take less than their bases, on purpose.
-# mypy: disable-error-code="override, misc"
+# mypy: disable-error-code="override, misc, overload-cannot-match"
 # pyright: reportIncompatibleMethodOverride=false, reportIncompatibleVariableOverride=false, reportRedeclaration=false
 # pyright: reportInvalidTypeVarUse=false, reportGeneralTypeIssues=false, reportOverlappingOverload=false
+# pyright: reportInvalidTypeArguments=false, reportAssignmentType=false
+# ruff: noqa: PYI001, PYI011
 
 from collections.abc import Mapping, Sequence
 from typing import Any, Generic, Literal, Never, Protocol, Self, TypeAlias, TypeVar, Unpack, overload
 
+from typing_extensions import TypeAliasType
 from weaviate_graphql import types as graphql
 
 from weaviate.aio.query import AsyncAggregateBuilder, AsyncGetBuilder
 from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
 from weaviate.classes import checked_dicts as dicts
-from weaviate.classes.expressions import Condition, Filterable, ListExpression, Ordering, Selectable, TextExpression
-from weaviate.classes.queries import Aggregated, TypedAggregate, TypedGet
-from weaviate.classes.record import Model, Ref
-from weaviate.gql.aggregate import AggregateBuilder
-from weaviate.gql.get import AdditionalProperties, GetBuilder, HybridFusion
-from weaviate.gql.searches import Media, SearchOptions
-from weaviate.types import UUID, AnyDict, Vector
+from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNames, Computed, Unchecked
+from weaviate.classes.expressions import Filterable, Sized
+from weaviate.classes.queries import Neighbor, TypedAggregate, TypedGet, TypedGetQuery
+from weaviate.classes.record import Model, VectorNames
+from weaviate.gql.aggregate import AggregateBuilder, AggregateQuery
+from weaviate.gql.builder import ClassQuery
+from weaviate.gql.get import AdditionalProperties, GetBuilder, GetQuery, HybridFusion
+from weaviate.gql.searches import HybridOptions, Media, SearchOptions
+from weaviate.types import UUID, AnyDict, JsonObject, Vector
 
 class TenantMissing:
     """The class is multi-tenant: add `with_tenant` or `tenant=`, or use `client.with_options(tenant=...)`."""
 
 class Ready(TenantMissing):
     """There is a tenant, or the class needs none."""
-
-class NeedsTenant(Generic[_Other]):
-    """Appears in the error for a call that names a multi-tenant class and no tenant."""
-
-class UncheckedNameOrWrongDict:
-    """Stands for `unchecked(name)`, a computed class name. pyright also reports it for a wrong dict in a write."""
 
 class UnknownClassOrProperty:
     """The result of `get` with a name that the schema or this class lacks."""
@@ -47,7 +50,18 @@ _Where = TypeVar("_Where")
 _Unfit = TypeVar("_Unfit")
 _Sort = TypeVar("_Sort")
 _Row = TypeVar("_Row")
-_Other = TypeVar("_Other")
+_Other = TypeVar("_Other", bound=str)
+
+class ClassWithTenants(Protocol[_Class, _Vector]):
+    """A multi-tenant class."""
+
+    def __tenant__(self) -> str: ...
+    def __vector_names__(self) -> VectorNames[_Class, _Vector]: ...
+
+class NeedsNoTenant(Protocol):
+    """An object that is not known to be of a multi-tenant class."""
+
+    def __tenant__(self) -> None: ...
 
 Provider: TypeAlias = Literal[
     "anthropic",
@@ -97,73 +111,101 @@ _Fields: TypeAlias = Mapping[AdditionalObject, Sequence[str]]
 _Additional: TypeAlias = (
     AdditionalName | list[AdditionalName] | AdditionalProperties | _Fields | tuple[_Fields, AnyDict]
 )
-_TextOf: TypeAlias = TextExpression[_Class] | ListExpression[_Class, str]
 
 MYPY = False  # mypy takes this name for True
 
-# If no overload fits, mypy names the wrong argument only of one that fits roughly, and no dict roughly fits a
+# If no overload fits, mypy names the wrong argument only of the first that fits roughly, and no dict roughly fits a
 # TypedDict. It does fit the bound of these variables. mypy can't choose between the two, so it solves both as `Never`,
 # and then checks the dict against the TypedDict alone. `self: OnlyMypy` hides such overloads from pyright and editors.
-Either = TypeVar("Either", bound=Mapping[Never, Never])  # noqa: PYI001 - generated stubs use it
-Or = TypeVar("Or", bound=Mapping[Never, Never])  # noqa: PYI001 - generated stubs use it
-
-if MYPY:
-    class OnlyMypy(Protocol): ...
-
-else:
-    class OnlyMypy: ...
-
-_MypySelf = TypeVar("_MypySelf", bound=OnlyMypy)
+Either = TypeVar("Either", bound=Mapping[Never, Never])
+Or = TypeVar("Or", bound=Mapping[Never, Never])
 
 FittingClass: TypeAlias = Literal["(a class that fits the other arguments, and tenant= if it is multi-tenant)"]
 
-class _Filters(Generic[_Where, _Unfit]):
-    if MYPY:  # it names the wrong key or value only without overloads, and if the union has nothing but TypedDicts
-        def with_where(self, content: _Where) -> Self: ...
-    else:
-        @overload
-        def with_where(self, content: _Where) -> Self: ...
-        @overload
-        def with_where(self, content: _Unfit) -> Self: ...
+if MYPY:
+    class OnlyMypy(Protocol): ...
+    UnknownClassOrWrongPropertiesOrNoTenant = FittingClass
+    Rough: TypeAlias = Sequence[Never]  # a string fits it roughly
 
-# A dict has an overload of its own, the last one, whose errors pyright reports.
+else:
+    class OnlyMypy: ...
+    class UnknownClassOrWrongPropertiesOrNoTenant: ...  # editors would offer a literal
+    Rough: TypeAlias = Never
 
-class _Searches(Generic[_Vector]):
+_MypySelf = TypeVar("_MypySelf", bound=OnlyMypy)
+
+class _Searches(ClassQuery[JsonObject, str], Generic[_Where, _Unfit, _Vector]):
     @overload
-    def with_near_vector(self, content: Vector, **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
+    def with_where(self, content: _Where | None) -> Self: ...
     @overload
-    def with_near_vector(
-        self, content: dicts.NearVector[_Vector], **options: Unpack[SearchOptions[_Vector]]
-    ) -> Self: ...
+    def with_where(self: _MypySelf, content: _Where | Either | Or) -> _MypySelf: ...
+    @overload
+    def with_where(self, content: BuiltDict[Computed] | None, *, _: Computed = COMPUTED) -> Self: ...
+    @overload
+    def with_where(self, content: dicts.ComputedOperator[Computed], *, _: Computed = COMPUTED) -> Self: ...
+    @overload
+    def with_where(self, content: _Unfit) -> Self: ...
+    @overload
+    def and_where(self, content: _Where | None) -> Self: ...
+    @overload
+    def and_where(self: _MypySelf, content: _Where | Either | Or) -> _MypySelf: ...
+    @overload
+    def and_where(self, content: BuiltDict[Computed] | None, *, _: Computed = COMPUTED) -> Self: ...
+    @overload
+    def and_where(self, content: dicts.ComputedOperator[Computed], *, _: Computed = COMPUTED) -> Self: ...
+    @overload
+    def and_where(self, content: _Unfit) -> Self: ...
     @overload
     def with_near_vector(
         self: _MypySelf, content: dicts.NearVector[_Vector] | Either | Or, **options: Unpack[SearchOptions[_Vector]]
     ) -> _MypySelf: ...
     @overload
-    def with_near_text(self, content: Sequence[str], **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
+    def with_near_vector(self, content: Vector, **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
     @overload
-    def with_near_text(self, content: dicts.NearText[_Vector], **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
+    def with_near_vector(
+        self,
+        content: Vector | BuiltDict[Computed],
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> Self: ...
+    @overload
+    def with_near_vector(
+        self, content: dicts.NearVector[_Vector], **options: Unpack[SearchOptions[_Vector]]
+    ) -> Self: ...
     @overload
     def with_near_text(
         self: _MypySelf, content: dicts.NearText[_Vector] | Either | Or, **options: Unpack[SearchOptions[_Vector]]
     ) -> _MypySelf: ...
     @overload
-    def with_near_object(self, content: UUID, **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
+    def with_near_text(self, content: Sequence[str], **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
     @overload
-    def with_near_object(
-        self, content: dicts.NearObject[_Vector], **options: Unpack[SearchOptions[_Vector]]
+    def with_near_text(
+        self,
+        content: Sequence[str] | BuiltDict[Computed],
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> Self: ...
+    @overload
+    def with_near_text(self, content: dicts.NearText[_Vector], **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
     @overload
     def with_near_object(
         self: _MypySelf, content: dicts.NearObject[_Vector] | Either | Or, **options: Unpack[SearchOptions[_Vector]]
     ) -> _MypySelf: ...
     @overload
-    def with_near_image(
-        self, content: Media, encode: bool = True, **options: Unpack[SearchOptions[_Vector]]
+    def with_near_object(self, content: UUID, **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
+    @overload
+    def with_near_object(
+        self,
+        content: UUID | BuiltDict[Computed],
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
     ) -> Self: ...
     @overload
-    def with_near_image(
-        self, content: dicts.NearImage[_Vector], encode: bool = True, **options: Unpack[SearchOptions[_Vector]]
+    def with_near_object(
+        self, content: dicts.NearObject[_Vector], **options: Unpack[SearchOptions[_Vector]]
     ) -> Self: ...
     @overload
     def with_near_image(
@@ -172,14 +214,57 @@ class _Searches(Generic[_Vector]):
         encode: bool = True,
         **options: Unpack[SearchOptions[_Vector]],
     ) -> _MypySelf: ...
-
-class _TypedSearches(_Searches[_Vector], Generic[_Class, _Vector]):
-    def with_where(self, content: Condition[_Class] | None) -> Self: ...
-    def with_near_object(
-        self, content: dicts.NearObject[_Vector] | UUID | Model | Ref[Model], **options: Unpack[SearchOptions[_Vector]]
+    @overload
+    def with_near_image(
+        self, content: Media, encode: bool = True, **options: Unpack[SearchOptions[_Vector]]
+    ) -> Self: ...
+    @overload
+    def with_near_image(
+        self,
+        content: Media | BuiltDict[Computed],
+        encode: bool = True,
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> Self: ...
+    @overload
+    def with_near_image(
+        self, content: dicts.NearImage[_Vector], encode: bool = True, **options: Unpack[SearchOptions[_Vector]]
     ) -> Self: ...
 
-class _GetClauses(Generic[_Text, _Keywords, _Vector]):
+class _GetClauses(
+    _Searches[_Where, _Unfit, _Vector],
+    GetQuery[JsonObject, str],
+    Generic[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
+):
+    @overload
+    def with_sort(self, content: Sequence[_Sort | dicts.ComputedSort | dicts.Untyped] | dicts.ComputedSort) -> Self: ...
+    @overload
+    def with_sort(self: _MypySelf, content: _Sort | Either | Or) -> _MypySelf: ...
+    @overload
+    def with_sort(
+        self, content: BuiltDict[Computed] | Sequence[BuiltDict[Computed]], *, _: Computed = COMPUTED
+    ) -> Self: ...
+    @overload
+    def with_sort(self, content: dicts.ComputedOrder[Computed], *, _: Computed = COMPUTED) -> Self: ...
+    @overload
+    def with_sort(self, content: _Sort) -> Self: ...
+    @overload
+    def with_additional(self, properties: _Additional) -> Self: ...
+    @overload
+    def with_additional(
+        self, properties: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED
+    ) -> Self: ...
+    @overload
+    def with_additional(
+        self,
+        properties: BuiltNames[Computed] | BuiltDict[Computed],
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> Self: ...
+    @overload
     def with_bm25(
         self,
         query: str,
@@ -187,34 +272,121 @@ class _GetClauses(Generic[_Text, _Keywords, _Vector]):
         *,
         search_operator: graphql.SearchOperator | None = None,
     ) -> Self: ...
+    @overload
+    def with_bm25(
+        self,
+        query: str,
+        properties: BuiltNames[Computed] | None,
+        *,
+        search_operator: graphql.SearchOperator | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> Self: ...
+    @overload
     def with_hybrid(
         self,
         query: str,
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[_Keywords] | None = None,
-        fusion_type: HybridFusion | graphql.FusionType | None = None,
+        fusion_type: HybridFusion | graphql.FusionType | Rough | None = None,
         **options: Unpack[dicts.HybridOptions[_Vector]],
     ) -> Self: ...
+    @overload
+    def with_hybrid(
+        self,
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: Sequence[_Keywords] | BuiltNames[Computed] | None = None,
+        fusion_type: HybridFusion | graphql.FusionType | Computed | None = None,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[dicts.HybridNames[_Vector | Computed]],
+    ) -> Self: ...
+    @overload
+    def with_ask(self: _MypySelf, content: graphql.Ask | Either | Or) -> _MypySelf: ...
+    @overload
+    def with_ask(self, content: BuiltDict[Computed], *, _: Computed = COMPUTED) -> Self: ...
+    @overload
     def with_ask(self, content: graphql.Ask) -> Self: ...
-    def with_consistency_level(self, consistency_level: dicts.Level) -> Self: ...
-    def with_rerank(self, property: _Text, query: str | None = None) -> Self: ...
-
-class _PropertyClauses(Generic[_Other]):
-    def with_group_by(self, properties: Sequence[_Other], groups: int, objects_per_group: int) -> Self: ...
+    @overload
+    def with_consistency_level(self, consistency_level: dicts.Level | Rough) -> Self: ...
+    @overload
+    def with_consistency_level(
+        self, consistency_level: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED
+    ) -> Self: ...
+    @overload
+    def with_rerank(self, property: _Text | Rough, query: str | None = None) -> Self: ...
+    @overload
+    def with_rerank(
+        self,
+        property: Computed,
+        query: str | None = None,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> Self: ...
+    @overload
+    def with_group_by(self, properties: Sequence[_Property], groups: int, objects_per_group: int) -> Self: ...
+    @overload
+    def with_group_by(
+        self,
+        properties: BuiltNames[Computed],
+        groups: int,
+        objects_per_group: int,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> Self: ...
+    @overload
     def with_generate(
         self,
         single_prompt: str | None = None,
         grouped_task: str | None = None,
-        grouped_properties: Sequence[_Other] | None = None,
+        grouped_properties: Sequence[_Property] | None = None,
         *,
-        provider: Provider | None = None,
+        provider: Provider | Rough | None = None,
         model: str | None = None,
         options: AnyDict | None = None,
     ) -> Self: ...
+    @overload
+    def with_generate(
+        self,
+        single_prompt: str | None = None,
+        grouped_task: str | None = None,
+        grouped_properties: Sequence[_Property] | BuiltNames[Computed] | None = None,
+        *,
+        provider: Provider | Computed | None = None,
+        model: str | None = None,
+        options: AnyDict | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> Self: ...
 
-class _AggregateClauses(Generic[_Other, _Keywords, _Vector]):
-    def with_group_by_filter(self, properties: Sequence[_Other]) -> Self: ...
+class _AggregateClauses(
+    _Searches[_Where, _Unfit, _Vector],
+    AggregateQuery[JsonObject, str],
+    Generic[_Where, _Unfit, _Property, _Keywords, _Vector],
+):
+    @overload
+    def with_group_by_filter(self, properties: Sequence[_Property]) -> Self: ...
+    @overload
+    def with_group_by_filter(
+        self,
+        properties: BuiltNames[Computed],
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> Self: ...
+    @overload
     def with_bm25(
         self,
         query: str,
@@ -222,6 +394,18 @@ class _AggregateClauses(Generic[_Other, _Keywords, _Vector]):
         *,
         search_operator: graphql.SearchOperator | None = None,
     ) -> Self: ...
+    @overload
+    def with_bm25(
+        self,
+        query: str,
+        properties: BuiltNames[Computed] | None,
+        *,
+        search_operator: graphql.SearchOperator | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> Self: ...
+    @overload
     def with_hybrid(
         self,
         query: str,
@@ -230,32 +414,22 @@ class _AggregateClauses(Generic[_Other, _Keywords, _Vector]):
         properties: Sequence[_Keywords] | None = None,
         **options: Unpack[dicts.HybridOptions[_Vector]],
     ) -> Self: ...
-
-class _ByName(
-    _Filters[_Where, _Unfit],
-    _Searches[_Vector],
-    _GetClauses[_Text, _Keywords, _Vector],
-    _PropertyClauses[_Property],
-    Generic[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
-):
     @overload
-    def with_sort(self, content: Sequence[_Sort]) -> Self: ...
-    @overload
-    def with_sort(self, content: _Sort) -> Self: ...
-    @overload
-    def with_sort(self: _MypySelf, content: _Sort | Either | Or) -> _MypySelf: ...
-    def with_additional(self, properties: _Additional) -> Self: ...
-
-class _ByClass(
-    _TypedSearches[_Class, _Vector],
-    _GetClauses[_TextOf[_Class], _TextOf[_Class] | str, _Vector],
-    _PropertyClauses[Filterable[_Class]],
-):
-    def with_sort(self, content: Ordering[_Class] | Sequence[Ordering[_Class]]) -> Self: ...
-    def with_additional(self, properties: Selectable[_Class] | Sequence[Selectable[_Class]] | _Additional) -> Self: ...
+    def with_hybrid(
+        self,
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: Sequence[_Keywords] | BuiltNames[Computed] | None = None,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[dicts.HybridNames[_Vector | Computed]],
+    ) -> Self: ...
 
 class Get(
-    _ByName[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
+    _GetClauses[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
     GetBuilder,
     Generic[_State_co, _Name, _Row, _Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
 ):
@@ -270,9 +444,7 @@ class Get(
     ) -> dicts.Response[Literal["Get"], _Name, _Row]: ...
 
 class Aggregate(
-    _Filters[_Where, _Unfit],
-    _Searches[_Vector],
-    _AggregateClauses[_Property, _Keywords, _Vector],
+    _AggregateClauses[_Where, _Unfit, _Property, _Keywords, _Vector],
     AggregateBuilder,
     Generic[_State_co, _Name, _Row, _Where, _Unfit, _Property, _Keywords, _Vector],
 ):
@@ -283,22 +455,8 @@ class Aggregate(
         self: Aggregate[Ready, Any, Any, Any, Any, Any, Any, Any],
     ) -> dicts.Response[Literal["Aggregate"], _Name, _Row]: ...
 
-class GetObjects(_ByClass[_Class, _Vector], TypedGet[_Class, _Vector, _Row], Generic[_State_co, _Class, _Vector, _Row]):
-    def with_tenant(self, tenant: str) -> GetObjects[Ready, _Class, _Vector, _Row]: ...
-    def into(self, result_class: type[_Other]) -> GetObjects[_State_co, _Class, _Vector, _Other]: ...
-    def do(self: GetObjects[Ready, Any, Any, Any]) -> list[_Row]: ...
-
-class AggregateObjects(
-    _TypedSearches[_Class, _Vector],
-    _AggregateClauses[Filterable[_Class], _TextOf[_Class] | str, _Vector],
-    TypedAggregate[_Class, _Vector],
-    Generic[_State_co, _Class, _Vector],
-):
-    def with_tenant(self, tenant: str) -> AggregateObjects[Ready, _Class, _Vector]: ...
-    def do(self: AggregateObjects[Ready, Any, Any]) -> list[Aggregated[_Class]]: ...
-
 class AsyncGet(
-    _ByName[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
+    _GetClauses[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
     AsyncGetBuilder,
     Generic[_State_co, _Name, _Row, _Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector],
 ):
@@ -313,9 +471,7 @@ class AsyncGet(
     ) -> dicts.Response[Literal["Get"], _Name, _Row]: ...
 
 class AsyncAggregate(
-    _Filters[_Where, _Unfit],
-    _Searches[_Vector],
-    _AggregateClauses[_Property, _Keywords, _Vector],
+    _AggregateClauses[_Where, _Unfit, _Property, _Keywords, _Vector],
     AsyncAggregateBuilder,
     Generic[_State_co, _Name, _Row, _Where, _Unfit, _Property, _Keywords, _Vector],
 ):
@@ -326,18 +482,138 @@ class AsyncAggregate(
         self: AsyncAggregate[Ready, Any, Any, Any, Any, Any, Any, Any],
     ) -> dicts.Response[Literal["Aggregate"], _Name, _Row]: ...
 
-class AsyncGetObjects(
-    _ByClass[_Class, _Vector], AsyncTypedGet[_Class, _Vector, _Row], Generic[_State_co, _Class, _Vector, _Row]
-):
-    def with_tenant(self, tenant: str) -> AsyncGetObjects[Ready, _Class, _Vector, _Row]: ...
-    def into(self, result_class: type[_Other]) -> AsyncGetObjects[_State_co, _Class, _Vector, _Other]: ...
-    async def do(self: AsyncGetObjects[Ready, Any, Any, Any]) -> list[_Row]: ...
+# `TypedGet` on any client
 
-class AsyncAggregateObjects(
-    _TypedSearches[_Class, _Vector],
-    _AggregateClauses[Filterable[_Class], _TextOf[_Class] | str, _Vector],
-    AsyncTypedAggregate[_Class, _Vector],
-    Generic[_State_co, _Class, _Vector],
-):
-    def with_tenant(self, tenant: str) -> AsyncAggregateObjects[Ready, _Class, _Vector]: ...
-    async def do(self: AsyncAggregateObjects[Ready, Any, Any]) -> list[Aggregated[_Class]]: ...
+HasTenant: TypeAlias = (
+    TypedGet[Any, Any, Any, Any, Ready]
+    | AsyncTypedGet[Any, Any, Any, Any, Ready]
+    | TypedAggregate[Any, Any, Ready]
+    | AsyncTypedAggregate[Any, Any, Ready]
+)
+
+class TypedClauses(TypedGetQuery[_Class, _Vector, _Row, _Other]):
+    if not MYPY:
+        @overload
+        def with_near_vector(
+            self,
+            content: Vector | graphql.NearVector | AnyDict,
+            *,
+            _: Computed = COMPUTED,
+            **options: Unpack[SearchOptions[_Vector | Computed]],
+        ) -> Self: ...
+        @overload
+        def with_near_vector(
+            self, content: Vector | graphql.NearVector | AnyDict, **options: Unpack[SearchOptions[_Vector]]
+        ) -> Self: ...
+        @overload
+        def with_near_text(
+            self,
+            content: Sequence[str] | graphql.NearText | AnyDict,
+            *,
+            _: Computed = COMPUTED,
+            **options: Unpack[SearchOptions[_Vector | Computed]],
+        ) -> Self: ...
+        @overload
+        def with_near_text(
+            self, content: Sequence[str] | graphql.NearText | AnyDict, **options: Unpack[SearchOptions[_Vector]]
+        ) -> Self: ...
+        @overload
+        def with_near_object(
+            self, content: Neighbor, *, _: Computed = COMPUTED, **options: Unpack[SearchOptions[_Vector | Computed]]
+        ) -> Self: ...
+        @overload
+        def with_near_object(self, content: Neighbor, **options: Unpack[SearchOptions[_Vector]]) -> Self: ...
+        @overload
+        def with_near_image(
+            self,
+            content: Media | AnyDict,
+            encode: bool = True,
+            *,
+            _: Computed = COMPUTED,
+            **options: Unpack[SearchOptions[_Vector | Computed]],
+        ) -> Self: ...
+        @overload
+        def with_near_image(
+            self, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[_Vector]]
+        ) -> Self: ...
+        @overload
+        def with_hybrid(
+            self,
+            query: str,
+            alpha: float | None = None,
+            vector: Vector | None = None,
+            properties: Sequence[str | Sized[_Class]] | None = None,
+            fusion_type: HybridFusion | graphql.FusionType | _Other | None = None,
+            **options: Unpack[HybridOptions[_Vector, _Other]],
+        ) -> Self: ...
+        @overload
+        def with_hybrid(
+            self,
+            query: str,
+            alpha: float | None = None,
+            vector: Vector | None = None,
+            properties: Sequence[str | Sized[_Class]] | None = None,
+            fusion_type: HybridFusion | graphql.FusionType | _Other | Computed | None = None,
+            *,
+            _: Computed = COMPUTED,
+            __: Computed = COMPUTED,
+            ___: Computed = COMPUTED,
+            **options: Unpack[HybridOptions[_Vector | Computed, _Other]],
+        ) -> Self: ...
+        @overload
+        def with_consistency_level(self, consistency_level: dicts.Level | _Other) -> Self: ...
+        @overload
+        def with_consistency_level(
+            self,
+            consistency_level: Computed,
+            *,
+            _: Computed = COMPUTED,
+            __: Computed = COMPUTED,
+            ___: Computed = COMPUTED,
+        ) -> Self: ...
+        @overload
+        def with_generate(
+            self,
+            single_prompt: str | None = None,
+            grouped_task: str | None = None,
+            grouped_properties: Sequence[str | Filterable[_Class]] | None = None,
+            *,
+            provider: Provider | _Other | None = None,
+            model: str | None = None,
+            options: AnyDict | None = None,
+        ) -> Self: ...
+        @overload
+        def with_generate(
+            self,
+            single_prompt: str | None = None,
+            grouped_task: str | None = None,
+            grouped_properties: Sequence[str | Filterable[_Class]] | None = None,
+            *,
+            provider: Computed | None,
+            model: str | None = None,
+            options: AnyDict | None = None,
+            _: Computed = COMPUTED,
+            __: Computed = COMPUTED,
+            ___: Computed = COMPUTED,
+        ) -> Self: ...
+
+# Only the stubs that version 0.4.0 generated use the rest.
+
+class NeedsTenant(Generic[_Row]): ...
+
+UncheckedNameOrWrongDict: TypeAlias = Unchecked
+
+_State = TypeVar("_State", bound=TenantMissing)
+
+GetObjects = TypeAliasType(
+    "GetObjects", TypedGet[_Class, _Vector, _Row, Never, _State], type_params=(_State, _Class, _Vector, _Row)
+)
+AggregateObjects = TypeAliasType(
+    "AggregateObjects", TypedAggregate[_Class, _Vector, _State], type_params=(_State, _Class, _Vector)
+)
+AsyncGetObjects = TypeAliasType(
+    "AsyncGetObjects", AsyncTypedGet[_Class, _Vector, _Row, Never, _State], type_params=(_State, _Class, _Vector, _Row)
+)
+AsyncAggregateObjects = TypeAliasType(
+    "AsyncAggregateObjects", AsyncTypedAggregate[_Class, _Vector, _State], type_params=(_State, _Class, _Vector)
+)

@@ -152,6 +152,15 @@ class Selectable(Generic[R]):
         """Return the path for filters and sorting."""
         return [self._name] if self._step is None else [*self._step.path(), self._name]
 
+    @property
+    def name(self) -> str:
+        """The name of the property on the server."""
+        return self._name
+
+    def path(self) -> list[str]:
+        """Return the path of the property, as the dicts of filters have it."""
+        return self._path()
+
     def __repr__(self) -> str:
         return f"<{type(self).__name__} {'.'.join(self._path())}>"
 
@@ -159,7 +168,7 @@ class Selectable(Generic[R]):
 
         def __getattr__(self, name: str) -> Any:
             """Return members by the names that they had up to version 0.3.0, without an underscore."""
-            if name in {"field", "filter_key", "kind", "name", "node", "path", "step", "targets"}:
+            if name in {"field", "filter_key", "kind", "node", "step", "targets"}:
                 return getattr(self, f"_{name}")
             return object.__getattribute__(self, name)
 

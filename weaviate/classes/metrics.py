@@ -50,6 +50,26 @@ class Metric(Generic[R, T_co]):
         return raw if raw is None or self._decode is None else self._decode(raw)
 
 
+class Tally(Metric[R, T_co]):
+    """A metric that has a value even if no object has the property: 0, or an empty list."""
+
+    __slots__ = ()
+
+    def value(self, raw: Any) -> Any:
+        """Return the Python value for the server's JSON."""
+        return super().value(raw or ([] if self.key == "topOccurrences" else 0))
+
+
+class _CountField:
+    """An attribute of `Metrics` that creates a `Tally`."""
+
+    def __init__(self, key: str) -> None:
+        self._key = key
+
+    def __get__(self, instance: Metrics[R], owner: object) -> Tally[R, int]:
+        return Tally(instance.property, self._key, int)
+
+
 class _MetricField(Generic[T_co]):
     """An attribute of `Metrics` that creates a `Metric`."""
 
@@ -69,7 +89,7 @@ class Metrics(Generic[R]):
     def __init__(self, property: str) -> None:
         self.property = property
 
-    count = _MetricField("count", int)
+    count = _CountField("count")
     type = _MetricField("type", str)
 
 
@@ -78,9 +98,9 @@ class TextMetrics(Metrics[R]):
 
     __slots__ = ()
 
-    def top_occurrences(self, limit: int | None = None) -> Metric[R, list[Occurrence]]:
+    def top_occurrences(self, limit: int | None = None) -> Tally[R, list[Occurrence]]:
         """Return the most frequent texts."""
-        return Metric(self.property, "topOccurrences", _occurrences, limit=limit)
+        return Tally(self.property, "topOccurrences", _occurrences, limit=limit)
 
 
 class NumberMetrics(Metrics[R]):
@@ -112,8 +132,8 @@ class BooleanMetrics(Metrics[R]):
 
     __slots__ = ()
 
-    total_true = _MetricField("totalTrue", int)
-    total_false = _MetricField("totalFalse", int)
+    total_true = _CountField("totalTrue")
+    total_false = _CountField("totalFalse")
     percentage_true = _MetricField("percentageTrue", float)
     percentage_false = _MetricField("percentageFalse", float)
 

@@ -1,17 +1,21 @@
 """Queries for typed classes. Their results are objects and metrics instead of dicts."""
 
 # Properties offer editors only what programs use, so the modules of this package share private members.
-# pyright: reportPrivateUsage=false
+# pyright: reportPrivateUsage=false, reportMissingModuleSource=false
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, Protocol, Self, TypeAlias, TypeVar, Unpack, cast, overload
 
 from weaviate._core.arguments import beacon_of
+from weaviate._core.definitions import omit, section
 from weaviate._core.hints import did_you_mean
 from weaviate.classes.additional import AdditionalField
 from weaviate.classes.expressions import Condition, Filterable, Metric, Ordering, Selectable, group_value, own_name
+from weaviate.classes.implied_uuids import places_without_uuid, uuid_selection, with_uuids_aside
 from weaviate.classes.record import A, Model, Origin, Ref, example_of, from_row, properties_of, uuid_of
+from weaviate.classes.relations import Path
 from weaviate.classes.result_classes import ResultReader, result_reader
 from weaviate.exceptions import QueryAttributeError, QueryValueError
 from weaviate.gql.aggregate import AggregateQuery
@@ -23,11 +27,16 @@ from weaviate.gql.selection import parse_selection
 from weaviate.types import is_list_or_tuple
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Mapping
 
-    from weaviate.classes.expressions import Comparable, ListExpression
+    from weaviate.classes import checked_dicts, checked_queries
+    from weaviate.classes.expressions import Comparable, ListExpression, Sized
+    from weaviate.classes.implied_uuids import Place
+    from weaviate.classes.metrics import Tally
     from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Flow
     from weaviate.gql.argument_checker import NearObject, Sort, Where
+    from weaviate.gql.builder import AnyName
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.searches import HybridFusion, HybridOptions, SearchOptions
     from weaviate.types import UUID, AnyDict, JsonObject, Vector
@@ -38,8 +47,19 @@ if TYPE_CHECKING:
     import typing_extensions
 
     Row = typing_extensions.TypeVar("Row", default=A)
+    OtherText = typing_extensions.TypeVar("OtherText", bound=str, default=AnyName)
+    """What clauses take beside the strings that they know. On a `TypedClient`, it is `Never`."""
+    Tenancy_co = typing_extensions.TypeVar("Tenancy_co", covariant=True, default=AnyName)
+    """On a `TypedClient`, whether the query lacks its tenant. The default makes every query fit `TypedGet[Article]`."""
+    Ready: TypeAlias = "checked_queries.Ready"
+    ReadyQuery = TypeVar("ReadyQuery", bound="checked_queries.HasTenant")
 else:
     Row = TypeVar("Row")
+    OtherText = TypeVar("OtherText")
+    Tenancy_co = TypeVar("Tenancy_co", covariant=True)
+
+Selection: TypeAlias = Sequence[Selectable[A] | Path[A] | type[A]] | Selectable[A]
+"""Properties to select. A class stands for all that `get` selects by default, and so does `.on(Author)`."""
 
 Neighbor: TypeAlias = "Model | Ref[Any] | UUID | NearObject | AnyDict"
 """An object to search near: an object that was read or written, `Author.ref(uuid)`, a uuid, a beacon, or v3's dict."""
@@ -85,14 +105,19 @@ class TypedClassQuery(ClassQuery[Answer, VectorName], Generic[A, Answer, VectorN
 
 
 class TypedGetQuery(
-    TypedClassQuery[A, "list[Row]", VectorName], GetQuery["list[Row]", VectorName], Generic[A, VectorName, Row]
+    TypedClassQuery[A, "list[Row]", VectorName],
+    GetQuery["list[Row]", VectorName],
+    Generic[A, VectorName, Row, OtherText],
 ):
-    """A query for objects of a typed class, without `do`."""
+    """A query for objects of a typed class, without `do`: the base of `TypedGet` and `AsyncTypedGet`.
+
+    A function that serves both takes and returns `TypeVar("Query", bound=TypedGetQuery[Article])`.
+    """
 
     def __init__(
         self,
         model: type[A],
-        properties: Sequence[Selectable[A]] | Selectable[A] | None,
+        properties: Selection[A] | None,
         connection: BaseConnection,
         *,
         settings: QuerySettings | None = None,
@@ -101,11 +126,9 @@ class TypedGetQuery(
         self._use_model(model)
         self._reader: ResultReader | None = None
         self._has_default_selection = properties is None
-        if properties is None:
-            properties = _plain_properties(model)
-        selected = [properties] if isinstance(properties, Selectable) else properties or ()
+        selected = [model] if properties is None else [properties] if isinstance(properties, Selectable) else properties
         try:
-            self._properties = [item._node() for item in selected]
+            self._properties = [each._node() for item in selected or () for each in _expanded(item, model)]
         except AttributeError:
             raise TypeError(
                 f"properties must be properties of {model.__name__}, such as {example_of(model)}: {selected!r:.200}"
@@ -139,36 +162,43 @@ class TypedGetQuery(
     def with_bm25(
         self,
         query: str,
-        properties: Sequence[str | Filterable[A]] | None = None,
+        properties: Sequence[str | Sized[A]] | None = None,
         *,
         search_operator: AnyDict | None = None,
     ) -> Self:
         """Search for keywords in all texts, or in some: `[Article.title.boost(2), Article.body]`."""
         return super().with_bm25(query, _names(properties, "bm25"), search_operator=search_operator)
 
-    def with_hybrid(
+    def with_hybrid(  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
         self,
         query: str,
         alpha: float | None = None,
         vector: Vector | None = None,
-        properties: Sequence[str | Filterable[A]] | None = None,
-        fusion_type: HybridFusion | str | None = None,
-        **options: Unpack[HybridOptions[VectorName]],
+        properties: Sequence[str | Sized[A]] | None = None,
+        fusion_type: HybridFusion | checked_dicts.FusionType | OtherText | None = None,
+        **options: Unpack[HybridOptions[VectorName, OtherText]],
     ) -> Self:
-        """Search by keywords and by vector. See `GetBuilder.with_hybrid`."""
+        """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
+
+        `properties` are the texts to search in: `[Article.title.boost(2), Article.body]`. `target` names the vector.
+        """
         return super().with_hybrid(query, alpha, vector, _names(properties, "hybrid"), fusion_type, **options)
+
+    def with_consistency_level(self, consistency_level: checked_dicts.Level | OtherText) -> Self:  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
+        """Set how many replicas must answer: ONE, QUORUM or ALL."""
+        return super().with_consistency_level(consistency_level)
 
     def with_group_by(self, properties: Sequence[str | Filterable[A]], groups: int, objects_per_group: int) -> Self:
         """Group the hits of a search by a property. Select `Article.additional.group(...)` to read the groups."""
         return super().with_group_by(_names(properties, "group by") or [], groups, objects_per_group)
 
-    def with_generate(
+    def with_generate(  # type: ignore[override]  # pyright: ignore[reportIncompatibleMethodOverride]
         self,
         single_prompt: str | None = None,
         grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None,
         *,
-        provider: str | None = None,
+        provider: checked_queries.Provider | OtherText | None = None,
         model: str | None = None,
         options: AnyDict | None = None,
     ) -> Self:
@@ -185,13 +215,29 @@ class TypedGetQuery(
     def rows(self, answer: JsonObject) -> list[Row]:
         """Return the objects in the server's response."""
         model, origin = self._model, self._origin()
-        rows: list[Any] = [from_row(model, row, origin=origin) for row in _rows(answer, "Get", self.name)]
+        found = _rows(answer, "Get", self.name)
+        if places := self._places_without_uuid():
+            found = [with_uuids_aside(row, places) for row in found]
+        rows: list[Any] = [from_row(model, row, origin=origin) for row in found]
         return rows if self._reader is None else [self._reader.read(row) for row in rows]
 
     _read = rows
 
+    def _places_without_uuid(self) -> list[Place]:
+        if self._has_default_selection or self._reader is not None:  # these select every uuid
+            return []
+        selections = [*self._properties, *self._additional.selection()]
+        return places_without_uuid(selections) if selections else []
+
+    def _fitted(self) -> Flow[Self]:
+        query = yield from super()._fitted()
+        if places := self._places_without_uuid():
+            query = query.copy()
+            query._properties += map(uuid_selection, places)
+        return query
+
     def _origin(self) -> Origin:
-        selectable = {"id"}
+        selectable: set[str] = set()
         if self._arguments.keys() & SEARCHES:
             selectable |= {"certainty", "distance"}
         if self._arguments.keys() & {"bm25", "hybrid"}:
@@ -207,22 +253,40 @@ class TypedGetQuery(
         return fork
 
 
-class TypedGet(TypedGetQuery[A, VectorName, Row], GraphQL["list[Row]"]):
+if TYPE_CHECKING:
+    GetClauses = checked_queries.TypedClauses  # with overloads for computed names
+else:
+    GetClauses = TypedGetQuery
+
+
+class TypedGet(
+    GetClauses[A, VectorName, Row, OtherText],
+    GraphQL["list[Row]"],
+    Generic[A, VectorName, Row, OtherText, Tenancy_co],
+):
     """A query for objects of a typed class. Clauses take properties of the class, or the dicts and names of v3.
 
-    In annotations, write `TypedGet[Article]`. The other parameters are the names of its vectors and the result class.
+    In annotations, write `TypedGet[Article]`. The next parameters are the names of its vectors and the result class.
     """
 
-    def into(self, result_class: type[T]) -> TypedGet[A, VectorName, T]:
+    @overload  # type: ignore[override]
+    def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
+    @overload
+    def with_tenant(self, tenant: str) -> TypedGet[A, VectorName, Row, OtherText, Ready]: ...
+    def with_tenant(self, tenant: str) -> Any:
+        """Query the objects of one tenant. Multi-tenant classes need it."""
+        return super().with_tenant(tenant)
+
+    def into(self, result_class: type[T]) -> TypedGet[A, VectorName, T, OtherText, Tenancy_co]:
         """Return a copy of the query that selects the fields of a pydantic model, dataclass or attrs class.
 
         `do` then returns objects of that class, and raises `ResultValueError` if one lacks a required value. Fields
         match properties and additional values by name, or by `require(...)` and `pick(...)` as their default.
         """
-        query: TypedGet[A, VectorName, T] = self._into(result_class)
+        query: TypedGet[A, VectorName, T, OtherText, Tenancy_co] = self._into(result_class)
         return query
 
-    def do(self) -> list[Row]:
+    def do(self: TypedGet[Any, Any, Row, Any, Ready]) -> list[Row]:
         """Run the query and return the objects. `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return super().do()
@@ -288,11 +352,14 @@ class GroupedBy(NamedTuple):
 class Aggregated(Generic[A]):
     """The metrics of all objects, or of one group: `row[Article.word_count.agg.mean]`."""
 
-    __slots__ = ("_data",)
+    __slots__ = ("_data", "_shows_count")
 
-    def __init__(self, data: JsonObject) -> None:
+    def __init__(self, data: JsonObject, *, shows_count: bool = True) -> None:
         self._data = data
+        self._shows_count = shows_count
 
+    @overload
+    def __getitem__(self, metric: Tally[A, T]) -> T: ...
     @overload
     def __getitem__(self, metric: Metric[A, T]) -> T | None: ...
     @overload
@@ -307,13 +374,12 @@ class Aggregated(Generic[A]):
         metrics: JsonObject | None = self._data.get(metric.property, {})
         if metrics is not None and metric.key not in metrics:
             raise KeyError(f"the metric {metric.key} of {metric.property} was not selected: add it to with_fields")
-        return None if metrics is None else metric.value(metrics[metric.key])
+        return metric.value(None if metrics is None else metrics[metric.key])
 
     @property
-    def count(self) -> int | None:
-        """The number of objects, if `with_meta_count` selected it."""
-        meta: JsonObject = self._data.get("meta") or {}
-        return meta.get("count")
+    def count(self) -> int:
+        """The number of objects."""
+        return section(self._data, "meta").get("count") or 0
 
     @property
     def grouped_by(self) -> GroupedBy | None:
@@ -322,11 +388,11 @@ class Aggregated(Generic[A]):
         return None if group is None else GroupedBy(group.get("path") or [], group.get("value", ""))
 
     def to_dict(self) -> JsonObject:
-        """Return the server's JSON."""
-        return dict(self._data)
+        """Return the server's JSON for what the query selected."""
+        return dict(self._data) if getattr(self, "_shows_count", True) else omit(self._data, "meta")  # old pickles
 
     def __repr__(self) -> str:
-        return f"Aggregated({self._data!r})"
+        return f"Aggregated({self.to_dict()!r})"
 
 
 class TypedAggregateQuery(
@@ -371,23 +437,41 @@ class TypedAggregateQuery(
         """Aggregate the hits of a hybrid search. Needs `with_object_limit`."""
         return super().with_hybrid(query, alpha, vector, _names(properties, "hybrid"), **options)
 
+    def _fitted(self) -> Flow[Self]:
+        query = yield from super()._fitted()
+        return query.copy().with_meta_count() if self._fields and not self._count else query
+
     def _read(self, answer: JsonObject) -> list[Aggregated[A]]:
-        return [Aggregated(row) for row in _rows(answer, "Aggregate", self._class_name)]
+        return [Aggregated(row, shows_count=self._count) for row in _rows(answer, "Aggregate", self._class_name)]
 
 
-class TypedAggregate(TypedAggregateQuery[A, VectorName], GraphQL["list[Aggregated[A]]"]):
+class TypedAggregate(
+    TypedAggregateQuery[A, VectorName], GraphQL["list[Aggregated[A]]"], Generic[A, VectorName, Tenancy_co]
+):
     """A query for metrics of a typed class. The result has one row, or one for each group."""
 
-    def do(self) -> list[Aggregated[A]]:
+    @overload  # type: ignore[override]
+    def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
+    @overload
+    def with_tenant(self, tenant: str) -> TypedAggregate[A, VectorName, Ready]: ...
+    def with_tenant(self, tenant: str) -> Any:
+        """Aggregate the objects of one tenant. Multi-tenant classes need it."""
+        return super().with_tenant(tenant)
+
+    def do(self: TypedAggregate[A, Any, Ready]) -> list[Aggregated[A]]:
         """Run the query and return the metrics. `WeaviateGraphQLError` if the server reports errors."""
         self.check_tenant()
         return super().do()
 
 
-def _plain_properties(model: Any) -> list[Selectable[Any]]:
-    """Return the uuid and all properties but references and blobs, which cost further reads and large responses."""
-    plain = [item for item in properties_of(model).values() if not item.is_reference and item.data_type != "blob"]
-    return [*(getattr(model, item.attribute) for item in plain), model.additional.id]
+def _expanded(item: Any, model: type[Model]) -> list[Selectable[Any]]:
+    """For a whole class, return the uuid and all properties but references and blobs, which are costly to read."""
+    if item is not model and not isinstance(item, Path):
+        return [item]
+    whole = cast("Any", item)
+    known = properties_of(model if item is model else whole.__class__).values()
+    plain = [each for each in known if not each.is_reference and each.data_type != "blob"]
+    return [*(getattr(whole, each.attribute) for each in plain), whole.additional.id]
 
 
 def _metrics(given: Any) -> list[Metric[Any, Any]]:

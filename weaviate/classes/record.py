@@ -6,7 +6,20 @@
 from __future__ import annotations
 
 import difflib
-from typing import TYPE_CHECKING, Any, ClassVar, Generic, NamedTuple, Protocol, Self, TypeVar, cast, dataclass_transform
+import uuid as uuid_lib
+from typing import (
+    TYPE_CHECKING,
+    Any,
+    ClassVar,
+    Generic,
+    NamedTuple,
+    Protocol,
+    Self,
+    TypeVar,
+    cast,
+    dataclass_transform,
+    overload,
+)
 
 from weaviate._core.arguments import get_valid_uuid, property_name_of
 from weaviate._core.vector_arrays import with_lists
@@ -17,6 +30,7 @@ from weaviate.types import TypedClass, is_list
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from weaviate.classes.additional import Additional
     from weaviate.types import UUID, JsonObject
 
 K = TypeVar("K", bound="Record")
@@ -27,14 +41,24 @@ V = TypeVar("V", bound=str)
 
 
 class Origin(NamedTuple):
-    """Where an object came from. `selectable` are the additional values that its query could have returned."""
+    """Where an object came from. `selectable` are the additional values that its query could have returned.
+
+    `uuid` is set if the query did not select it.
+    """
 
     tenant: str | None = None
     was_read: bool = False
     selectable: frozenset[str] = frozenset()
+    uuid: str | None = None
 
 
 _NEW = Origin()
+
+
+class Identified(dict[str, Any]):
+    """The JSON of a result, with the uuid that its query did not select."""
+
+    uuid: str | None = None
 
 
 @dataclass_transform(kw_only_default=True)
@@ -108,9 +132,8 @@ class Record(metaclass=RecordType):
         if property_ not in self._read:
             value = property_.decode(raw, complete=self._complete)
             if property_.is_reference:
-                origin = self._origin._replace(selectable=self._origin.selectable & {"id"})
                 for linked in value:
-                    linked._origin = origin
+                    linked._origin = self._origin._replace(selectable=frozenset(), uuid=linked._origin.uuid)
             self._read[property_] = value, _items(value)
         return self._read[property_][0]
 
@@ -209,6 +232,34 @@ class Nested(Record):
 _MODELS: dict[tuple[str, str], type[Model]] = {}
 
 
+class _TakesAnyKeyword(Protocol):
+    def __call__(self, *, _any: None) -> object: ...
+
+
+class _HasUuidProperty(Protocol):
+    def __call__(self, *, uuid: None) -> object: ...
+
+
+class _Uuid:
+    """The attribute `uuid`. The third overload lets mypy accept a class whose constructor shows such a property."""
+
+    @overload
+    def __get__(self, instance: None, owner: object) -> Self: ...
+    @overload
+    def __get__(self, instance: Model, owner: _TakesAnyKeyword) -> uuid_lib.UUID: ...
+    @overload
+    def __get__(self, instance: Model, owner: _HasUuidProperty) -> Any: ...
+    @overload
+    def __get__(self, instance: Model, owner: object) -> uuid_lib.UUID: ...
+    def __get__(self, instance: Any, owner: object) -> Any:
+        if instance is None:
+            return self
+        try:
+            return uuid_lib.UUID(uuid_of(instance))
+        except ValueError as error:  # so that `hasattr` and `getattr` with a default work
+            raise AttributeError(*error.args) from None
+
+
 class Model(Record, TypedClass):
     """An object of a class.
 
@@ -219,6 +270,16 @@ class Model(Record, TypedClass):
     __multi_tenant__: ClassVar[bool] = False
     __vectors__: ClassVar[tuple[str, ...]] = ()
     __settings__: ClassVar[str] = "{}"
+
+    uuid = _Uuid()
+    """The uuid of an object that was read or written. A property with this name comes first."""
+
+    if TYPE_CHECKING:  # each generated class has its own, with the names of its vectors
+        additional = Additional[Any]()
+
+        @classmethod
+        def __tenant__(cls) -> None:
+            """In the stub of `TypedClient`, a multi-tenant class returns `str`."""
 
     def __init_subclass__(cls) -> None:
         if "__collection__" in vars(cls):
@@ -260,7 +321,7 @@ def from_row(kind: type[K], data: JsonObject, *, complete: bool = False, origin:
     row._complete = complete
     row._changed = None
     row._read = None
-    row._origin = origin
+    row._origin = origin._replace(uuid=data.uuid) if isinstance(data, Identified) else origin
     return row
 
 
@@ -296,12 +357,9 @@ def _values(record: Record) -> dict[str, Any]:
 
 def uuid_of(model: Model) -> str:
     """Return the uuid of an object. `ValueError` if it is not known."""
-    uuid: str | None = additional_of(model).get("id")
+    uuid: str | None = additional_of(model).get("id") or model._origin.uuid
     if uuid is None:
-        kind = type(model).__name__
-        raise ValueError(
-            f"the uuid of this {kind} is not known: write it first, or select {kind}.additional.id in the query"
-        )
+        raise ValueError(f"the uuid of this {type(model).__name__} is not known: write it first")
     return uuid
 
 

@@ -2,17 +2,37 @@
 
 from __future__ import annotations
 
+import datetime
 import re
+import uuid
+from functools import lru_cache
 from importlib import import_module
-from typing import TYPE_CHECKING, Any, overload
+from types import GenericAlias
+from typing import TYPE_CHECKING, Any, ClassVar, Literal, Never, cast, overload
+
+from weaviate.classes.record import properties_of
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
+
+    from weaviate.classes.property import TypedProperty
 
     class _AnyText(str, Any):  # type: ignore[misc]
         """Fits every type. With `Any` itself among its arguments, checkers would not know the result of `get`."""
 
         __slots__ = ()
+
+
+_PLAIN_TYPES: Mapping[str, Any] = {
+    "blob": str,
+    "blobHash": str,
+    "boolean": bool,
+    "date": str | datetime.datetime | datetime.date,
+    "int": int,
+    "number": float,
+    "text": str,
+    "uuid": str | uuid.UUID,
+}
 
 
 @overload
@@ -29,8 +49,64 @@ def client_name(module: Mapping[str, Any], name: str) -> Any:
     if match := re.fullmatch(r"(Async)?(Typed|Tenant)Client", name):
         return getattr(import_module("...", __name__), "AsyncClient" if match[1] else "Client")
     if re.fullmatch(r"(Class|Property|Schema)Definition", name):
-        return dict[str, Any]
+        return _dict_type(name, None)
     match = re.fullmatch(r"(\w+?)(Data|NearImage|NearObject|NearText|NearVector|Property|Row|Sort|Where)_*", name)
     if match and match[1] in module["__all__"]:
-        return str if match[2] == "Property" else dict[str, Any]
+        model = module[match[1]]
+        if match[2] == "Property":
+            return _plain_names(model)
+        return _dict_type(name, model if match[2] in {"Data", "Row"} else None)
+    match = re.fullmatch(r"(Async)?(\w+?)(Aggregate|Get)_*", name)
+    if match and (match[2] in module["__all__"] or f"Async{match[2]}" in module["__all__"]):
+        is_async = match[1] and match[2] in module["__all__"]
+        home = import_module("...aio.query" if is_async else f"...gql.{match[3].lower()}", __name__)
+        return getattr(home, f"{'Async' if is_async else ''}{match[3]}Builder")
     raise AttributeError(f"module {module['__name__']!r} has no attribute {name!r}")
+
+
+def _plain_names(model: Any) -> Any:
+    """Return the type of the names that a query selects without fields in braces."""
+    names = [name for name, item in properties_of(model).items() if _item_type(item) in _PLAIN_TYPES]
+    return cast("Any", Literal)[*names] if names else Never
+
+
+def _item_type(item: TypedProperty) -> str:
+    return "" if item.is_reference else item.data_type.removesuffix("[]")
+
+
+class _Dict(dict[str, Any]):
+    """A TypedDict of the stub. Calling it returns a plain dict."""
+
+    model: ClassVar[Any] = None
+
+    def __new__(cls, /, *items: Any, **values: Any) -> Any:
+        return dict[str, Any](*items, **values)
+
+    @classmethod
+    def __get_pydantic_core_schema__(cls, source: object, handler: Any) -> Any:
+        if cls.model is None:
+            raise TypeError(
+                f"pydantic can't validate {cls.__name__}, which only type checkers know: declare a model with the "
+                "values that you accept, or use dict[str, Any]"
+            )
+        return handler.generate_schema(_typed_dict(cls.__name__, cls.model))
+
+
+@lru_cache(maxsize=1024)
+def _dict_type(name: str, model: Any) -> type:
+    return type(name, (_Dict,), {"model": model})
+
+
+def _typed_dict(name: str, kind: Any) -> Any:
+    """Return a TypedDict that refuses other keys. No key is required, because queries select some."""
+    extensions: Any = import_module("typing_extensions")  # pydantic installs it, and needs it before Python 3.12
+    keys: dict[str, Any] = {}
+    for key, item in properties_of(kind).items():
+        inner = getattr(item, "kind", None)
+        one: Any = _typed_dict(inner.__name__, inner) if inner else _PLAIN_TYPES.get(_item_type(item), dict[str, Any])
+        keys[key] = (GenericAlias(list, one) if item.is_reference or item.data_type.endswith("[]") else one) | None
+    if name.rstrip("_").endswith("Row"):
+        keys |= {"_additional": dict[str, Any], "__typename": str}
+    result = extensions.TypedDict(name, keys, total=False)
+    result.__pydantic_config__ = {"extra": "forbid"}
+    return result

@@ -28,8 +28,10 @@ def plain_object(
         return data_object, uuid
     properties = model_properties(data_object, class_name, only_given=only_given)
     own = properties.pop("id", None)
-    if own is None and isinstance(class_name, type) and not hasattr(class_name, "uuid"):  # as `into` fills it
-        own = properties.pop("uuid", None)
+    if own is None and isinstance(class_name, type) and "uuid" in properties:  # as `into` fills it
+        from weaviate.classes.record import find_property
+
+        own = None if find_property(cast("Any", class_name), "uuid") else properties.pop("uuid")
     return properties, own if uuid is None else uuid
 
 

@@ -15,8 +15,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
     from typing import TypeVar
 
-    from weaviate.classes.expressions import Selectable
-    from weaviate.classes.queries import HasRows, TypedAggregate, TypedGet, TypedMultiGet
+    from weaviate.classes.queries import HasRows, Selection, TypedAggregate, TypedGet, TypedMultiGet
     from weaviate.classes.record import A, V, WithVectorNames
     from weaviate.connect.connection import Connection
     from weaviate.gql.builder import AnyName
@@ -37,13 +36,9 @@ class Query:
         self._settings = settings or default_settings()
 
     @overload
-    def get(
-        self, class_name: WithVectorNames[A, V], properties: Sequence[Selectable[A]] | Selectable[A] | None = None
-    ) -> TypedGet[A, V, A]: ...
+    def get(self, class_name: WithVectorNames[A, V], properties: Selection[A] | None = None) -> TypedGet[A, V, A]: ...
     @overload
-    def get(
-        self, class_name: type[A], properties: Sequence[Selectable[A]] | Selectable[A] | None = None
-    ) -> TypedGet[A, AnyName, A]: ...
+    def get(self, class_name: type[A], properties: Selection[A] | None = None) -> TypedGet[A, AnyName, A]: ...
     @overload
     def get(self, class_name: str, properties: Properties | None = None) -> GetBuilder: ...
     def get(self, class_name: Any, properties: Any = None) -> GetBuilder | TypedGet[Any, Any, Any]:

@@ -52,6 +52,13 @@ SEARCHES = frozenset({"ask", "nearObject", "nearText", "nearVector", *MEDIA_KEYS
 Media: TypeAlias = str | os.PathLike[str] | BufferedReader
 Name = TypeVar("Name", bound=str)
 
+if TYPE_CHECKING:
+    import typing_extensions
+
+    OtherName = typing_extensions.TypeVar("OtherName", bound=str, default=str)
+else:
+    OtherName = TypeVar("OtherName", bound=str)
+
 
 class SearchOptions(TypedDict, Generic[Name], total=False):
     """The keywords of a search: the named vectors to search in, and the largest distance or smallest certainty."""
@@ -179,11 +186,11 @@ class HybridFusion(str, Enum):
     RELATIVE_SCORE = "relativeScoreFusion"
 
 
-class HybridOptions(TypedDict, Generic[Name], total=False):
+class HybridOptions(TypedDict, Generic[Name, OtherName], total=False):
     """Options of hybrid searches that v3 did not have."""
 
     target: Name | Sequence[Name] | None
-    target_vectors: Sequence[str]
+    target_vectors: Sequence[Name | OtherName]
     targets: Targets | AnyDict
     searches: Sequence[HybridSearch | AnyDict]
     max_vector_distance: float

@@ -85,6 +85,8 @@ def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
         lines.append(f"    __vectors__ = ({vectors}{',' if len(item.vectors) == 1 else ''})")
     if not is_stub:
         lines.append(_settings(item))
+    elif item.multi_tenant:
+        lines += ["", "    @classmethod", "    def __tenant__(cls) -> str: ..."]
     lines += [
         "",
         "    @classmethod",

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 import weaviate.version
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator
+    from collections.abc import Iterator, Sequence
 
 _PACKAGE = weaviate.version.__name__.partition(".")[0]
 
@@ -38,6 +38,7 @@ class Signature:
     returns: str
     is_async: bool
     self_type: str = ""
+    docstring: str = ""
 
     def type_of(self, name: str) -> str:
         """Return the type of a parameter, or ""."""
@@ -61,6 +62,16 @@ class Signature:
         return replace(
             self, parameters=(*others[:start], Parameter(name, type_, None, is_keyword=True), *others[start:])
         )
+
+    def required(self, name: str, type_: str) -> Signature:
+        """Make a parameter required. It becomes a keyword if optional ones come before it."""
+        if any(item.default for item in self.parameters[: self._index(name)]):
+            return self.required_keyword(name, type_)
+        return self.typed(**{name: type_}).required_up_to(name)
+
+    def with_keywords(self, added: Sequence[Parameter]) -> Signature:
+        """Add keywords, before the parameter that collects the others."""
+        return replace(self, parameters=tuple(sorted((*self.parameters, *added), key=lambda item: "*" in item.name)))
 
     def without(self, name: str) -> Signature:
         """Remove a parameter. Those after it become keywords."""
@@ -110,6 +121,8 @@ class Sources:
         """Return what a name of a module is called in the stub."""
         if module == "typing":
             return f"typing.{name}"
+        if module.partition(".")[0] == _PACKAGE:  # so that the others can move
+            module = f"{_PACKAGE}.classes.stub_types"
         self.imports.setdefault(f"_{name}_", f"from {module} import {name} as _{name}_")
         return f"_{name}_"
 
@@ -132,7 +145,8 @@ def _signature(node: ast.FunctionDef | ast.AsyncFunctionDef) -> Signature:
     ]
     if given.kwarg:
         parameters.append(Parameter(f"**{given.kwarg.arg}", _text(given.kwarg.annotation), None, is_keyword=True))
-    return Signature(node.name, tuple(parameters[1:]), _text(node.returns), isinstance(node, ast.AsyncFunctionDef))
+    is_async, docstring = isinstance(node, ast.AsyncFunctionDef), ast.get_docstring(node) or ""
+    return Signature(node.name, tuple(parameters[1:]), _text(node.returns), is_async, docstring=docstring)
 
 
 def _text(annotation: ast.expr | None) -> str:

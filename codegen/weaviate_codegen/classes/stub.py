@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import hashlib
+import json
 import re
 from dataclasses import replace
 from typing import TYPE_CHECKING
@@ -12,7 +13,7 @@ from weaviate_codegen.classes.module import class_sources, literal, module, read
 from weaviate_codegen.classes.module_check import differences
 from weaviate_codegen.classes.signatures import Sources
 from weaviate_codegen.classes.stub_dicts import Dicts, is_plain, kind_of
-from weaviate_codegen.classes.stub_methods import Group, Methods
+from weaviate_codegen.classes.stub_methods import Methods
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import header, replace_file
 
@@ -38,18 +39,16 @@ _TOP = '''\
 import datetime
 import typing
 
-import weaviate
 from weaviate import classes as wv
-from weaviate.classes import checked_dicts as dicts
-from weaviate.classes import checked_queries as queries
+from weaviate.classes.stub_types import dicts, queries
 '''
 _IMPORTS = {
     "collections.abc": ("Sequence",),
     "os": ("PathLike",),
-    "typing_extensions": ("ReadOnly", "TypedDict"),
-    "weaviate.async_client": ("AsyncRestT_co",),
-    "weaviate.client": ("RestT_co",),
-    "weaviate.gql.get": ("LinkTo",),
+    "typing_extensions": ("ReadOnly", "TypedDict", "TypeVar"),
+    "weaviate.async_client": ("AsyncClient", "AsyncRestT_co"),
+    "weaviate.classes": ("COMPUTED", "BuiltDict", "BuiltNames", "Computed", "Selection", "WithVectorNames"),
+    "weaviate.client": ("Client", "RestT_co"),
     "weaviate.types": ("UUID", "PydanticModel", "SequenceNotStr"),
 }
 _RESOURCES = {
@@ -64,6 +63,13 @@ _RESOURCES = {
 }
 """The modules of each resource, blocking and for asyncio, and the attribute that holds it."""
 
+_VARIABLES = """\
+_State = _TypeVar_("_State", bound=queries.TenantMissing, covariant=True)
+_AnyState = _TypeVar_("_AnyState", bound=queries.TenantMissing, default=typing.Any)
+_SameClass = _TypeVar_("_SameClass", bound=wv.Model)
+_SameClassWithoutTenants = _TypeVar_("_SameClassWithoutTenants", bound=queries.NeedsNoTenant)
+_Vector = _TypeVar_("_Vector", bound=str)
+"""
 _DEFINITIONS = ("ClassDefinition", "PropertyDefinition", "SchemaDefinition")
 _CLIENTS = ("AsyncTenantClient", "AsyncTypedClient", "TenantClient", "TypedClient")
 
@@ -106,15 +112,16 @@ def stub(classes: Sequence[Class]) -> str:
     """Return the source code of the stub."""
     if taken := sorted({each.identifier for item in classes for each in item.parts} & set(_CLIENTS)):
         raise CodegenError(f"--client needs the name {taken[0]}, which a class has: leave it out of the schema's file")
-    sources, dicts, groups = Sources(), Dicts(classes), _groups(classes)
+    sources, dicts = Sources(), Dicts(classes)
     for home, names in _IMPORTS.items():
         for name in names:
             sources.imported(home, name)
     parts = [part for item in classes for part in class_sources(item, is_stub=True)]
+    parts.append(_VARIABLES)
     parts += ["\n".join(dicts.lines(item)) + "\n" for item in classes]
-    parts.append("\n".join([*_schema_names(classes, groups), dicts.any_input()]) + "\n")
+    parts.append("\n".join([*_schema_names(classes), dicts.any_input()]) + "\n")
     for prefix in "", "Async":
-        parts += ["\n".join(_resource(name, prefix, sources, groups, dicts)) + "\n" for name in _RESOURCES]
+        parts += ["\n".join(_resource(name, prefix, sources, classes, dicts)) + "\n" for name in _RESOURCES]
         parts.append("\n".join(_clients(prefix, sources)) + "\n")
     body = "\n".join(parts)
     used = set(re.findall(r"\b_\w+_\b", body))
@@ -122,14 +129,7 @@ def stub(classes: Sequence[Class]) -> str:
     return f"{header('classes')}{_digest(classes)}{_TOP}{imports}\n{body}"
 
 
-def _groups(classes: Sequence[Class]) -> list[Group]:
-    alike: dict[object, list[Class]] = {}
-    for item in classes:
-        alike.setdefault((item.multi_tenant, item.vectors), []).append(item)
-    return [Group(f"_Like{members[0].identifier}", members) for members in alike.values()]
-
-
-def _schema_names(classes: Sequence[Class], groups: Sequence[Group]) -> Iterator[str]:
+def _schema_names(classes: Sequence[Class]) -> Iterator[str]:
     references = (
         stored_name(each.name) for item in classes for each in item.properties if kind_of(each) == "reference"
     )
@@ -137,25 +137,27 @@ def _schema_names(classes: Sequence[Class], groups: Sequence[Group]) -> Iterator
     yield "verify: wv.Verifier"
     yield f"_KnownName: typing.TypeAlias = {literal(item.name for item in classes)}"
     yield "_KnownClass: typing.TypeAlias = _KnownName | type[wv.Model]"
+    without = literal(item.name for item in classes if not item.multi_tenant)
+    yield f"_ClassWithoutTenants: typing.TypeAlias = {without} | type[queries.NeedsNoTenant]"
     properties = (stored_name(each.name) for item in classes for each in item.properties if is_plain(each))
     yield f"_KnownProperty: typing.TypeAlias = {literal(properties)}"
     vectors = literal(["", *(name for item in classes for name in item.vectors)])
     yield f"_KnownVector: typing.TypeAlias = {vectors}"
     yield f"_ReferenceName: typing.TypeAlias = {literal(references)}"
     yield from (f"{name}: typing.TypeAlias = dicts.{name}[_KnownName]" for name in _DEFINITIONS if name not in taken)
-    yield '_State = typing.TypeVar("_State", bound=queries.TenantMissing, covariant=True)'
-    yield from (f'{group.variable} = typing.TypeVar("{group.variable}", bound={group.objects})' for group in groups)
 
 
-def _resource(name: str, prefix: str, sources: Sources, groups: Sequence[Group], dicts: Dicts) -> Iterator[str]:
+def _resource(name: str, prefix: str, sources: Sources, classes: Sequence[Class], dicts: Dicts) -> Iterator[str]:
     owner = f"_{prefix}{name}"
-    methods = Methods(name, owner, groups, dicts)
+    methods = Methods(name, owner, classes, dicts)
     declared = sources.methods(_RESOURCES[name][bool(prefix)], f"{prefix}{name}")
     changed = [signatures for definitions in declared.values() if (signatures := methods.overloads(definitions))]
-    changed += [[replace(each[0], name="__call__")] for each in changed if each[0].name == "configure"]
+    changed += [
+        [replace(each, name="__call__") for each in method] for method in changed if method[0].name == "configure"
+    ]
     # pyright takes minutes to compare filters with those of an overridden method, but does not compare base classes.
     yield f"class {owner}Filters:"
-    yield from [line for each in changed if each[0].type_of("where") for line in _method(each)] or ["    pass"]
+    yield from [line for each in changed if each[0].type_of("where") for line in _documented(each)] or ["    pass"]
     changed = [each for each in changed if not each[0].type_of("where")]
     yield f"class {owner}({owner}Filters, {owner}_, typing.Generic[_State]):"
     yield from _attributes(name, prefix, "_State")
@@ -175,10 +177,16 @@ def _method(signatures: Sequence[Signature]) -> Iterator[str]:
         yield f"    {signature}"
 
 
+def _documented(signatures: Sequence[Signature]) -> Iterator[str]:
+    """Yield a method with its docstring. Editors find that of a base class only if the method overrides it."""
+    first, second, *others = _method(signatures)
+    yield from (first, f"{second.removesuffix('...')}{json.dumps(signatures[0].docstring)}", *others)
+
+
 def _clients(prefix: str, sources: Sources) -> Iterator[str]:
     rest = f"[_{prefix}RestT_co_]"
     options = sources.methods("client", "BaseClient")["with_options"][-1]
-    yield f"class {prefix}TypedClient(weaviate.{prefix}Client{rest}):"
+    yield f"class {prefix}TypedClient(_{prefix}Client_{rest}):"
     yield f'    """`weaviate.{prefix}Client`, whose calls are checked against the schema."""'
     yield from _attributes("Client", prefix, "queries.TenantMissing")
     with_tenant = options.required_keyword("tenant", "str").typed(f"{prefix}TenantClient{rest}")

@@ -49,9 +49,25 @@ _FILTERS = {
 _TIMES = ("_creationTimeUnix", "_lastUpdateTimeUnix")
 _BOOSTS = (2, 3, 4, 5, 10)
 _REFERENCE_DEPTH = 2
-_WRITTEN = ("Data", "Input")
-"""The dicts of writes: for variables, and for parameters, which are read-only so that they take what was read too."""
-_PUBLIC = frozenset({"Data", "NearImage", "NearObject", "NearText", "NearVector", "Property", "Row", "Sort", "Where"})
+_WRITTEN = ("Data", "Input", "Known")
+"""The dicts of writes: for variables, and for parameters, which are read-only so that they take what was read too.
+"Known" is for typed classes, and has the names in Python too.
+"""
+_PUBLIC = frozenset(
+    {
+        "Aggregate",
+        "Data",
+        "Get",
+        "NearImage",
+        "NearObject",
+        "NearText",
+        "NearVector",
+        "Property",
+        "Row",
+        "Sort",
+        "Where",
+    }
+)
 """The types that programs import. `weaviate.classes.client_name` knows them too."""
 
 
@@ -77,7 +93,8 @@ class Dicts:
 
     def name(self, item: Class, what: str) -> str:
         """Return the name of a type, such as "ArticleRow". It gets underscores until no class has it."""
-        name = f"{item.identifier}{what}" if what in _PUBLIC else f"_{item.identifier}_{what}"
+        prefix, kind = ("Async", what[5:]) if what.startswith("Async") else ("", what)
+        name = f"{prefix}{item.identifier}{kind}" if kind in _PUBLIC else f"_{item.identifier}_{what}"
         while name in self._taken:
             name += "_"
         return name
@@ -88,6 +105,7 @@ class Dicts:
         texts = [name for name, kind in kinds.items() if kind == "text"]
         aliases = {
             "Property": literal(stored_name(each.name) for each in item.properties if is_plain(each)),
+            "Selected": f"{self.name(item, 'Property')} | dicts.Selected",
             "Names": literal(kinds),
             "Texts": literal(texts),
             "Keywords": literal([*texts, *(f"{name}^{factor}" for name in texts for factor in _BOOSTS)]),
@@ -101,19 +119,41 @@ class Dicts:
         yield from (f"{self.name(item, what)}: typing.TypeAlias = {type_}" for what, type_ in aliases.items())
         yield from self._completed(item)
         yield f"class {self.name(item, 'Operands')}(dicts.Operands):"
-        yield f"    operands: _Sequence_[{self.name(item, 'Where')}]"
+        yield f"    operands: _Sequence_[{self.name(item, 'Where')} | dicts.Untyped]"
         yield f"{self.name(item, 'Where')}: typing.TypeAlias = {where}"
         yield from self._objects(item)
+        yield from self._queries(item)
 
     def any_input(self) -> str:
-        """Return the definition of a dict that takes the properties of all classes."""
+        """Return the definition of a dict that takes the properties of all classes, also by their names in Python."""
+        lines: list[str] = []
         types: dict[str, set[str]] = {}
         for item in self._classes.values():
+            for nested in item.nested:
+                inner = {
+                    name: self._value(each, "Known")
+                    for each in nested.properties
+                    for name in (each.name, each.attribute)
+                }
+                lines.append(_typed_dict(f"_{nested.identifier}_Known", inner, total=False))
             for each in item.properties:
-                for name in each.name, stored_name(each.name):
-                    types.setdefault(name, set()).add(self._value(each, "Data"))
+                for name in each.name, stored_name(each.name), each.attribute:
+                    types.setdefault(name, set()).add(self._value(each, "Known"))
         keys = {name: f"_ReadOnly_[{' | '.join(sorted(found))}]" for name, found in types.items()}
-        return _typed_dict("_KnownProperties", keys, total=False)
+        return "\n".join([*lines, _typed_dict("_KnownProperties", keys, total=False)])
+
+    def _queries(self, item: Class) -> Iterator[str]:
+        """Yield the types of queries. Without a parameter, they take a query with or without its tenant."""
+        parts = {
+            "Get": ("Row", "Where", "Filter", "Names", "Sort", "Texts", "Keywords"),
+            "Aggregate": ("Metrics", "Where", "Filter", "Names", "Keywords"),
+        }
+        for kind, names in parts.items():
+            types = ", ".join([literal([item.name]), *(self.name(item, each) for each in names), literal(item.vectors)])
+            for what in kind, f"Async{kind}":
+                yield f"{self.name(item, what)}: typing.TypeAlias = queries.{what}[_AnyState, {types}]"
+        stored = f"dicts.Stored[{self.name(item, 'Stored')}, {self.name(item, 'Vectors')}]"
+        yield f"{self.name(item, 'Object')}: typing.TypeAlias = {stored}"
 
     def _completed(self, item: Class) -> Iterator[str]:
         """Yield the dicts in which editors complete names. pyright does that in no generic TypedDict."""
@@ -135,7 +175,11 @@ class Dicts:
                 aliases[f"{kind}Paths"] = literal([*paths, *steps])
                 filters += [f"dicts.{name}[{self.name(item, f'{kind}Paths')}]" for name in names]
         aliases["Paths"] = " | ".join(self.name(item, what) for what in aliases)
-        return aliases | {"Where": " | ".join([*filters, self.name(item, "NullFilter"), self.name(item, "Operands")])}
+        return aliases | {
+            "Where": " | ".join(
+                [*filters, self.name(item, "NullFilter"), self.name(item, "Operands"), "dicts.ComputedFilter"]
+            )
+        }
 
     def _reachable(self, item: Class) -> tuple[list[str], list[str]]:
         """Return the references and classes that paths of filters go through, and the classes that they end in."""

@@ -1,12 +1,17 @@
-"""The methods of `TypedClient`: those of the client, with strict enums, and overloads for the classes of a schema."""
+"""The methods of `TypedClient`: those of the client, with strict enums, and overloads for the classes of a schema.
+
+A method has an overload for a computed class name, generic ones for typed classes, some for the name of each class, one
+for errors, and one for each other argument that may be computed.
+"""
 
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.classes.module import literal
+from weaviate_codegen.classes.signatures import Parameter
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -17,9 +22,13 @@ if TYPE_CHECKING:
 
 _FILE = "str | _PathLike_[str]"
 _ONLY_MYPY = "queries.OnlyMypy"
-_ROUGH_STRING, _ROUGH_DICT = "_Sequence_[typing.Never]", "queries.Either | queries.Or"
+_ROUGH_STRING, _ROUGH_DICT = "queries.Rough", "queries.Either | queries.Or"
 """Types that mypy finds similar to any string or dict, and that accept none. See `checked_queries.pyi`."""
 
+_GUARDS = tuple(Parameter("_" * n, "_Computed_", "_COMPUTED_", is_keyword=True) for n in (1, 2, 3))
+"""See `computed.pyi`. pyright reports the overload with the fewest wrong arguments, so with three it picks another."""
+
+_VECTORS = "dicts.Vectors[_KnownVector] | None"
 _ENUMS = {
     "backend": "dicts.Backend",
     "consistency_level": "dicts.Level",
@@ -33,37 +42,17 @@ _DEFINITIONS = {
     "Schema.create": ("schema", f"dicts.StoredSchema | {_FILE}", "dicts.SchemaDefinition[_KnownName]"),
     "Schema.create_class": ("schema_class", f"dicts.StoredDefinition | {_FILE}", "dicts.ClassDefinition[_KnownName]"),
     "Schema.update_config": ("config", "dicts.StoredDefinition", "dicts.ClassDefinition[_KnownName]"),
-    "Schema.exists": ("class_name", "_ClassName_"),
     "Property.create": ("schema_property", _FILE, "dicts.PropertyDefinition[_KnownName]"),
 }
 """A parameter, and its type in each overload. pyright names the wrong key of a dict that is alone in the last one."""
 
 
-@dataclass(frozen=True, slots=True)
-class Group:
-    """Classes with the same named vectors and tenancy. They share the overloads that don't depend on properties."""
-
-    variable: str
-    classes: Sequence[Class]
-
-    @property
-    def objects(self) -> str:
-        """The type of their objects."""
-        return " | ".join(item.identifier for item in self.classes)
-
-    @property
-    def names(self) -> str:
-        """The type of their names and typed classes."""
-        return f"{literal(item.name for item in self.classes)} | type[{self.objects}]"
-
-
 class Methods:
     """Writes the methods of one resource. `owner` is its class in the stub, which is generic in `_State`."""
 
-    def __init__(self, resource: str, owner: str, groups: Sequence[Group], dicts: Dicts) -> None:
-        self._resource, self._owner, self._groups, self._name = resource, owner, groups, dicts.name
+    def __init__(self, resource: str, owner: str, classes: Sequence[Class], dicts: Dicts) -> None:
+        self._resource, self._owner, self._classes, self._name = resource, owner, classes, dicts.name
         self._prefix = "Async" if owner.startswith("_Async") else ""
-        self._classes = [item for group in groups for item in group.classes]
 
     def overloads(self, definitions: Sequence[Signature]) -> list[Signature]:
         """Return the signatures of a method, or none if it stays as it is."""
@@ -91,83 +80,94 @@ class Methods:
         key = f"{self._resource}.{definitions[0].name}"
         declared, method = list(definitions[:-1] or definitions), _strict(definitions[-1])
         if key in writers:
+            by_name = definitions[-1].typed(declared[-1].returns)
             last = _last_resort(method, is_query=self._resource == "Query")
-            return [*_for_computed_names([*map(_strict, declared)]), *writers[key](method), last]
+            computed = list(_computed(by_name, "data_object", "vector", "where", "properties"))
+            first = [
+                each for each in computed if each.type_of("class_name") == "_Computed_"
+            ]  # `unchecked(name)` fits all
+            return [*first, *writers[key](method), last, *(each for each in computed if each not in first)]
         if key in _DEFINITIONS:
             name, *types = _DEFINITIONS[key]
             rough = method.typed(
                 **{"class_name": f"_KnownClass | {_ROUGH_STRING}", name: f"{types[-1]} | {_ROUGH_DICT}"}
             )
             exact = [method.typed(**{name: type_}) for type_ in types]
-            return [*exact, replace(rough, self_type=_ONLY_MYPY)] if len(exact) > 1 else exact
+            return [*exact, replace(rough, self_type=_ONLY_MYPY), *_computed(definitions[-1], name)]
         changed = [_strict(each) for each in declared]
-        return [] if changed == declared else changed
+        if changed == declared or key == "Schema.exists":
+            return []
+        if method.type_of("backend"):
+            changed = [each.typed(backend=f"dicts.Backend | {_ROUGH_STRING}") for each in changed]
+        return [*changed, *(signature for each in declared for signature in _computed(each))]
 
     def _query(self, method: Signature) -> Iterator[Signature]:
-        is_get = method.name == "get"
-        builder = f"queries.{self._prefix}{method.name.title()}"
-        parts = ("Row" if is_get else "Metrics", "Where", "Filter", "Names", *["Sort", "Texts"] * is_get, "Keywords")
-        for group in self._groups:  # first, or pyright compares typed properties with the names of each class
-            item, model = group.classes[0], group.variable
-            types = ", ".join([_state(item), model, literal(item.vectors), *[model] * is_get])
-            selected = f"_Sequence_[wv.Selectable[{model}]] | wv.Selectable[{model}] | None"
-            yield method.typed(f"{builder}Objects[{types}]", class_name=f"type[{model}]", properties=selected)
+        kind, selected = method.name.title(), "_Selection_[_SameClass] | None"
+        typed = f"wv.{self._prefix}Typed{kind}"
+        types = "_SameClass, _Vector" + ", _SameClass, typing.Never" * (kind == "Get")
+        # These are first, or pyright compares typed properties with the names of each class.
+        for model, state in ("queries.ClassWithTenants", "_State"), ("_WithVectorNames_", "queries.Ready"):
+            yield method.typed(
+                f"{typed}[{types}, {state}]", class_name=f"{model}[_SameClass, _Vector]", properties=selected
+            )
+        yield method.typed(f"{typed}[_SameClass]", class_name="type[_SameClass]", properties=selected)
         for item in self._classes:
-            name, one = literal([item.name]), f"{self._name(item, 'Property')} | _LinkTo_"
-            types = ", ".join([_state(item), name, *(self._name(item, part) for part in parts), literal(item.vectors)])
-            yield method.typed(f"{builder}[{types}]", class_name=name, properties=f"_Sequence_[{one}] | {one} | None")
+            one, state = self._name(item, "Selected"), "_State" if item.multi_tenant else "queries.Ready"
+            builder = f"{self._name(item, self._prefix + kind)}[{state}]"
+            yield method.typed(builder, class_name=literal([item.name]), properties=f"_Sequence_[{one}] | {one} | None")
 
     def _write(self, method: Signature) -> Iterator[Signature]:
-        is_change = method.name in {"replace", "update"}
-        by_name = (
-            method.typed(uuid="_UUID_").required_up_to("uuid") if is_change else method.required_up_to("class_name")
+        method = method.typed(vector=_VECTORS)
+        typed, by_name = method.without("class_name"), method.required_up_to("class_name")
+        if method.name in {"replace", "update"}:
+            by_name = method.typed(uuid="_UUID_").required_up_to("uuid")
+        else:
+            yield typed.typed(data_object="queries.NeedsNoTenant")
+            typed = replace(typed, self_type=self._ready)
+            yield method.without("class_name").typed(data_object="wv.Model").required_keyword("tenant", "str | None")
+        yield typed.typed(data_object="wv.Model")  # what is changed may know its tenant
+        yield from self._of_any_class(
+            by_name.typed(data_object="_PydanticModel_" + " | str" * (method.name != "add_data_object"))
         )
-        others = "_PydanticModel_" + " | str" * (self._resource == "DataObject")
-        for group in self._groups:
-            typed = method.without("class_name").typed(data_object=group.objects, vector=_vectors(group.classes[0]))
-            yield from [typed] if is_change else self._with_tenant(typed, group.classes[0])  # it may know its tenant
-            other = by_name.typed(data_object=others, class_name=group.names, vector=_vectors(group.classes[0]))
-            yield from self._with_tenant(other, group.classes[0])
+        yield from self._of_typed_class(by_name.typed(data_object="_KnownProperties", class_name="type[_SameClass]"))
         for item in self._classes:
-            data = self._name(item, "Input")
-            name = f"{literal([item.name])} | type[{item.identifier}]"
-            yield from self._with_tenant(by_name.typed(data_object=data, class_name=name, vector=_vectors(item)), item)
+            types = {"data_object": self._name(item, "Input"), "vector": _vectors(item)}
+            yield from self._of_class(by_name.typed(**types), item)
 
     def _get(self, method: Signature) -> Iterator[Signature]:
-        one = method.typed(uuid="_UUID_").required_up_to("uuid")
-        for item, name, result, _ in self._readings():
-            yield from self._with_tenant(one.typed(f"{result} | None", class_name=name), item)
+        one, page = method.typed(uuid="_UUID_").required_up_to("uuid"), method.typed(uuid="None")
+        for form, returns in [(one, "_SameClass | None"), *[(page, "list[_SameClass]")] * (method.name == "get")]:
+            yield from self._of_typed_class(form.typed(returns).required_keyword("class_name", "type[_SameClass]"))
+        for item in self._classes:
+            yield from self._of_class(one.typed(f"{self._name(item, 'Object')} | None"), item)
             if method.name == "get":
-                page = f"list[{result}]" if name.startswith("type[") else f"dicts.Page[{result}] | None"
-                yield from self._with_tenant(method.typed(page, uuid="None", class_name=name), item)
+                yield from self._of_class(page.typed(f"dicts.Page[{self._name(item, 'Object')}] | None"), item)
 
     def _many(self, method: Signature) -> Iterator[Signature]:
-        optional = " | None" * method.type_of("where").endswith("None")
-        for item, name, result, where in self._readings():
-            types = {"where": where + optional, "vectors": f"bool | _Sequence_[{literal(item.vectors)}]"}
-            if not name.startswith("type["):
-                types["properties"] = f"_Sequence_[{self._name(item, 'Names')}] | None"
-            returns = method.returns.replace("typing.Any", result)
-            yield from self._with_tenant(method.typed(returns, class_name=name, **types), item)
+        yield from self._of_typed_class(_for_typed_class(method))
+        for item in self._classes:
+            types = {
+                "where": self._name(item, "Where") + " | None" * method.type_of("where").endswith("None"),
+                "vectors": f"bool | _Sequence_[{literal(item.vectors)}]",
+                "properties": f"_Sequence_[{self._name(item, 'Names')}] | None",
+            }
+            yield from self._of_class(
+                method.typed(method.returns.replace("typing.Any", self._name(item, "Object")), **types), item
+            )
 
     def _updates(self, method: Signature) -> Iterator[Signature]:
         """Typed objects may know their tenant, so the call needs none."""
-        for _, name, result, where in self._readings():
-            changes = method.type_of("changes").replace("_A_", result if name.startswith("type[") else "wv.Model")
-            yield method.typed(class_name=name, changes=changes, where=f"{where} | None")
-
-    def _readings(self) -> Iterator[tuple[Class, str, str, str]]:
-        """Yield the ways to name a class, each with the types of its objects and filters."""
+        yield _for_typed_class(method)
+        changes = method.type_of("changes").replace("_A_", "wv.Model")
         for item in self._classes:
-            stored = f"dicts.Stored[{self._name(item, 'Stored')}, {self._name(item, 'Vectors')}]"
-            yield item, literal([item.name]), stored, self._name(item, "Where")
-        for group in self._groups:
-            yield group.classes[0], f"type[{group.variable}]", group.variable, f"wv.Condition[{group.variable}]"
+            yield method.typed(
+                class_name=literal([item.name]), changes=changes, where=f"{self._name(item, 'Where')} | None"
+            )
 
     def _by_class(self, method: Signature) -> Iterator[Signature]:
-        for group in self._groups:
-            typed = method.typed(class_name=group.names).required_up_to("class_name")
-            yield from self._with_tenant(typed, group.classes[0])
+        if method.type_of("uuid").endswith("_Model_"):
+            yield method.typed(class_name="None")  # an object may know its tenant
+        yield from self._of_any_class(method.required_up_to("class_name"))
 
     def _reference(self, method: Signature) -> Iterator[Signature]:
         source = method.parameters[0].name
@@ -175,66 +175,96 @@ class Methods:
         yield method.typed(**{source: "wv.Model"})  # it may know its tenant
         if method.type_of(name).endswith("None"):
             yield method.typed(**{name: "None"})
-        for group in self._groups:
-            typed = method.typed(**{name: group.names}).required_up_to(name)
-            yield from self._with_tenant(typed, group.classes[0], name)
+        yield from self._of_any_class(method.required_up_to(name), name)
 
-    def _with_tenant(self, method: Signature, item: Class, name: str = "class_name") -> Iterator[Signature]:
+    @property
+    def _ready(self) -> str:
+        return f"{self._owner}[queries.Ready]"
+
+    def _of_class(self, method: Signature, item: Class) -> Iterator[Signature]:
+        named = method.typed(class_name=literal([item.name]))
+        yield from self._with_tenant(named) if item.multi_tenant else [named]
+
+    def _of_any_class(self, method: Signature, name: str = "class_name") -> Iterator[Signature]:
+        yield method.typed(**{name: "_ClassWithoutTenants"})
+        yield from self._with_tenant(method.typed(**{name: "_KnownClass"}))
+
+    def _of_typed_class(self, method: Signature) -> Iterator[Signature]:
+        """`method` is generic in `_SameClass`."""
+        types = {
+            item.name: re.sub(r"\b_SameClass\b", "_SameClassWithoutTenants", item.type) for item in method.parameters
+        }
+        yield method.typed(re.sub(r"\b_SameClass\b", "_SameClassWithoutTenants", method.returns), **types)
+        yield from self._with_tenant(method)
+
+    def _with_tenant(self, method: Signature) -> Iterator[Signature]:
         """A multi-tenant class needs a tenant from the call or from the client."""
-        if not item.multi_tenant:
-            yield method
+        if not any(item.multi_tenant for item in self._classes):
             return
-        yield method.required_keyword("tenant", "str")
-        yield replace(method, self_type=f"{self._owner}[queries.Ready]")
-        subject = name if method.type_of(name) else "data_object"
-        if method.type_of("data_object") or "type[" in method.type_of(subject):
-            yield method.typed(**{subject: f"queries.NeedsTenant[{method.type_of(subject)}]"})  # for pyright's error
+        yield method.required_keyword("tenant", "str | None")
+        yield replace(method, self_type=self._ready)
         positions = [each.name for each in method.parameters if not each.is_keyword]
         if "tenant" in positions and (self._resource == "Batch" or len(positions) < 5):  # programs pass it by position
-            yield method.typed(tenant="str").required_up_to("tenant")
+            yield method.required_up_to("tenant")
+
+
+def _for_typed_class(method: Signature) -> Signature:
+    types = {each.name: each.type.replace("_A_", "_SameClass") for each in method.parameters}
+    types["where"] = types.get("where", "").replace("_Condition_[typing.Any]", "_Condition_[_SameClass]")
+    return method.typed(
+        method.returns.replace("typing.Any", "_SameClass"), **types | {"class_name": "type[_SameClass]"}
+    )
 
 
 def _last_resort(method: Signature, *, is_query: bool) -> Signature:
-    """Return an overload for all classes, with which mypy names the wrong argument of a call that fits no other.
+    """Return an overload for all classes, with which checkers name the wrong argument of a call that fits no other.
 
     mypy reports the errors of the first overload that fits if literals are strings and type arguments are ignored.
     """
-    method = replace(method, self_type=_ONLY_MYPY)
     if is_query:
-        return method.typed(
+        return replace(method, self_type=_ONLY_MYPY).typed(
             "queries.UnknownClassOrProperty",
             class_name=f"_KnownName | {_ROUGH_STRING}",
-            properties="_Sequence_[_KnownProperty | _LinkTo_] | None",
+            properties="_Sequence_[_KnownProperty | dicts.Selected] | None",
         )
     subject, *classes = (each.name for each in method.parameters if "class_name" in each.name)
     types = {name: f"{method.type_of(name)} | {_ROUGH_STRING}" for name in (*_ENUMS, *classes)}
-    types[subject] = f"queries.FittingClass | {_ROUGH_STRING} | type[typing.Never]"  # so that it accepts no call
+    # With this type it accepts no call.
+    types[subject] = f"queries.UnknownClassOrWrongPropertiesOrNoTenant | {_ROUGH_STRING} | type[typing.Never]"
     if method.type_of("data_object"):
-        types |= {"data_object": f"_KnownProperties | {_ROUGH_DICT}", "vector": "dicts.Vectors[_KnownVector] | None"}
-    if method.name in {"get", "get_by_id"}:  # optional parameters come before the class
-        return method.typed(**types).required_keyword(subject, types[subject])
-    return method.typed(**types).required_up_to(subject)
+        types |= {"data_object": f"_KnownProperties | {_ROUGH_DICT}", "vector": _VECTORS}
+    return method.typed(**types).required(subject, types[subject])
 
 
-def _for_computed_names(declared: Sequence[Signature]) -> list[Signature]:
-    """Return the client's own signatures for a class name, which take only `unchecked(name)` here."""
-    by_name = [each for each in declared if re.search(r"\b(str|_KnownClass)\b", each.type_of("class_name"))]
-    return [
-        each.typed(
-            class_name="queries.UncheckedNameOrWrongDict" + " | None" * each.type_of("class_name").endswith("None")
-        )
-        for each in by_name
-    ]
+def _computed(method: Signature, *dicts: str) -> Iterator[Signature]:
+    """Yield an overload for each name that the stub checks, and each of these dicts and lists, which takes it computed.
+
+    The other arguments are checked as on a plain client, because they depend on the class.
+    """
+    strict = _strict(method)
+    for item in method.parameters:
+        if item.name != "class_name" and item.name not in dicts and item.type == strict.type_of(item.name):
+            continue
+        kinds = ["_BuiltDict_[_Computed_]" if item.name in dicts else "_Computed_"]
+        if item.name == "properties" or item.type.startswith("_Sequence_"):
+            kinds = ["_BuiltNames_[_Computed_]", *["_Computed_"] * (method.name != "export")]
+        for kind in kinds:
+            form = method.required(item.name, kind)
+            if item.name == "data_object":  # an empty dict fits, though it is not computed
+                form = form.typed(vector=_VECTORS)
+            if item.name != "class_name":  # the class may be a typed one
+                form = form.typed(method.returns.replace("_JsonObject_", "typing.Any"))
+            yield form.with_keywords(_GUARDS)
 
 
 def _strict(method: Signature) -> Signature:
     types = {item.name: item.type.replace("_ClassName_", "_KnownClass") for item in method.parameters}
-    enums = {name: re.sub(r"\bstr\b", type_, types[name]) for name, type_ in _ENUMS.items() if name in types}
+    enums = {
+        name: re.sub(r"(_ConsistencyLevel_ \| )?\bstr\b", type_, types[name])
+        for name, type_ in _ENUMS.items()
+        if name in types
+    }
     return method.typed(**types | enums)
-
-
-def _state(item: Class) -> str:
-    return "_State" if item.multi_tenant else "queries.Ready"
 
 
 def _vectors(item: Class) -> str:

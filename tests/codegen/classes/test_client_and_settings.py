@@ -6,12 +6,14 @@ import types
 from pathlib import Path
 
 import pytest
+from pydantic import TypeAdapter, ValidationError
 from weaviate_codegen.cli import main
 from weaviate_graphql import tables
 
 import weaviate
 
 ODD = json.loads(Path(__file__).parents[2].joinpath("data", "typing", "odd.schema.json").read_text())
+LIBRARY = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
 URL = {"name": "URL", "dataType": ["text"], "tokenization": "field", "description": 'A """ \\ ü'}
 PAGE = {"class": "Page", "vectorIndexConfig": {"distance": "dot"}, "properties": [URL]}
 
@@ -100,6 +102,43 @@ def test_every_public_name_of_the_stub_can_be_imported(generate):
     assert not hasattr(module, "OtherWhere")
 
 
+def test_the_stub_imports_only_what_one_module_of_ours_keeps_for_it(generate):
+    generate(ODD, "--client")
+    kept = ast.parse(Path(weaviate.__file__).with_name("classes").joinpath("stub_types.pyi").read_bytes())
+    imports = [node for node in ast.parse(Path("made.pyi").read_bytes()).body if isinstance(node, ast.ImportFrom)]
+
+    ours = {(node.module, each.name) for node in imports if "weaviate" in node.module for each in node.names}
+
+    allowed = {("weaviate.classes.stub_types", name) for name in ast.literal_eval(kept.body[-1].value)}
+    assert ours - allowed == {("weaviate", "classes")}
+
+
+def test_pydantic_validates_the_dicts_of_a_class_and_refuses_the_other_types(generate):
+    generate(json.loads(LIBRARY.read_text()), "--client")
+    module = load()
+    data = TypeAdapter(module.ArticleData)
+    right = {"title": None, "tags": ["sea"], "chapters": [{"firstPage": 1}], "hasAuthors": [{"beacon": "b"}]}
+
+    assert data.validate_python(right) == right == module.ArticleData(**right)
+    assert data.json_schema()["properties"]["wordCount"]["anyOf"][0] == {"type": "integer"}
+    assert TypeAdapter(module.ArticleRow).validate_python({"_additional": {"id": "a"}}) == {"_additional": {"id": "a"}}
+    for wrong in {"isAdmin": True}, {"wordCount": "many"}, {"details": {"isbm": "9"}}:
+        with pytest.raises(ValidationError):
+            data.validate_python(wrong)
+    with pytest.raises(ValidationError, match="'title'"):
+        TypeAdapter(module.ArticleProperty).validate_python("hasAuthors")
+    for name in "ArticleWhere", "ArticleSort", "ArticleNearText", "ClassDefinition":
+        with pytest.raises(TypeError, match=f"pydantic can't validate {name}"):
+            TypeAdapter(getattr(module, name) | None)
+
+
+def test_the_types_of_queries_are_the_builders(generate):
+    generate(PAGE, "--client")
+
+    assert isinstance(weaviate.Client(":memory:").query.get("Page"), load().PageGet)
+    assert load().AsyncPageAggregate.__name__ == "AsyncAggregateBuilder"
+
+
 def test_the_stub_follows_the_module(generate, capsys):
     generate(ODD)
     assert generate(ODD, "--client", "--check") == 1
@@ -123,7 +162,11 @@ def test_a_stub_that_was_not_generated_is_left_alone(generate):
 
 def test_the_names_in_the_stub_of_the_builders_are_those_of_the_server():
     stub = ast.parse(Path(weaviate.__file__).with_name("classes").joinpath("checked_queries.pyi").read_bytes())
-    aliases = [node for node in stub.body if isinstance(node, ast.AnnAssign) and node.target.id[0] != "_"]
+    aliases = [
+        node
+        for node in stub.body
+        if isinstance(node, ast.AnnAssign) and isinstance(node.value, ast.Subscript) and node.target.id[0] != "_"
+    ]
     names = {node.target.id: set(ast.literal_eval(node.value.slice)) for node in aliases}
 
     assert names["Provider"] == set(tables.INPUTS["GenerateSingleResult"]) - {"debug", "prompt"}

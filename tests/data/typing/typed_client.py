@@ -1,4 +1,4 @@
-"""A program for `TypedClient`. Type checkers report the marked lines and no others. `library` and `odd` are generated."""
+"""A program for `TypedClient`. Type checkers report the marked lines and no others. Its imports are generated."""
 
 import json
 import random
@@ -9,6 +9,7 @@ from typing import Any, Final, assert_type
 from uuid import UUID
 
 import odd
+import own_uuid
 from library import (
     Article,
     ArticleData,
@@ -140,7 +141,7 @@ def variables_and_computed_values(client: TypedClient, name: str, loaded: dict[s
     query.with_where(unchecked(json.loads(name))).with_sort(unchecked(loaded)).do()
     searched = query.with_near_text(unchecked(loaded)).with_sort(unchecked(loaded))
     assert_type(searched.do()["data"]["Get"]["Article"][0], ArticleRow)
-    client.query.get(name)  # mistake
+    client.query.get(name)  # mypy
 
 
 async def tenants(client: AsyncTypedClient, journal: Journal) -> None:
@@ -213,6 +214,10 @@ def annotated_queries_keep_their_results(client: weaviate.Client, query: TypedGe
     other = client.query.get(Article)
     other = query
     query = other
+
+
+def a_property_called_uuid_keeps_its_name(item: own_uuid.Ticket) -> None:
+    assert_type(item.uuid, str | None)
 
 
 def odd_names(client: odd.TypedClient) -> None:

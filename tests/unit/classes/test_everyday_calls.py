@@ -2,6 +2,7 @@
 
 import asyncio
 import pickle
+import uuid
 from pathlib import Path
 
 import pytest
@@ -61,12 +62,46 @@ def test_an_unknown_vector_is_refused(client):
         client.query.get(Article).with_near_text("a", target="body_vectr")
 
 
-@pytest.mark.parametrize("name", ["id", "score"])
-def test_an_additional_value_that_was_not_selected_warns(client, name):
+def test_an_additional_value_that_was_not_selected_warns(client):
     (row,) = client.query.get(Category, Category.name).with_bm25("sea").do()
 
-    with pytest.warns(UserWarning, match=rf"add \.with_additional\(Category\.additional\.{name}\)"):
-        assert getattr(row.additional, name) is None
+    with pytest.warns(UserWarning, match=r"add \.with_additional\(Category\.additional\.score\)"):
+        assert row.additional.score is None
+
+
+def test_a_result_has_its_uuid_and_shows_only_what_was_selected(client):
+    client.data_object.create(article := Article(title="Tides", mentions=[Category.ref(UUID)]))
+    query = client.query.get(Article, [Article.title, Article.mentions.on(Category).name])
+
+    (found,) = query.do()
+    (category,) = pickle.loads(pickle.dumps(found)).mentions
+
+    assert found.uuid == found.additional.id == article.uuid
+    assert category.uuid == uuid.UUID(UUID)
+    assert found.to_dict() == {"title": "Tides", "mentions": [{"__typename": "Category", "name": "sea"}]}
+    assert client.query.get(Article, Article.title).do() == [Article(title="Tides")]
+    assert "id" not in query.build()
+    with pytest.raises(AttributeError, match="uuid of this Article is not known"):
+        print(Article().uuid)
+
+
+def test_a_class_in_a_selection_stands_for_its_properties(client):
+    client.data_object.create(Article(title="Tides", in_category=[Category.ref(UUID)]))
+
+    (found,) = client.query.get(Article, [Article, Article.in_category.on(Category)]).do()
+
+    assert (found.title, found.word_count) == ("Tides", None)
+    assert [(each.name, each.rank, str(each.uuid)) for each in found.in_category] == [("sea", 1, UUID)]
+
+
+def test_counts_are_ints_also_if_only_other_metrics_are_selected(client):
+    names, ranks = Category.name.agg.top_occurrences(), Category.rank.agg.count
+    query = client.query.aggregate(Category).with_fields(names, ranks)
+
+    (row,), (empty,) = query.do(), query.with_where(Category.rank > 5).do()
+
+    assert (row.count, row[ranks], "meta" in row.to_dict()) == (1, 1, False)
+    assert (empty.count, empty[ranks], empty[names]) == (0, 0, [])
 
 
 def test_a_metric_that_was_not_selected_names_the_fix(client):

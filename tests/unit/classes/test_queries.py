@@ -240,7 +240,7 @@ def test_attributes_of_rows_are_python_values():
         }
     ]
 
-    (row,) = answering(rows).query.get(Article, [Article.title]).do()
+    (row,) = answering(rows).query.get(Article, [Article.title, Article.additional.id]).do()
 
     assert isinstance(row, Article)
     assert (row.title, row.score, row.tags, row.cover) == ("Tides", 2.0, None, b"\x00\xff")
@@ -389,7 +389,7 @@ def test_multi_get_returns_a_list_for_each_query():
     assert ([row.title for row in first], second, [row.name for row in third]) == (["Tides"], [], ["Ada", "Bob"])
     assert all(type(row) is Article for row in first)
     assert listed == [first, second]
-    text = "{Get{Article{title} again:Article{title} Author{name}}}"
+    text = "{Get{Article{title _additional{id}} again:Article{title _additional{id}} Author{name _additional{id}}}}"
     assert server.bodies[0] == {"query": text}
 
 

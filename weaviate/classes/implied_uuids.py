@@ -1,0 +1,74 @@
+"""Every typed object knows its uuid, also where its query does not select it.
+
+Such a uuid is added when the query is sent, and kept beside the object's JSON. So `build()`, `to_dict()`, `==` and the
+responses of web services show only what the program selected.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, TypeAlias
+
+from graphql import FieldNode, InlineFragmentNode
+
+from weaviate._core.definitions import omit, section
+from weaviate.classes.record import Identified
+from weaviate.gql.document import field_node, fragment_node
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Sequence
+
+    from graphql import SelectionNode
+
+    from weaviate.types import JsonObject
+
+Place: TypeAlias = tuple[tuple[str, str], ...]
+"""The references and classes that lead to objects in a result. The objects of the query itself have none."""
+
+
+def places_without_uuid(selections: Iterable[SelectionNode]) -> list[Place]:
+    """Return the objects that a selection reaches and whose uuids it does not select."""
+    has_uuid: dict[Place, bool] = {}
+    _visit(selections, (), has_uuid)
+    return [place for place, is_selected in has_uuid.items() if not is_selected]
+
+
+def _visit(selections: Iterable[SelectionNode], place: Place, has_uuid: dict[Place, bool]) -> None:
+    has_uuid.setdefault(place, False)
+    for node in selections:
+        if not isinstance(node, FieldNode) or node.selection_set is None:
+            continue
+        for inner in node.selection_set.selections:
+            if isinstance(inner, InlineFragmentNode) and inner.type_condition:
+                step = node.name.value, inner.type_condition.name.value
+                _visit(inner.selection_set.selections, (*place, step), has_uuid)
+            elif isinstance(inner, FieldNode) and node.name.value == "_additional":
+                has_uuid[place] |= (inner.alias or inner.name).value == "id"
+
+
+def uuid_selection(place: Place) -> SelectionNode:
+    """Return the selection of the uuids at a place."""
+    node = field_node("_additional", [field_node("id")])
+    for reference, class_name in reversed(place):
+        node = field_node(reference, [fragment_node(class_name, [node])])
+    return node
+
+
+def with_uuids_aside(row: JsonObject, places: Sequence[Place]) -> JsonObject:
+    """Return a row whose JSON lacks the uuids at these places."""
+    result = Identified(row)
+    for reference in {place[0][0] for place in places if place}:
+        if linked := row.get(reference):
+            result[reference] = [with_uuids_aside(item, _behind(reference, item, places)) for item in linked]
+    if () in places:
+        added = section(row, "_additional")
+        result.uuid = added.get("id")
+        if others := omit(added, "id"):
+            result["_additional"] = others
+        else:
+            result.pop("_additional", None)
+    return result
+
+
+def _behind(reference: str, item: JsonObject, places: Iterable[Place]) -> list[Place]:
+    """Queries select `__typename` only behind references to several classes."""
+    return [place[1:] for place in places if place and place[0] == (reference, item.get("__typename", place[0][1]))]

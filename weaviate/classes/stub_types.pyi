@@ -1,0 +1,121 @@
+"""All that the stubs of `weaviate-codegen classes --client` import, beside the names of `weaviate.classes`.
+
+Stubs of earlier versions import from here too, so a name may move behind this module, but never leave it.
+"""
+
+from weaviate import responses
+from weaviate.aio.backup import AsyncBackup
+from weaviate.aio.batch import AsyncBatch
+from weaviate.aio.cluster import AsyncCluster
+from weaviate.aio.data import AsyncDataObject, AsyncReference
+from weaviate.aio.query import AsyncAggregateBuilder, AsyncGetBuilder, AsyncQuery
+from weaviate.aio.schema import AsyncProperty, AsyncSchema
+from weaviate.async_client import AsyncClient, AsyncRestT_co
+from weaviate.backup.backup import Backup, BackupInfo
+from weaviate.backup.backup_options import BackupLocation, BackupOptions, RestoreOptions
+from weaviate.batch.crud_batch import Batch
+from weaviate.batch.results import ImportResult, UpdateResult
+from weaviate.batch.settings import Callback, WeaviateErrorRetryConf
+from weaviate.classes import checked_dicts as dicts
+from weaviate.classes import checked_queries as queries
+from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNames, Computed
+from weaviate.classes.expressions import Condition
+from weaviate.classes.queries import Selection
+from weaviate.classes.record import A, Model, WithVectorNames
+from weaviate.classes.relations import ReferenceExpression
+from weaviate.client import Client, RestT_co
+from weaviate.cluster.cluster import Cluster
+from weaviate.config import Retry
+from weaviate.data.crud_data import DataObject
+from weaviate.data.export import AsyncExport, Export
+from weaviate.data.references.crud_references import Reference
+from weaviate.data.replication import ConsistencyLevel
+from weaviate.files.records import FileOptions
+from weaviate.files.sources import AsyncObjects, IfExists, Objects, UuidSource, VectorSource
+from weaviate.gql.aggregate import AggregateBuilder
+from weaviate.gql.argument_checker import Where
+from weaviate.gql.get import GetBuilder
+from weaviate.gql.query import Query
+from weaviate.schema.crud_schema import Schema, Tenant
+from weaviate.schema.properties.crud_properties import Property
+from weaviate.schema.types import ClassSettings, PropertySettings
+from weaviate.types import (
+    UUID,
+    AnyDict,
+    ClassName,
+    JsonObject,
+    PydanticModel,
+    SequenceNotStr,
+    TimeoutConfig,
+    VectorInput,
+)
+
+__all__ = [
+    "COMPUTED",
+    "UUID",
+    "A",
+    "AggregateBuilder",
+    "AnyDict",
+    "AsyncAggregateBuilder",
+    "AsyncBackup",
+    "AsyncBatch",
+    "AsyncClient",
+    "AsyncCluster",
+    "AsyncDataObject",
+    "AsyncExport",
+    "AsyncGetBuilder",
+    "AsyncObjects",
+    "AsyncProperty",
+    "AsyncQuery",
+    "AsyncReference",
+    "AsyncRestT_co",
+    "AsyncSchema",
+    "Backup",
+    "BackupInfo",
+    "BackupLocation",
+    "BackupOptions",
+    "Batch",
+    "BuiltDict",
+    "BuiltNames",
+    "Callback",
+    "ClassName",
+    "ClassSettings",
+    "Client",
+    "Cluster",
+    "Computed",
+    "Condition",
+    "ConsistencyLevel",
+    "DataObject",
+    "Export",
+    "FileOptions",
+    "GetBuilder",
+    "IfExists",
+    "ImportResult",
+    "JsonObject",
+    "Model",
+    "Objects",
+    "Property",
+    "PropertySettings",
+    "PydanticModel",
+    "Query",
+    "Reference",
+    "ReferenceExpression",
+    "RestT_co",
+    "RestoreOptions",
+    "Retry",
+    "Schema",
+    "Selection",
+    "SequenceNotStr",
+    "Tenant",
+    "TimeoutConfig",
+    "UpdateResult",
+    "UuidSource",
+    "VectorInput",
+    "VectorSource",
+    "WeaviateErrorRetryConf",
+    "Where",
+    "WithVectorNames",
+    "dicts",
+    "queries",
+    "responses",
+]
