@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field, fields
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
 
+from weaviate._core.pickles import upgrade_pickles
 from weaviate._core.arguments import count_text
 from weaviate.batch.item_encoding import item_of
 from weaviate.display.html_tables import MOST_ROWS, rows_html
@@ -15,12 +16,7 @@ if TYPE_CHECKING:
 Kind: TypeAlias = Literal["object", "reference"]
 
 
-def _restore(self: Any, state: list[Any]) -> None:
-    """Unpickle a result. Fields that an earlier version did not have get their defaults."""
-    for number, each in enumerate(fields(self)):
-        object.__setattr__(self, each.name, state[number] if number < len(state) else each.default)
-
-
+@upgrade_pickles()
 @dataclass(frozen=True, slots=True)
 class FailedItem:
     """An object or reference that was not stored, or may not have been.
@@ -72,6 +68,7 @@ class SkippedRow(NamedTuple):
     reason: str
 
 
+@upgrade_pickles()
 @dataclass(frozen=True, slots=True)
 class UpdateResult:
     """The result of `batch.update_objects`. With `dry_run`, the numbers say what would happen.
@@ -89,6 +86,7 @@ class UpdateResult:
     seconds: float
 
 
+@upgrade_pickles()
 @dataclass(frozen=True, slots=True)
 class ImportResult:
     """The result of an import: `read` is the sum of `stored`, `len(failed)`, `skipped` and `replaced`.
@@ -121,7 +119,3 @@ class ImportResult:
         title += "".join(f", {count:,} {name}" for name, count in counts.items() if count)
         failed = [{"index": item.index, "uuid": item.uuid, "reason": item.reason} for item in self.failed[:MOST_ROWS]]
         return rows_html(f"{title}, {len(self.failed):,} failed", failed, len(self.failed))
-
-
-# Before Python 3.11.4, `dataclass` replaces a `__setstate__` in the body of such a class.
-FailedItem.__setstate__ = ImportResult.__setstate__ = _restore  # type: ignore[attr-defined]

@@ -13,6 +13,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 from urllib.parse import urljoin, urlsplit
 
+from weaviate._core.pickles import State, upgrade_pickles
 from weaviate._core.arguments import release_numbers
 from weaviate.connect.encoding import ServerUrl, check_headers, encode_json, encode_query, render_path
 from weaviate.connect.flow import Blocking, Concurrent, OneDeadline, Pause, Send, Together
@@ -57,6 +58,14 @@ _UNKNOWN_ENDPOINT = re.compile(r'"message": ?"(path /v1/\S+ was not found|method
 _SCHEMA_PATHS = ("/v1/schema", "/v1/aliases", "/v1/backups")
 
 
+def _with_defaults(stored: State) -> State:
+    blank = BaseConnection(
+        stored["_transport"], url=stored["address"], timeouts=stored["timeouts"], retry=stored["retry_policy"]
+    )
+    return vars(blank) | {"has_user_transport": not stored.pop("is_remote", False)} | stored
+
+
+@upgrade_pickles(_with_defaults)
 class BaseConnection:
     """The rules for requests to one server, as steps without I/O. Blocking and asyncio connections share them."""
 
@@ -92,6 +101,11 @@ class BaseConnection:
         self._owns_transport = True
         self._origin: Self | None = None
         self._has_own_authorization = False
+
+    def __copy__(self) -> Self:
+        fork = object.__new__(type(self))
+        vars(fork).update(vars(self))
+        return fork
 
     @property
     def timeout_config(self) -> tuple[float, float]:

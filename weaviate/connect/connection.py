@@ -145,8 +145,8 @@ class AsyncConnection(BaseConnection):
         super().__init__(_NotConnected(), url=url, headers=headers, timeouts=timeouts, retry=retry)
 
     def __copy__(self) -> Self:
-        fork = object.__new__(type(self))
-        vars(fork).update(vars(self), _origin=self.origin)
+        fork = super().__copy__()
+        fork._origin = self.origin
         return fork
 
     def request(self, request: Request | Operation[Any], deadline: Deadline | None = None) -> Steps[Response]:

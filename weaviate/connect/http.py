@@ -15,6 +15,7 @@ import time
 import zlib
 from contextlib import closing, suppress
 from dataclasses import replace
+from functools import cached_property
 from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeAlias
 
 import httpcore2
@@ -85,11 +86,16 @@ class HttpTranslation:
         self._max_connections = max_connections
         self._max_response_bytes = max_response_bytes
         self._keep_alive = keep_alive
+
+    @cached_property
+    def _prefix(self) -> str:
         # A proxy needs the whole URL in a request for http. httpcore2 would write IPv6 addresses without brackets.
-        self._prefix = str(url) if self._proxy is not None and url.scheme == "http" else url.prefix
-        self._headers = {"host": url.netloc}
-        if not is_loopback(url):  # there, compressing takes longer than sending
-            self._headers["accept-encoding"] = "gzip"
+        return str(self._url) if self._proxy is not None and self._url.scheme == "http" else self._url.prefix
+
+    @cached_property
+    def _headers(self) -> dict[str, str]:
+        # On loopback, compressing takes longer than sending.
+        return {"host": self._url.netloc} | ({} if is_loopback(self._url) else {"accept-encoding": "gzip"})
 
     @property
     def proxies(self) -> dict[str, str]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.pickles import former_names
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.operations import message_call, object_or_none, unexpected_status
 from weaviate.connect.protobuf import decode
@@ -154,3 +155,7 @@ def may_have_stored(response: Response) -> bool:
     if is_from_message_api(response) and (response.status_code != 200 or batch_errors(response) is not None):
         return b"panic" in response.content
     return response.status_code == 200 or response.status_code >= 500
+
+
+if not TYPE_CHECKING:
+    __getattr__ = former_names(__name__, ServerApis="weaviate.connect.server_apis")

@@ -7,6 +7,7 @@ import time
 from math import inf
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
+from weaviate._core.pickles import State, upgrade_pickles
 from weaviate.connect.grpc_web import is_framing_refused
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_PATH, is_from_message_api
 from weaviate.connect.message_tables import INSTALLED
@@ -34,6 +35,11 @@ _OF_ONE_REQUEST = frozenset(
 _LOG = logging.getLogger("weaviate")
 
 
+def _with_defaults(stored: State) -> State:
+    return {name: stored.get(name, default) for name, default in vars(ServerApis()).items()}
+
+
+@upgrade_pickles(_with_defaults)
 class ServerApis:
     """The APIs of a server that a client uses. All its connections, queries, batches and exports share what one learns.
 

@@ -1,0 +1,102 @@
+"""Clients and queries that a release pickled load and work. `weaviate/_core/pickles.py` says how to keep it so."""
+
+import lzma
+import pickle
+import sys
+
+import pytest
+
+import weaviate
+from tests.releases import stored_pickles
+from tests.releases.releases import HERE
+
+FILES = sorted(HERE.glob("pickles/*.xz"))
+
+
+@pytest.fixture(scope="module")
+def clients():
+    with stored_pickles.serving():
+        made = stored_pickles.clients()
+        yield made
+        for client in made.values():
+            client.close()
+
+
+@pytest.fixture(params=FILES, ids=lambda file: file.stem)
+def load(request, monkeypatch):
+    """Return a function that loads all things of a kind, by the names of their client and of themselves."""
+    monkeypatch.syspath_prepend(HERE / request.param.stem)
+    monkeypatch.delitem(sys.modules, "library", raising=False)
+    stored = pickle.loads(lzma.decompress(request.param.read_bytes()))
+    return lambda kind: {key[1:]: pickle.loads(data) for key, data in stored.items() if key[0] == kind}
+
+
+def answers(client):
+    return {kind: query.do() for kind, query in stored_pickles.queries(client).items()}
+
+
+def test_a_query_gives_the_answer_of_a_new_one(load, clients):
+    expected = {(name, kind): each for name, client in clients.items() for kind, each in answers(client).items()}
+
+    queries = load("query")
+
+    assert {key: query.do() for key, query in queries.items()} == expected
+    assert {key: pickle.loads(pickle.dumps(query.copy())).do() for key, query in queries.items()} == expected
+    assert expected["plain", "filter"] == {"data": {"Get": {"Author": [{"name": "Rachel", "born": None}]}}}
+
+
+def test_a_query_takes_more_clauses(load, clients):
+    queries = load("query")
+
+    assert [each.name for each in queries["plain", "typed with all properties"].with_limit(1).do()] == ["Marie"]
+    assert queries["plain", "filter"].and_where(stored_pickles.WHERE).with_offset(1).do()["data"]["Get"]["Author"] == []
+    with pytest.raises(weaviate.exceptions.QueryValueError, match="Unknown"):
+        queries["strict", "filter"].with_where({**stored_pickles.WHERE, "path": ["Unknown"]}).do()
+
+
+def test_a_client_keeps_its_settings_and_does_what_a_new_one_does(load, clients):
+    for (name, _), client in load("client").items():
+        assert (repr(client), client.timeout_config) == (repr(clients[name]), clients[name].timeout_config)
+        assert answers(client.with_options(timeout=5)) == answers(clients[name])
+        assert client.batch.import_objects([{"place": name}], "Shelf", progress=False).stored == 1
+        assert [each["properties"] for each in client.data_object.iterate("Author")] == stored_pickles.AUTHORS
+        assert client.rest.schema.objects_get("Author").class_ == "Author"
+
+
+def test_its_resources_work(load, clients):
+    resources = load("resource")
+
+    for name in clients:
+        assert resources[name, "schema"].exists("Author")
+        assert resources[name, "data_object"].exists(f"{1:032}")
+        assert resources[name, "query"].get("Author", ["born"]).with_limit(1).do()["data"]["Get"]["Author"]
+
+
+def test_results_and_errors_load(load):
+    results = load("result")
+
+    assert "FailedItem(kind='object', class_name='Author'" in repr(results["", "import"].failed)
+    assert "status_code=404" in repr(results["", "error"].response)
+
+
+def attributes(thing, path=""):
+    """Yield the path of each attribute in the objects of ours that a thing has."""
+    if type(thing).__module__.startswith("weaviate.") and hasattr(thing, "__dict__"):
+        for name, value in vars(pickle.loads(pickle.dumps(thing)) if not path else thing).items():
+            yield f"{path}.{name}"
+            yield from attributes(value, f"{path}.{name}")
+
+
+def has(thing, path):
+    for name in path.split(".")[1:]:
+        thing = getattr(thing, name, has)
+    return thing is not has
+
+
+def test_no_attribute_of_today_is_missing(load, clients):
+    new = {(name, ""): client for name, client in clients.items()}
+    new |= {(name, kind): each for name in clients for kind, each in stored_pickles.queries(clients[name]).items()}
+
+    old = load("client") | load("query")
+
+    assert {path for key in new for path in attributes(new[key]) if not has(old[key], path)} == set()
