@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, Generic, Literal, Self, TypeAlias, cast
 
 from weaviate._core import weaviate_client_versions
 from weaviate._core.arguments import check_type, type_name
+from weaviate._core.pickles import State, former_names, upgrade_pickles
 from weaviate.config import Config
 from weaviate.connect import startup
 from weaviate.connect.authentication import ClientAuth
@@ -62,6 +63,7 @@ else:
     from typing import TypeVar
 
     RestT_co = TypeVar("RestT_co", covariant=True)
+    __getattr__ = former_names(__name__, _import="weaviate.connect.generated_api")
 
 ConnectionT = TypeVar("ConnectionT", bound="BaseConnection")
 TransportT = TypeVar("TransportT")
@@ -71,6 +73,13 @@ HttpT = TypeVar("HttpT", bound="HttpTranslation")
 IN_MEMORY = ":memory:"
 
 
+def _with_generated_parts(stored: State) -> State:
+    if "_generated" not in stored:
+        stored["_generated"] = GeneratedParts(stored.pop("_rest"), stored.pop("_query_types"), None)
+    return stored
+
+
+@upgrade_pickles(_with_generated_parts)
 class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
     """The arguments and settings of `Client` and `AsyncClient`."""
 
@@ -435,7 +444,7 @@ class ServerArguments:
             if "://" in self.url:
                 raise
             if self.url.rpartition(":")[2].isdigit():
-                raise ValueError(f"{error}. Use 'http://{self.url}'") from None
+                raise ValueError(f"{error}. Use 'http://{self.url.rpartition('@')[2]}'") from None
             raise ValueError(f"{error}. Without a server, use ':memory:' or path='library.db'") from None
         if address.prefix.endswith("/v1"):
             raise ValueError(f"url must not end in /v1, which is added to it: use {str(address)[:-3]!r}")

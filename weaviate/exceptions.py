@@ -32,7 +32,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, Protocol
 
 from weaviate._core.hints import with_advice
-from weaviate.types import is_list, is_object
+from weaviate.types import is_list, is_object, printable
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -80,7 +80,7 @@ class WeaviateBaseError(Exception):
         self.message = message
 
     def __str__(self) -> str:
-        return self.message
+        return "\n".join(map(printable, str(self.message).split("\n")))  # servers quote the values of rows
 
     def __reduce__(self) -> tuple[Any, ...]:
         return _restore, (type(self), self.args, self.__dict__)
@@ -257,7 +257,7 @@ class BatchError(WeaviateBaseError):
 
     def __init__(self, failed: Sequence[FailedItem]) -> None:
         self.failed = failed
-        first = f", first: {failed[0].reason}" if failed else ""
+        first = f", first: {printable(failed[0].reason)}" if failed else ""
         super().__init__(f"{len(failed)} item(s) of the batch failed{first}")
 
 

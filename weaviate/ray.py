@@ -21,6 +21,7 @@ from weaviate.exceptions import BatchError, WeaviateGraphQLError
 from weaviate.files.column_names import UUID_NAMES
 from weaviate.files.table_sources import ArrowSource
 from weaviate.files.tally import CompactCounter
+from weaviate.types import printable
 from weaviate.version import install_command
 
 try:
@@ -222,7 +223,9 @@ class WeaviateDatasink(Datasink[ImportResult]):
         if not result.failed:
             return
         missing, first = result.read - result.stored - result.replaced, result.failed[0]
-        text = f"{missing} of {result.read} rows were not stored in {self._class_name}, first: {first.reason}"
+        text = (
+            f"{missing} of {result.read} rows were not stored in {self._class_name}, first: {printable(first.reason)}"
+        )
         if self._failed_rows:
             warnings.warn(f"{text}. These rows are in {self._failed_rows}", stacklevel=2)
             return

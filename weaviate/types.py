@@ -63,6 +63,11 @@ def is_list_or_tuple(value: object) -> TypeGuard[Sequence[Any]]:
     return isinstance(value, (list, tuple))
 
 
+def printable(text: str) -> str:
+    """Return a text with escapes in place of line breaks and other characters that control a terminal."""
+    return "".join(letter if letter.isprintable() else f"\\x{ord(letter):02x}" for letter in text)
+
+
 class resource(cached_property[T_co]):  # noqa: N801 - a decorator
     """A `cached_property` that gives all threads the same value. From Python 3.12 on, each could get its own.
 

@@ -22,7 +22,7 @@ from weaviate._core.arguments import (
     type_name,
 )
 from weaviate.exceptions import item_error
-from weaviate.types import is_object
+from weaviate.types import is_object, printable
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -119,7 +119,7 @@ def check_batch_result(results: Sequence[Any] | None) -> None:
     for item in results or ():
         result = item if is_object(item) else {}
         if reason := item_error(result):
-            line = f"{result.get('id') or result.get('from') or 'An item'} was not stored: {reason}"
+            line = printable(f"{result.get('id') or result.get('from') or 'An item'} was not stored: {reason}")
             encoding = getattr(sys.stdout, "encoding", None) or "utf-8"  # a code page, if Windows redirects it
             print(line.encode(encoding, "backslashreplace").decode(encoding))  # noqa: T201
 

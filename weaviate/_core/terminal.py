@@ -6,15 +6,18 @@ import argparse
 import re
 import sys
 from contextlib import contextmanager
-from itertools import pairwise
+from itertools import takewhile
 from typing import TYPE_CHECKING, Any, NoReturn
 
+from weaviate.types import printable
 from weaviate.version import install_command
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Generator, Iterable, Sequence
 
-_SECRET_OPTION = re.compile(r"-[\w-]*(api|key|token|secret|password|header)[\w-]*", re.IGNORECASE)
+_SECRET_OPTION = re.compile(r"-[\w-]*(api|key|token|secret|password)[\w-]*", re.IGNORECASE)
+_HEADER_OPTION = re.compile(r"-H|-[\w-]*head[\w-]*")
+_PASSWORD_IN_URL = re.compile(r"(?:\w+://)?[^/:@]*:(?!//)(.+)@")
 _VARIABLE_NAME = re.compile(r"[A-Z]{1,12}\d?(_[A-Z]{0,12}\d?)*")
 
 
@@ -33,11 +36,26 @@ class CommandParser(argparse.ArgumentParser):
         super().error(self.without_secrets(message))
 
     def without_secrets(self, message: str) -> str:
-        """Return a message with stars in place of the arguments that may be keys."""
-        for option, value in [*pairwise(self._given), *(word.partition("=")[::2] for word in self._given)]:
-            if value and not value.startswith("--") and _SECRET_OPTION.fullmatch(option):
-                message = re.sub(rf"(?<![\w-]){re.escape(value)}(?![\w-])", "***", message)
-        return message
+        """Return an error of this parser as it may be shown."""
+        return printable(without_secrets(message, self._given))
+
+
+def without_secrets(message: str, arguments: Sequence[str], *, are_valid: bool = False) -> str:
+    """Return a message with stars in place of the arguments that may be keys.
+
+    Without quotes, `--header Name: key` is two arguments. If they `are_valid`, the key was taken for a file name.
+    """
+    words = [part for word in arguments for part in (word.split("=", 1) if word.startswith("-") else [word])]
+    secrets = [found[1] for word in words if (found := _PASSWORD_IN_URL.match(word))]
+    for number, word in enumerate(words, 1):
+        values = list(takewhile(lambda each: not each.startswith("--"), words[number:]))
+        if _HEADER_OPTION.fullmatch(word) and values and (not are_valid or values[0].endswith(":")):
+            secrets += values
+        elif _SECRET_OPTION.fullmatch(word) and not are_valid:
+            secrets += values[:1]
+    for secret in filter(None, secrets):
+        message = re.sub(rf"(?<![\w-]){re.escape(secret)}(?![\w-])", "***", message)
+    return message
 
 
 def unset_variable(name: str) -> str:

@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field, fields
+from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
 
-from weaviate._core.pickles import upgrade_pickles
 from weaviate._core.arguments import count_text
+from weaviate._core.pickles import upgrade_pickles
 from weaviate.batch.item_encoding import item_of
 from weaviate.display.html_tables import MOST_ROWS, rows_html
 

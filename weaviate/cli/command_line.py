@@ -11,12 +11,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from weaviate._core.definitions import has_tenants
-from weaviate._core.terminal import CommandParser, escape_unknown_characters, write_document
+from weaviate._core.terminal import CommandParser, escape_unknown_characters, without_secrets, write_document
 from weaviate.cli.connection_options import UsageError, add_connection_options, connect, connection_of
 from weaviate.cli.file_options import add_file_options, file_options
-from weaviate.cli.run_report import RunReport, printable
+from weaviate.cli.run_report import RunReport
 from weaviate.cli.schema_changes import add_apply_options, add_diff_options, run_apply, run_diff
 from weaviate.exceptions import AuthenticationFailedException, WeaviateBaseError
+from weaviate.types import printable
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -58,7 +59,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
             return run_weaviate_cli(given)
         except UsageError as error:
             parser.error(str(error))
-    args = parser.parse_args(given)
+    args = parser.parse_args(given, argparse.Namespace(given=given))
     with warnings.catch_warnings():
         warnings.simplefilter("ignore", DeprecationWarning)
         warnings.showwarning = partial(_warn, args)
@@ -99,6 +100,7 @@ def _message(error: Exception) -> str:
 
 
 def _complain(args: Namespace, text: str) -> None:
+    text = without_secrets(text, args.given, are_valid=True)
     sys.stderr.write(f"weaviate {args.command}: {printable(' '.join(text.split()))}\n")
 
 

@@ -11,7 +11,7 @@ from typing import IO, TYPE_CHECKING, Any, Self
 import orjson
 
 from weaviate._core.arguments import count_text
-from weaviate.types import is_list, is_object
+from weaviate.types import is_list, is_object, printable
 
 if TYPE_CHECKING:
     from types import TracebackType
@@ -22,11 +22,6 @@ _SHOWN_FAILURES = 5
 """The number of failures that are shown with their reasons."""
 
 _SECONDS_BETWEEN_UPDATES = 0.2
-
-
-def printable(text: str) -> str:
-    """Return a text without characters that control a terminal."""
-    return "".join(letter if letter.isprintable() else f"\\x{ord(letter):02x}" for letter in text)
 
 
 def json_line(value: Any) -> bytes:

@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from weaviate.cli.connection_options import UsageError, connect
-from weaviate.cli.run_report import printable
 from weaviate.exceptions import MigrationError
 from weaviate.migration.migration_plan import HARMS, LOG, PLAN_LOG, backup_path, check_unasked
+from weaviate.types import printable
 
 if TYPE_CHECKING:
     from argparse import ArgumentParser, Namespace

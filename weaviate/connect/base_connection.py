@@ -13,8 +13,8 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 from urllib.parse import urljoin, urlsplit
 
-from weaviate._core.pickles import State, upgrade_pickles
 from weaviate._core.arguments import release_numbers
+from weaviate._core.pickles import State, upgrade_pickles
 from weaviate.connect.encoding import ServerUrl, check_headers, encode_json, encode_query, render_path
 from weaviate.connect.flow import Blocking, Concurrent, OneDeadline, Pause, Send, Together
 from weaviate.connect.grpc_web import framed, unframed

@@ -13,8 +13,8 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, cast, runtime_checkable
 
-from weaviate._core.pickles import upgrade_pickles
 from weaviate._core.arguments import check_type
+from weaviate._core.pickles import upgrade_pickles
 from weaviate.exceptions import SNIPPET_LENGTH, WeaviateBaseError, WeaviateConnectionError, WeaviateTimeoutError
 
 if TYPE_CHECKING:

@@ -19,12 +19,12 @@ from weaviate.cli.check.query_calls import MAY_HAVE_QUERY, is_ours, is_wrong_on_
 from weaviate.cli.check.replay import Judge, Replay
 from weaviate.cli.check.ways import Goal, all_ways, is_certain
 from weaviate.cli.connection_options import UsageError, connect, connection_of
-from weaviate.cli.run_report import printable
 from weaviate.connect.json_source import json_object
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 from weaviate.gql.validation import fetch_server_schema, schema_errors
 from weaviate.migration.wanted_schema import listed_classes
+from weaviate.types import printable
 
 if TYPE_CHECKING:
     from argparse import Namespace
