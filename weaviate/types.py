@@ -65,7 +65,11 @@ def is_list_or_tuple(value: object) -> TypeGuard[Sequence[Any]]:
 
 def printable(text: str) -> str:
     """Return a text with escapes in place of line breaks and other characters that control a terminal."""
-    return "".join(letter if letter.isprintable() else f"\\x{ord(letter):02x}" for letter in text)
+    return "".join(letter if letter.isprintable() else _escaped(letter) for letter in text)
+
+
+def _escaped(letter: str) -> str:
+    return f"\\x{ord(letter):02x}" if letter <= "\xff" else ascii(letter)[1:-1]
 
 
 class resource(cached_property[T_co]):  # noqa: N801 - a decorator

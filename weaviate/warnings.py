@@ -9,6 +9,7 @@ import inspect
 import warnings
 from dataclasses import dataclass
 
+from weaviate.types import printable
 from weaviate.version import KEEP_BOTH, install_command
 
 _PACKAGE = __name__.partition(".")[0]
@@ -140,7 +141,7 @@ _Warnings = Warnings
 
 def warn_caller(text: str, category: type[Warning]) -> None:
     """Give a warning at the line of the program that led to it."""
-    warnings.warn(text, category, stacklevel=_stack_level())
+    warnings.warn(printable(text), category, stacklevel=_stack_level())
 
 
 def _stack_level() -> int:

@@ -36,6 +36,7 @@ def record(folder: Path, checkout: Path) -> None:
     folder.mkdir(parents=True, exist_ok=True)
     folder.joinpath("public.txt").write_text("\n".join(public_names()) + "\n")
     codegen("classes", "--client", "--schema", HERE / "library.schema.json", "--out", folder / "library.py")
+    subprocess.run([sys.executable, HERE / "stored_pickles.py", folder], check=True)
     for page in [checkout / "README.md", *sorted(checkout.glob("docs/guides/*.md"))]:
         text = page.read_text("utf-8")
         if RUNNABLE.search(text) and not re.search(r"^import (ray|aiohttp)", text, re.M):

@@ -57,6 +57,7 @@ def queries(client):
     from library import Author
 
     get = client.query.get
+    every = [Author.name, Author.born] if weaviate.__version__ == "0.3.0" else None
     return {
         "filter": get("Author", ["name", "born"]).with_where(WHERE).with_sort({"path": ["name"]}).with_limit(5),
         "vector": get("Author", ["name"]).with_near_vector({"vector": [1, 0], "distance": 0.1}).with_additional("id"),
@@ -64,7 +65,7 @@ def queries(client):
         "aggregate": client.query.aggregate("Author").with_meta_count().with_where(WHERE),
         "several": client.query.multi_get([get("Author", ["name"]).with_bm25("Marie").with_alias("found")]),
         "typed": get(Author, [Author.name]).with_where(Author.name == "Marie"),
-        "typed with all properties": get(Author).with_sort(Author.name.asc()),
+        "typed with all properties": get(Author, every).with_sort(Author.name.asc()),
     }
 
 

@@ -31,8 +31,13 @@ def load(request, monkeypatch):
     return lambda kind: {key[1:]: pickle.loads(data) for key, data in stored.items() if key[0] == kind}
 
 
+def answer_to(query):
+    answer = query.do()
+    return [each.name for each in answer] if isinstance(answer, list) else answer
+
+
 def answers(client):
-    return {kind: query.do() for kind, query in stored_pickles.queries(client).items()}
+    return {kind: answer_to(query) for kind, query in stored_pickles.queries(client).items()}
 
 
 def test_a_query_gives_the_answer_of_a_new_one(load, clients):
@@ -40,18 +45,18 @@ def test_a_query_gives_the_answer_of_a_new_one(load, clients):
 
     queries = load("query")
 
-    assert {key: query.do() for key, query in queries.items()} == expected
-    assert {key: pickle.loads(pickle.dumps(query.copy())).do() for key, query in queries.items()} == expected
+    assert {key: answer_to(query) for key, query in queries.items()} == expected
+    assert {key: answer_to(pickle.loads(pickle.dumps(query))) for key, query in queries.items()} == expected
     assert expected["plain", "filter"] == {"data": {"Get": {"Author": [{"name": "Rachel", "born": None}]}}}
 
 
 def test_a_query_takes_more_clauses(load, clients):
     queries = load("query")
 
-    assert [each.name for each in queries["plain", "typed with all properties"].with_limit(1).do()] == ["Marie"]
+    assert answer_to(queries["plain", "typed with all properties"].with_limit(1)) == ["Marie"]
     assert queries["plain", "filter"].and_where(stored_pickles.WHERE).with_offset(1).do()["data"]["Get"]["Author"] == []
     with pytest.raises(weaviate.exceptions.QueryValueError, match="Unknown"):
-        queries["strict", "filter"].with_where({**stored_pickles.WHERE, "path": ["Unknown"]}).do()
+        queries["strict", "filter"].and_where({**stored_pickles.WHERE, "path": ["Unknown"]}).do()
 
 
 def test_a_client_keeps_its_settings_and_does_what_a_new_one_does(load, clients):
@@ -68,7 +73,7 @@ def test_its_resources_work(load, clients):
 
     for name in clients:
         assert resources[name, "schema"].exists("Author")
-        assert resources[name, "data_object"].exists(f"{1:032}")
+        assert resources[name, "data_object"].exists(f"{1:032}", "Author")
         assert resources[name, "query"].get("Author", ["born"]).with_limit(1).do()["data"]["Get"]["Author"]
 
 
@@ -82,7 +87,7 @@ def test_results_and_errors_load(load):
 def attributes(thing, path=""):
     """Yield the path of each attribute in the objects of ours that a thing has."""
     if type(thing).__module__.startswith("weaviate.") and hasattr(thing, "__dict__"):
-        for name, value in vars(pickle.loads(pickle.dumps(thing)) if not path else thing).items():
+        for name, value in vars(thing).items():
             yield f"{path}.{name}"
             yield from attributes(value, f"{path}.{name}")
 
@@ -99,4 +104,6 @@ def test_no_attribute_of_today_is_missing(load, clients):
 
     old = load("client") | load("query")
 
-    assert {path for key in new for path in attributes(new[key]) if not has(old[key], path)} == set()
+    assert {
+        path for key in new for path in attributes(pickle.loads(pickle.dumps(new[key]))) if not has(old[key], path)
+    } == set()

@@ -114,6 +114,9 @@ class TypedGetQuery(
     A function that serves both takes and returns `TypeVar("Query", bound=TypedGetQuery[Article])`.
     """
 
+    _reader: ResultReader | None = None  # pickles of 0.3.0 lack these two
+    _has_default_selection = False
+
     def __init__(
         self,
         model: type[A],
@@ -124,7 +127,6 @@ class TypedGetQuery(
     ) -> None:
         super().__init__(_class_name(model), None, connection, settings=settings)
         self._use_model(model)
-        self._reader: ResultReader | None = None
         self._has_default_selection = properties is None
         selected = [model] if properties is None else [properties] if isinstance(properties, Selectable) else properties
         try:

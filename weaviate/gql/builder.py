@@ -10,10 +10,12 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, NoReturn, Self, TypeVar, Unpack, cast
 
 from weaviate._core.arguments import class_name_of
+from weaviate._core.pickles import upgrade_pickles
+from weaviate.connect.flow import OneDeadline
 from weaviate.exceptions import QueryAttributeError, QueryValueError, WeaviateQueryError
 from weaviate.gql import searches
 from weaviate.gql.document import argument_node, checked_name, print_node, print_short
-from weaviate.gql.execute import default_settings, run_query
+from weaviate.gql.execute import default_settings, run_query, with_renewed_settings
 from weaviate.gql.selection import AdditionalSelection
 from weaviate.gql.single_rows import fitted_searches
 from weaviate.gql.where import both_filters, where_node
@@ -51,6 +53,7 @@ _OWN_CHECKS = {
 """The methods for arguments that need more checks than their generated types."""
 
 
+@upgrade_pickles(with_renewed_settings)
 class QueryBuilder(ABC, Generic[Answer]):
     """A query that can be built, copied and printed. `Answer` is the type that `do` returns."""
 
@@ -94,6 +97,7 @@ class QueryBuilder(ABC, Generic[Answer]):
             raise TypeError(f"this {type(self).__name__} has no results yet: call .do() to send the query")
 
     def _run(self) -> Flow[JsonObject]:
+        yield OneDeadline()
         query = yield from self._fitted()
         return (yield from run_query(query, self._settings, raise_errors=self._raise_errors))
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import logging
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import TYPE_CHECKING, Any, Protocol, cast
 
@@ -21,6 +21,7 @@ from weaviate.exceptions import (
 from weaviate.gql.argument_checker import ArgumentChecker, default_checker
 from weaviate.gql.document import print_node
 from weaviate.gql.parsing import parse_document
+from weaviate.types import printable
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -29,6 +30,7 @@ if TYPE_CHECKING:
 
     from graphql.language import DocumentNode
 
+    from weaviate._core.pickles import State
     from weaviate.config import Config
     from weaviate.connect.flow import Flow
     from weaviate.connect.transport import Response
@@ -72,6 +74,16 @@ class QuerySettings:
 
             validation = SchemaCheck(apis or ServerApis())
         return cls(checker, config.raise_graphql_errors, validation, send)
+
+
+def with_renewed_settings(stored: State) -> State:
+    """For `upgrade_pickles`: make anew what the `_settings` of a builder or resource derive from its `_connection`."""
+    connection, settings = stored["_connection"], stored["_settings"]
+    if (api := getattr(settings.send, "__self__", None)) is not None:
+        settings = replace(settings, send=type(api)(connection).execute)
+    if settings.validation is not None:
+        settings = replace(settings, validation=type(settings.validation)(connection.apis))
+    return stored | {"_settings": settings}
 
 
 @cache
@@ -154,7 +166,7 @@ def run_query(query: QueryLike, settings: QuerySettings, *, raise_errors: bool =
         error = WeaviateGraphQLError(cast("list[dict[str, Any]]", result["errors"]), result.get("data"))
         if raise_errors or settings.raise_errors:
             raise error
-        _LOG.warning("the server answered a query with errors: %s", error)
+        _LOG.warning("the server answered a query with errors: %s", printable(str(error)))
     return result
 
 

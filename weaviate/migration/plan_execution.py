@@ -30,6 +30,7 @@ from weaviate.migration.index_changes import change_indexes
 from weaviate.migration.migration_plan import LOG, PLAN_LOG, check_unasked
 from weaviate.migration.planning import read_plan, under_aliases
 from weaviate.migration.replicas import ReplicaError
+from weaviate.types import printable
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -65,7 +66,7 @@ def apply_schema(
         raise MigrationError("the plan was not confirmed, so it was not applied")
     for each in plan.classes:
         for text in each.effects:
-            PLAN_LOG.warning("%s: %s", each.name, text)
+            PLAN_LOG.warning("%s: %s", each.name, printable(text))
     if not plan:
         return plan
     catalog = yield from connection.steps(patience.repeat(read_inventory))
