@@ -70,6 +70,13 @@ class ThreeNodes:
         self.processes[node].kill()
         self.processes[node].wait()
 
+    def check_running(self):
+        for node, process in self.processes.items():
+            if process.poll() is not None:
+                log = (self.folder / f"{node}.log").read_text(errors="replace")
+                start = max(log.rfind("panic:"), log.rfind("fatal error:"), 0) or -2000
+                raise RuntimeError(f"node {node} has ended with status {process.returncode}:\n{log[start:][:2000]}")
+
     def wait_until_healthy(self):
         with httpx.Client(trust_env=False) as http:
             for _ in range(360):
@@ -79,5 +86,6 @@ class ThreeNodes:
                     views = [http.get(f"{url}/v1/nodes").raise_for_status().json()["nodes"] for url in self.urls]
                     if [node["status"] for view in views for node in view] == ["HEALTHY"] * 9:
                         return
+                self.check_running()
                 time.sleep(0.5)
         raise TimeoutError(f"the cluster is not healthy: see the logs in {self.folder}")
