@@ -184,9 +184,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
                 raise ValueError("tenant is empty: give the name of a tenant")
             fork._connection.tenant = tenant
         if "batch" in vars(self):
-            from weaviate.batch.state import inherit_settings
-
-            inherit_settings(cast("Any", fork).batch, vars(self)["batch"])
+            cast("Any", fork).batch._inherit_settings(vars(self)["batch"])
         return fork
 
     @cached_property

@@ -69,9 +69,14 @@ class Report:
 
     @cached_property
     def _refusals_after_reading(self) -> list[Failure]:
-        for each in (*self.failures, *self.unlisted):
-            each.is_read = True
+        self.read_unlisted()
+        read(self.failures)
         return [each for each in self.failures if each.keys]
+
+    def read_unlisted(self) -> None:
+        """Let the next block forget the failures of which only the number is kept."""
+        for each in self.unlisted:
+            each.is_read = True
 
     def unread(self) -> Report:
         """Return what the next block starts with: no counts, and the failures that the program has not read."""
@@ -103,8 +108,7 @@ class Results(NamedTuple):
 
     def read(self, kind: Kind) -> list[FailedItem]:
         """Return the failed items of a kind to the program."""
-        for each in self.ended.unlisted:
-            each.is_read = True
+        self.ended.read_unlisted()
         return read(chain(self.ended.failures, *(queue.failures() for queue in self.queues)), kind)
 
     def read_number(self) -> int:

@@ -32,6 +32,16 @@ class BatchState(Generic[EngineT]):
     def _engine(self) -> EngineT:
         return self._blocks.engine(self._block)
 
+    def _inherit_settings(self, other: object) -> None:
+        """Start with what `configure` set for another batch, and share its limit of `objects_per_minute`."""
+        if not isinstance(other, BatchState):  # a program has replaced `client.batch`
+            return
+        inherited, connection = cast("BatchState[Any]", other), self._engine.connection
+        settings, engine = inherited._blocks.configured, inherited._engine
+        if settings.creation_time == default_creation_time(engine.connection):
+            settings = replace(settings, creation_time=default_creation_time(connection))
+        self._blocks = Blocks(engine.with_settings(settings, connection))
+
     @property
     def failed_objects(self) -> list[FailedItem]:
         """The objects that were not stored, or may not have been.
@@ -168,17 +178,6 @@ class BatchState(Generic[EngineT]):
     def recommended_num_references(self) -> int | None:
         """The current number of references in a request."""
         return None if self.batch_size is None else self._engine.sizer.size("reference")
-
-
-def inherit_settings(batch: BatchState[Any], other: object) -> None:
-    """Give a new batch what `configure` set for another one. They share the limit of `objects_per_minute`."""
-    if not isinstance(other, BatchState):  # a program has replaced `client.batch`
-        return
-    own, inherited = batch._engine, cast("BatchState[Any]", other)
-    settings, engine = inherited._blocks.configured, inherited._engine
-    if settings.creation_time == default_creation_time(engine.connection):
-        settings = replace(settings, creation_time=default_creation_time(own.connection))
-    batch._blocks = Blocks(engine.with_settings(settings, own.connection))
 
 
 def default_creation_time(connection: BaseConnection) -> float:
