@@ -33,7 +33,7 @@ from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Sequence
     from types import TracebackType
 
     from weaviate import responses
@@ -283,22 +283,24 @@ class AsyncBatch(BatchState[TaskEngine]):
         *,
         where: Where | AnyDict | Condition[A] | None = None,
         all_objects: bool = False,
-        uuid: str | Callable[[Any], UUID] | None = None,
+        uuid: UuidSource = None,
+        vector: VectorSource = None,
         upsert: bool = False,
         tenant: str | None = None,
         dry_run: bool = False,
         parallel: int = 8,
         progress: bool | None = None,
+        **options: Unpack[FileOptions],
     ) -> UpdateResult:
         """Change some properties of any number of objects. Their other properties, references and own vectors stay.
 
         A warning reports objects that were not updated, and `result.failed` lists them. With `raise_on_error`, a
         `BatchError` is raised instead. An error that ends the update has the result so far as `error.result`.
 
-        `changes`: one dict of new values, for the matches of `where` or for `all_objects`. Or rows, each with a uuid
-        and its own values: dicts, a dataframe, or changed objects of a typed class. None removes a property, and a list
-        of beacons replaces its references.
-        `uuid`: the key of the uuid in a row, by default `id`, or a function of the row.
+        `changes`: one dict of new values, for the matches of `where` or for `all_objects`. Or rows, each with a key
+        and its own values: whatever `import_objects` takes, or changed objects of a typed class. None removes a
+        property, an empty cell leaves it as it is, and a list of references replaces the old ones.
+        `uuid`, `vector`, `options`: as in `import_objects`.
         `upsert`: create the objects of rows that don't exist.
         `dry_run`: change nothing, and return what would happen.
         `parallel`: the number of requests at the same time. Each object takes one.
@@ -306,8 +308,8 @@ class AsyncBatch(BatchState[TaskEngine]):
         """
         from weaviate.files.updates import UpdateArguments, update_objects_async
 
-        which = class_name, changes, where, all_objects, uuid, upsert, tenant
-        arguments = UpdateArguments(*which, dry_run, parallel, progress, self.consistency_level, self.settings)
+        which = class_name, changes, where, all_objects, uuid, vector, upsert, tenant
+        arguments = UpdateArguments(*which, dry_run, parallel, progress, self.consistency_level, self.settings, options)
         return await update_objects_async(self._connection, arguments)
 
     async def delete_objects(

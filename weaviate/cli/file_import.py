@@ -11,7 +11,7 @@ from weaviate._core.vector_arrays import ColumnVector
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.cli.object_rows import NewObject, failed_row, new_object, row_of
 from weaviate.cli.run_report import json_line, printable
-from weaviate.files.bulk import BulkImport, import_objects
+from weaviate.files.bulk import BulkImport, import_objects, read_rows, start_rows
 from weaviate.files.row_queue import refused_row
 
 if TYPE_CHECKING:
@@ -90,18 +90,10 @@ class FileImport(BulkImport):
     def _read_all(self) -> Iterator[ReadPart]:
         rows, ask = self.rows, self._threads.connection.run
         rows.is_dry = True
-        ask(rows.find_class())
-        rows.survey()
-        ask(rows.start())
+        start_rows(rows, ask)
         for line in rows.main.plan.described():
             _print(line)
-        for part in rows.parts(None):
-            if rows.feed(part):
-                ask(rows.settle())
-            while rows.ready:
-                yield rows.ready.popleft()
-        ask(rows.settle(is_last=True))
-        yield from rows.ready
+        return read_rows(rows, ask, None)
 
 
 def _print(line: str) -> None:

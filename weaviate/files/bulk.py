@@ -18,7 +18,7 @@ from weaviate.connect.flow import finish_in_thread
 from weaviate.connect.transport import extend_message
 from weaviate.exceptions import BatchError, WeaviateBaseError
 from weaviate.files.notes import Note
-from weaviate.files.object_source import ObjectSource
+from weaviate.files.object_source import ObjectSource, is_batch
 from weaviate.files.row_import import RowImport
 from weaviate.files.row_queue import LINKED_ROWS, RowQueue
 from weaviate.files.table_sources import is_arrow
@@ -33,6 +33,7 @@ if TYPE_CHECKING:
     from weaviate.batch.thread_engine import ThreadEngine
     from weaviate.connect.flow import Flow
     from weaviate.files.import_plan import ImportRequest
+    from weaviate.files.row_import import ReadPart
     from weaviate.files.sources import Part
 
 T = TypeVar("T")
@@ -50,10 +51,7 @@ def import_objects(engine: ThreadEngine, run: BulkImport) -> ImportResult:
     rows = run.rows
     engine.wait_as_import()
     try:
-        rows.open()
-        ask(rows.find_class())
-        rows.survey()
-        ask(rows.start())
+        start_rows(rows, ask)
         with run.progress_bar() as advance:
             for part in rows.parts(engine.settings.batch_size):
                 engine.wait_for_room()
@@ -97,15 +95,10 @@ async def import_objects_async(engine: TaskEngine, run: BulkImport) -> ImportRes
 
     rows = run.rows
     engine.wait_as_import()
-    reads_files = rows.is_file or is_arrow(rows.objects)
     try:
-        await _call(rows.open, in_thread=reads_files)
-        await ask(rows.find_class())
-        await _call(rows.survey, in_thread=reads_files or not rows.source.is_stream or bool(rows.request.options))
-        await ask(rows.start())
+        await start_rows_async(rows, ask)
         with run.progress_bar() as advance:
-            size = engine.settings.batch_size
-            async for part in _read_in_thread(rows.parts(size)) if reads_files else _parts_of_objects(rows, size):
+            async for part in _async_parts(rows, engine.settings.batch_size):
                 await engine.wait_for_room()
                 if rows.feed(part):
                     await ask(rows.settle())
@@ -164,6 +157,69 @@ def _is_of_the_source(error: BaseException) -> bool:
     return isinstance(error, Exception) and not isinstance(error, WeaviateBaseError)
 
 
+def start_rows(rows: RowImport, ask: Callable[[Flow[None]], None]) -> None:
+    """Take the steps before the first row. `ask` runs those that are requests."""
+    rows.open()
+    ask(rows.find_class())
+    rows.survey()
+    ask(rows.start())
+
+
+async def start_rows_async(rows: RowImport, ask: Callable[[Flow[None]], Awaitable[None]]) -> None:
+    """`start_rows` for asyncio."""
+    await _call(rows.open, in_thread=_reads_files(rows))
+    await ask(rows.find_class())
+    await _call(rows.survey, in_thread=_reads_files(rows) or not rows.source.is_stream or bool(rows.request.options))
+    await ask(rows.start())
+
+
+def read_rows(rows: RowImport, ask: Callable[[Flow[None]], None], size: int | None) -> Iterator[ReadPart]:
+    """Yield the objects of all rows, for callers without an engine. Those before an error are yielded before it."""
+    try:
+        for part in rows.parts(size):
+            if rows.feed(part):
+                ask(rows.settle())
+            yield from rows.take_ready()
+    except Exception as error:
+        if _is_of_the_source(error):
+            with suppress(Exception):
+                ask(rows.settle(is_last=True))
+        yield from rows.take_ready()
+        raise
+    ask(rows.settle(is_last=True))
+    yield from rows.take_ready()
+
+
+async def read_rows_async(
+    rows: RowImport, ask: Callable[[Flow[None]], Awaitable[None]], size: int | None
+) -> AsyncIterator[ReadPart]:
+    """`read_rows` for asyncio."""
+    try:
+        async for part in _async_parts(rows, size):
+            if rows.feed(part):
+                await ask(rows.settle())
+            for read in rows.take_ready():
+                yield read
+    except Exception as error:
+        if _is_of_the_source(error):
+            with suppress(Exception):
+                await ask(rows.settle(is_last=True))
+        for read in rows.take_ready():
+            yield read
+        raise
+    await ask(rows.settle(is_last=True))
+    for read in rows.take_ready():
+        yield read
+
+
+def _reads_files(rows: RowImport) -> bool:
+    return rows.is_file or is_arrow(rows.objects)
+
+
+def _async_parts(rows: RowImport, size: int | None) -> AsyncIterator[Part]:
+    return _read_in_thread(rows.parts(size)) if _reads_files(rows) else _parts_of_objects(rows, size)
+
+
 async def _call(function: Callable[[], None], *, in_thread: bool) -> None:
     if in_thread:
         await asyncio.to_thread(function)
@@ -177,9 +233,10 @@ async def _parts_of_objects(rows: RowImport, batch_size: int | None) -> AsyncIte
         groups, is_first = rows.groups(batch_size), True
         try:
             async for item in rows.objects:
-                if groups.add(item) or is_first:  # the first row makes the plan
-                    is_first = False
-                    yield groups.take()
+                for each in item if is_batch(item) else (item,):
+                    if groups.add(each) or is_first:  # the first row makes the plan
+                        is_first = False
+                        yield groups.take()
         except BaseException:
             if (rest := groups.take()).rows:  # not yielded, because a cancelled task must not wait for room
                 rows.feed(rest)
@@ -244,9 +301,8 @@ class BulkImport:
 
     def send_ready(self) -> bool:
         """Queue the rows that are ready, and return True if their round is full. Raises errors of earlier requests."""
-        ready = self.rows.ready
-        while ready:
-            self.queue.add(ready.popleft())
+        for read in self.rows.take_ready():
+            self.queue.add(read)
         self._engine.send_full()
         if self._engine.errors:
             self.raise_errors()
@@ -255,8 +311,8 @@ class BulkImport:
     def queue_rest(self, error: BaseException) -> None:
         """Queue what was read before an error, or count it as failed."""
         self.rows.give_up(f"the import ended with {type(error).__name__}")
-        while self.rows.ready:
-            self.queue.add(self.rows.ready.popleft())
+        for read in self.rows.take_ready():
+            self.queue.add(read)
         if self.queue.linked <= 2 * LINKED_ROWS:
             for linked in self.queue.linked_rows():
                 self.queue.add_references(linked)

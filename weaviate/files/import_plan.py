@@ -58,6 +58,10 @@ class ImportRequest:
     is_tenant_implied: bool = False
     """True if the tenant is the client's, which refuses objects of other tenants."""
     if_exists: IfExists = "replace"
+    patches: bool = False
+    """True for the rows of an update."""
+    creates: bool = True
+    """False for those of an update without `upsert`."""
 
     def __post_init__(self) -> None:
         for name, source in dict[str, object](uuid=self.uuid, vector=self.vector).items():
@@ -174,7 +178,7 @@ class ImportPlan:
 
     def _may_have_merged_rows(self) -> bool:
         """Return True if version 0.3.0 may have imported this source, with one object for each `id`."""
-        is_table = self.source.is_file or bool(self.source.names)
+        is_table = self.source.is_file or bool(self.source.names) or self.request.patches
         return is_table and not self.source.is_cut and self.definition is not None and self.request.uuid is None
 
     def decide(self) -> None:
@@ -248,6 +252,8 @@ class ImportPlan:
             return [Target(name, "uuid")]
         found = [Target(UUID_COLUMN, "uuid")] if name == names.uuid else []
         if name.partition(".")[0] == ABOUT or name in self.refused_index or self._is_left_out(name):
+            return found
+        if column.is_key and not (self.request.creates or names.property_of(name) in self.properties):
             return found
         if not found or self.derives_uuids or names.is_renamed(name) or self._holds_uuids(name):
             found.append(self._property(name))

@@ -7,20 +7,25 @@ from collections.abc import Mapping, Sized
 from copy import deepcopy
 from dataclasses import asdict, fields, is_dataclass
 from datetime import datetime
+from itertools import chain
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import class_name_of
-from weaviate._core.definitions import ABOUT
+from weaviate._core.definitions import ABOUT, section
+from weaviate._core.objects import vector_column, vectors_of
+from weaviate._core.uuids import is_uuid
 from weaviate.data.object_origin import check_tenant, is_stored_object
 from weaviate.data.objects import class_and_properties, typed_object
 from weaviate.data.user_models import is_pydantic, model_properties
+from weaviate.files.column_names import UUID_COLUMN
 from weaviate.files.sources import ROW_ERRORS, SURVEYED_ROWS, Part, Source, survey_rows, with_additional
 from weaviate.files.tables import PLAIN_TYPES, plain_value, references
-from weaviate.types import is_list, is_object
+from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
+    from weaviate.files.import_plan import ImportRequest
     from weaviate.files.sources import Columns
     from weaviate.types import ClassName, JsonObject
 
@@ -30,28 +35,35 @@ class ObjectSource(Source):
 
     had_nulls = True
 
-    def __init__(self, objects: Any, class_name: ClassName, tenant: str | None, *, is_implied: bool = False) -> None:
-        self._objects: Any = list(objects) if _is_container(objects) else objects
-        self._class_name, self._tenant = class_name, tenant
-        self._checks_tenant = is_implied and tenant is not None
+    takes_stored_objects = True
+    """False if the class has a property `properties`, so that a row can look like a whole object."""
+
+    def __init__(self, objects: Any, request: ImportRequest) -> None:
+        objects = list(objects) if _is_container(objects) else objects
+        if is_list_or_tuple(objects) and objects and is_batch(objects[0]):
+            objects = list(chain.from_iterable(objects))
+        self.objects: Any = objects
+        self._request, self._class_name = request, request.given_class or request.class_name
+        self._tenant = request.tenant
+        self._checks_tenant = request.is_tenant_implied and request.tenant is not None
         self.count = len(objects) if isinstance(objects, Sized) else None
-        self.is_stream = self.is_cut = not issubclass(self._objects.__class__, (list, tuple))
+        self.is_stream = self.is_cut = not issubclass(self.objects.__class__, (list, tuple))
 
     def first_row(self) -> JsonObject:
-        row = None if self.is_stream or not self.count else self.row_of(self._objects[0])
+        row = None if self.is_stream or not self.count else self.row_of(self.objects[0])
         return row if is_object(row) else {}
 
     def survey(self, columns: Columns) -> None:
-        for start in () if self.is_stream else range(0, len(self._objects), SURVEYED_ROWS):
-            items = self._objects[start : start + SURVEYED_ROWS]
+        for start in () if self.is_stream else range(0, len(self.objects), SURVEYED_ROWS):
+            items = self.objects[start : start + SURVEYED_ROWS]
             rows = [item if is_plain_row(item) else self.row_of(item) for item in items]
             if not survey_rows(rows, columns) and not isinstance(items[0], Mapping):
                 return  # the class has all of their fields
 
     def parts(self, size: int, vectors: Collection[str]) -> Iterator[Part]:
         del vectors
-        for start in range(0, len(self._objects), size):
-            items = self._objects[start : start + size]
+        for start in range(0, len(self.objects), size):
+            items = self.objects[start : start + size]
             if typed_object(items[-1]):  # it may refer to an earlier one, which needs its uuid first
                 yield from (Part([self.row_of(item)], (), (item,)) for item in items)
             else:
@@ -65,14 +77,35 @@ class ObjectSource(Source):
         try:
             if self._checks_tenant:
                 check_tenant(item, self._tenant)
-            row = self._values(item)
+            row = self._changes(item) if self._request.patches else self._values(item)
         except ROW_ERRORS as error:
             return error
         return with_additional(row) if ABOUT in row else row
 
+    def _changes(self, item: Any) -> JsonObject:
+        """Return the row of an update. Its key may also be in `_additional`, or any attribute."""
+        if typed_object(item):  # it knows its uuid and its changes
+            return {}
+        if is_pydantic(item) and not self._request.creates:
+            row = _from_mapping(model_properties(item, self._class_name, only_given=True))
+        else:
+            row = self._values(item)
+        key = self._request.uuid or UUID_COLUMN
+        if isinstance(key, str) and row.get(key) is None:
+            found = section(row, ABOUT).get(key) if is_mapping(item) else getattr(item, key, None)
+            row |= {} if found is None else {key: found}
+        return row
+
+    def _flattened(self, row: JsonObject) -> JsonObject:
+        """Return an object as the client reads it as a row."""
+        key = {UUID_COLUMN: row["id"]} if self._request.uuid in (None, UUID_COLUMN) else {}
+        vectors = {f"{ABOUT}.{vector_column(name)}": vector for name, vector in vectors_of(row).items()}
+        return {**key, **row["properties"], **vectors}
+
     def _values(self, item: Any) -> JsonObject:
         if type(item) is dict or isinstance(item, Mapping):
-            return _from_mapping(cast("Mapping[str, Any]", item))
+            row = _from_mapping(cast("Mapping[str, Any]", item))
+            return self._flattened(row) if self.takes_stored_objects and _is_whole_object(row) else row
         if typed_object(item):
             return dict(
                 cast("JsonObject", class_and_properties(item, class_name_of(self._class_name), self._tenant)[1])
@@ -84,8 +117,23 @@ class ObjectSource(Source):
 
 
 def is_plain_row(item: Any) -> bool:
-    """Return True for a dict without `_additional` and without a tenant of its own, which `row_of` has to see."""
-    return item.__class__ is dict and ABOUT not in item and not ("tenant" in item and is_stored_object(item))
+    """Return True for a dict that is no result of a query and no whole object, which `row_of` has to see."""
+    return item.__class__ is dict and ABOUT not in item and not ("properties" in item and is_stored_object(item))
+
+
+def is_batch(item: object) -> bool:
+    """Return True for what an export yields. Importing its class would load the query builder."""
+    return item.__class__.__name__ == "ObjectBatch" and hasattr(item, "to_dicts")
+
+
+def _is_whole_object(row: JsonObject) -> bool:
+    """Return True for an object as the client reads it. A user's row with these keys has other values in them."""
+    return (
+        is_stored_object(row)
+        and is_object(row["properties"])
+        and is_uuid(row["id"])
+        and str(row["class"])[:1].isupper()
+    )
 
 
 def _is_container(objects: object) -> bool:

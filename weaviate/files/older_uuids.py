@@ -55,6 +55,8 @@ class OlderUuids:
         seconds = {repeat_uuid(uuid, 1) for uuid in first_rows}
         existing = yield from self._find([(destination, [*first_rows, *seconds])])
         plan = destination.plan
+        if existing and existing.isdisjoint(seconds) and not plan.request.creates:
+            return True
         names = {target.name for target in plan.property_targets().values()} - {*destination.reader.references}
         for uuid in sorted(existing) if existing.isdisjoint(seconds) else ():
             stored = yield from get_object(uuid, destination.class_name, tenant=destination.tenant)

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
 from weaviate.data.objects import typed_object
-from weaviate.files.object_source import detached, is_plain_row
+from weaviate.files.object_source import detached, is_batch, is_plain_row
 from weaviate.files.sources import PART_BYTES, Part, size_of
 from weaviate.files.tables import PLAIN_TYPES, references
 
@@ -86,7 +86,9 @@ class RowGroups:
         """Yield all rows. Those that were read before an error are yielded before it."""
         try:
             for item in objects:
-                if self.add(item):
+                if item.__class__ is not dict and is_batch(item):
+                    yield from (self.take() for each in item if self.add(each))
+                elif self.add(item):
                     yield self.take()
         finally:
             if self._rows:  # none if the caller stops

@@ -17,6 +17,7 @@ import orjson
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import omit, properties_by_name
 from weaviate._core.uuids import CONTENT
+from weaviate._server.catalog import read_class
 from weaviate.connect.encoding import encode_json
 from weaviate.data.objects import typed_object
 from weaviate.files.class_setup import find_class, set_up
@@ -156,11 +157,8 @@ class RowImport:
     def open(self) -> None:
         """Open a table or an iterable. A file is opened when its class is known."""
         if not self.is_file:
-            objects, request = self.objects, self.request
-            table = objects if isinstance(objects, Source) else open_table(objects)
-            self.source = table or ObjectSource(
-                objects, request.given_class or request.class_name, request.tenant, is_implied=request.is_tenant_implied
-            )
+            table = self.objects if isinstance(self.objects, Source) else open_table(self.objects)
+            self.source = table or ObjectSource(self.objects, self.request)
             self._first_row = self.source.first_row()
 
     def find_class(self) -> Flow[None]:
@@ -169,10 +167,13 @@ class RowImport:
             self._class = None, True
         elif self.is_file or self._needs_class(self._first_row):
             self._class = yield from find_class(self.request.class_name)
+            if self._class == (None, True) and not self.request.creates:
+                self._class = (yield from read_class(self.request.class_name)), True
 
     def _needs_class(self, row: JsonObject) -> bool:
         """Return False for whole numbers and the vectors that the user named. These are sent as they are."""
-        if self.request.uuid == CONTENT or self.request.options or self.source.index or self._existing:
+        request = self.request
+        if request.uuid == CONTENT or request.options or request.patches or self.source.index or self._existing:
             return True
         vectors = self.request.roles.vectors or {}
         return not all(
@@ -186,6 +187,8 @@ class RowImport:
         options = self.request.options
         if self.is_file:
             self.source = open_file(os.fsdecode(self.objects), options, properties_by_name(definition or {}))
+        elif isinstance(self.source, ObjectSource):
+            self.source.takes_stored_objects = "properties" not in properties_by_name(definition or {})
         if schema := options.get("schema"):
             classes = read_classes(Path(schema).read_bytes(), str(schema))
             self.source.classes = needed_classes(classes, self.request.class_name)
@@ -204,7 +207,7 @@ class RowImport:
     def _read_first_rows(self, key: str, wanted: set[str]) -> None:
         """Keep the properties of the first row with each of these keys."""
         reader = RowReader(self.main.plan)
-        names = list(self.main.plan.property_targets())
+        names = [key, *reader.properties]
         for row in (row for part in self.source.parts(_TABLE_ROWS, ()) for row in part.rows if row.__class__ is dict):
             if (text := str(row.get(key)).strip()) in wanted:
                 wanted.remove(text)
@@ -235,7 +238,7 @@ class RowImport:
         """Yield the parts of the source."""
         source, has_functions = self.source, self.request.has_functions
         if isinstance(source, ObjectSource) and (source.is_stream or has_functions):
-            return self.groups(batch_size).parts(self.objects)
+            return self.groups(batch_size).parts(source.objects)
         if has_functions and source.is_file:  # what a function returns is encoded before its next call
             return source.parts(1, ())
         if has_functions:
@@ -307,6 +310,11 @@ class RowImport:
             read.entries = [_with_vector(entry, compute, item) for entry, item in zip(read.entries, items, strict=True)]
             self._count(self._unresolved.popleft()[0])
 
+    def take_ready(self) -> Iterator[ReadPart]:
+        """Yield the parts that are ready, and forget them."""
+        while self.ready:
+            yield self.ready.popleft()
+
     def give_up(self, reason: str) -> None:
         """Make the rows that still wait ready, as failures."""
         waiting = [(read.part, read.numbers) for read, _ in self._unresolved]
@@ -334,7 +342,8 @@ class RowImport:
         if destination.class_name:
             for note in plan.notes():
                 self.say(note)
-            if not self.is_dry:
+            is_closed = self.request.patches and plan.definition and not isinstance(self.request.given_class, str)
+            if not (self.is_dry or is_closed):  # an update refuses what a typed class lacks
                 yield from set_up(plan, self.say)
                 for note in plan.notes_on_index():
                     self.say(note)

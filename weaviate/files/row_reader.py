@@ -59,6 +59,7 @@ class RowReader:
     """Reads rows by a plan that is decided.
 
     `inferred`: the properties to whose data types nothing is converted.
+    `properties`: the property of each column. `vector_columns`: the column of each vector.
     `references`: the classes that each cross-reference leads to.
     `older`: for rows of the last part, by their position, the other uuids that released versions gave them.
     """
@@ -69,23 +70,24 @@ class RowReader:
         self._class_name, self._tenant = request.class_name, request.tenant
         self._is_file, self._has_cells = plan.source.is_file, plan.source.has_cells
         self._compute = request.compute if request.has_functions else None
-        self._needs_key = request.if_exists != "replace"
+        self._needs_key = request.if_exists == "skip" or request.patches
         self._has_content_uuids = request.uuid == CONTENT
         self._required = [] if self._is_file else plan.names.named_columns()
-        self._kept = {name: target.name for name, target in plan.property_targets().items()}
-        self._shared = {name for name, count in Counter(self._kept.values()).items() if count > 1}
-        self._vectors = {name: NAMED_VECTOR + name for name in plan.vector_columns()}
+        self.properties = {name: target.name for name, target in plan.property_targets().items()}
+        self.vector_columns = plan.vector_columns()
+        self._shared = {name for name, count in Counter(self.properties.values()).items() if count > 1}
+        self._vectors = {name: NAMED_VECTOR + name for name in self.vector_columns}
         self._has_one_vector = list(self._vectors) == [""]
         self._unchanged: dict[str, type] = {}
         self._steps: dict[tuple[str, type], _Steps] = {}
-        self._plain_key = plan.names.uuid if not (plan.derives_uuids or plan.names.uuid in self._kept) else None
+        self._plain_key = plan.names.uuid if not (plan.derives_uuids or plan.names.uuid in self.properties) else None
         self._random = random_uuid_stream()
         self._without_key = _missing_key if self._needs_key else self._random.__next__
         self._index = {
             *plan.source.index,
             *(name for name in plan.columns if name.startswith("__") and is_pandas_index(name)),
         }
-        self._content_names = _content_names(self._kept, is_file=self._is_file)
+        self._content_names = _content_names(self.properties, is_file=self._is_file)
         self.references: dict[str, list[str]] = {
             name: item["dataType"]
             for name, item in plan.properties.items()
@@ -93,7 +95,7 @@ class RowReader:
         }
         self.has_uuids = bool(request.uuid or plan.names.uuid)
         self._computes_uuids = self._has_content_uuids or plan.derives_uuids or ASSIGNED in plan.columns
-        self._plain_vector = plan.vector_columns().get("")
+        self._plain_vector = self.vector_columns.get("")
         has_columns = all(name in plan.columns for _, name in self._required)
         self._is_plain = has_columns and not (self._computes_uuids or self._compute or self.references or self._shared)
         self.older: dict[int, list[str]] = {}
@@ -334,7 +336,9 @@ class RowReader:
         """Return the uuid of 0.3.0: from the values as they are read from a file, or as a program gave them."""
         names, content = self._content_names, values
         if self._steps_change_values() and not self._is_file:
-            content = {place: row[name] for name, place in self._kept.items() if place and row.get(name) is not None}
+            content = {
+                place: row[name] for name, place in self.properties.items() if place and row.get(name) is not None
+            }
         if names:
             content = {names.get(place, place): value for place, value in content.items()}
         uuid = content_uuid(content, self._class_name, self._tenant)
@@ -351,7 +355,7 @@ class RowReader:
     def _older_contents(self, row: JsonObject, content: JsonObject) -> Iterator[JsonObject]:
         """Yield what released versions took for the content of a row, where that may be something else."""
         if self._index:  # 0.2.0 left out a named index, and 0.3.0 the unnamed one of a file
-            left_out = self._index | {self._kept.get(name) for name in self._index}
+            left_out = self._index | {self.properties.get(name) for name in self._index}
             yield {name: value for name, value in content.items() if name not in left_out}
             yield content | {name: row[name] for name in self._index if row.get(name) is not None}
         if self._has_cells:
@@ -360,9 +364,9 @@ class RowReader:
             if self._steps_change_values() and any(
                 row.get(name) is not value for name, value in content.items() if name in row
             ):
-                yield {name: row[name] for name in self._kept if row.get(name) is not None}
+                yield {name: row[name] for name in self.properties if row.get(name) is not None}
         elif len(content) < len(row) and self._plan.source.had_nulls:  # 0.1.0 counted None
-            nulls = {name: None for name, value in row.items() if value is None and name in self._kept}
+            nulls = {name: None for name, value in row.items() if value is None and name in self.properties}
             if nulls:
                 yield content | nulls
 
@@ -371,7 +375,7 @@ class RowReader:
         cells = self._plan.source.older_cells(row)
         if cells or DATABASE_NULL in row.values():
             cells |= {name: cell for name, cell in row.items() if cell == DATABASE_NULL}
-            places = {place: cells[name] for name, place in self._kept.items() if place and name in cells}
+            places = {place: cells[name] for name, place in self.properties.items() if place and name in cells}
             older = content | {self._content_names.get(place, place): cell for place, cell in places.items()}
             yield older
             yield {name: value for name, value in older.items() if value != DATABASE_NULL}

@@ -1,43 +1,57 @@
-"""The changes of `batch.update_objects` for each object: from rows, typed objects, or one dict for all matches."""
+"""The changes of `batch.update_objects` for each object. Rows are read by the plan of an import, except that:
+
+* None removes a property, and an empty cell of a table leaves it as it is;
+* so does a field of a pydantic model that was not set, and one of a typed object that was not changed;
+* without `upsert`, a key adds no property to the class.
+"""
 
 from __future__ import annotations
 
 from collections import deque
-from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any, NamedTuple, cast
+from typing import TYPE_CHECKING, Any, NamedTuple
 
-from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, property_name_of
-from weaviate._core.definitions import ABOUT, UNNAMED, properties_by_name, section
-from weaviate._server.catalog import find_class, read_class, unless_hidden
+from weaviate._core.definitions import ABOUT, omit, properties_by_name, section
+from weaviate._core.objects import vector_fields, vectors_of
+from weaviate._core.vector_arrays import ColumnVector
+from weaviate._server.error_texts import is_tenant_missing
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import expect
 from weaviate.data import object_origin, objects
-from weaviate.data.export import ObjectBatch
 from weaviate.data.object_reader import ObjectReader
-from weaviate.data.user_models import plain_object
+from weaviate.data.user_models import is_pydantic, model_properties
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
+from weaviate.files.kept_vectors import KeptVectors
 from weaviate.files.object_source import ObjectSource, detached
-from weaviate.files.table_sources import open_table
+from weaviate.files.records import JsonSource
+from weaviate.files.sources import ROW_ERRORS
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Iterator, Mapping
+    from collections.abc import Collection, Mapping
 
     from weaviate._server.patience import Patience
     from weaviate.classes.record import Model
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
-    from weaviate.types import UUID, ClassName, JsonObject
+    from weaviate.files.row_import import ReadPart, RowImport
+    from weaviate.types import JsonObject
 
 
 class Change(NamedTuple):
-    """The patch for one object, and the references to replace. `number` counts the rows or matches before it."""
+    """The patch for one object, and the references to replace. `number` counts the rows or matches before it.
+
+    `creation`: the body for an upsert that finds no object. `error`: why the row in `body` can't be sent.
+    """
 
     number: int
     body: JsonObject
     references: Mapping[str, list[JsonObject]]
     typed: Model | None = None
+    creation: JsonObject | None = None
+    error: Exception | None = None
+    line: int | None = None
+    size: int = 0
 
     @property
     def is_empty(self) -> bool:
@@ -50,175 +64,153 @@ class Change(NamedTuple):
         return {**self.body, "properties": {**self.body["properties"], **self.references}}
 
 
-def apply_change(change: Change, level: str | None, *, upsert: bool) -> Flow[bool]:
-    """Patch an object, and return True if it had to be created. Repeating it has no further effect."""
-    try:
-        yield from objects.update_object(change.body, change.references, level, change.typed)
-    except UnexpectedStatusCodeException as error:
-        if not upsert or error.status_code != 404:
-            raise
-    else:
-        return False
-    try:
-        yield from objects.create_object(_creation_body(change), level, change.typed)
-    except ObjectAlreadyExistsException:  # another client was faster
-        return (yield from apply_change(change, level, upsert=False))
-    return True
+class Changes:
+    """Makes changes of the rows of an import that has started, and applies them. `tenant`: the one of the call."""
 
+    def __init__(self, rows: RowImport, tenant: str | None, level: str | None) -> None:
+        self._request, self._tenant, self._level = rows.request, tenant, level
+        self._removes_none = isinstance(rows.source, (ObjectSource, JsonSource))
+        self._definition = definition = rows.main.plan.definition
+        is_hidden = definition is None and rows.main.may_have_objects
+        self.vectors = KeptVectors(rows.request.class_name, None if is_hidden else definition or {"properties": []})
 
-def try_change(change: Change, level: str | None, *, upsert: bool) -> Flow[bool]:
-    """Return what `apply_change` would, as far as that can be known without a write."""
-    body = change.body
-    encode_json(change.whole_body, "changes")
-    response = yield operations.objects_class_head.build(
-        body["class"], body["id"], consistency_level=level, tenant=body.get("tenant")
-    )
-    is_missing = response.status_code == 404
-    if is_missing and upsert:
-        _creation_body(change)
-    else:
-        expect(response, f"Update object {body['id']}{', which does not exist' if is_missing else ''}", 204)
-    return is_missing
+    def of_part(self, read: ReadPart) -> list[Change]:
+        """Return a change for each row."""
+        part, found = read.part, list[Change]()
+        for position, number in enumerate(read.numbers):
+            item = part.items[position] if part.items else part.rows[position]
+            try:
+                change = self._of_row(read, position, item)
+            except (*ROW_ERRORS, InterruptedError) as error:
+                given = item if part.items else read.destination.reader.readable(item)
+                place = {"class": self._request.class_name, "id": read.entries[position][1]}
+                body = place | {"tenant": self._request.tenant, "properties": given}
+                change = Change(number, body, {}, error=error)
+            found.append(change._replace(line=part.lines[position]) if part.lines else change)
+        return found
+
+    def _of_row(self, read: ReadPart, position: int, item: Any) -> Change:
+        request, number, (values, uuid, vector) = self._request, read.numbers[position], read.entries[position]
+        tenant = object_origin.tenant_of(self._tenant, request.tenant, item)
+        tenant = object_origin.check_tenant(item, tenant) if self._tenant is None else tenant
+        typed = objects.typed_object(item)
+        if isinstance(values, Exception) and (typed is None or callable(request.uuid)):
+            raise values
+        if typed:
+            own = uuid if callable(request.uuid) else None
+            return Change(number, *objects.update_body(typed, request.class_name, own, vector, tenant), typed)
+        values = detached(values)
+        references = {name: _beacons(name, it) for name, it in values.items() if self._is_reference(read, name, it)}
+        creation = objects.object_body(values | references, request.class_name, uuid, _listed(vector), tenant)
+        properties, vectors = self._patched(read, read.part.rows[position], item, creation)
+        self._check_names(properties)
+        body = omit(creation, "vector", "vectors") | {
+            "properties": omit(properties, *references),
+            **vector_fields(vectors),
+        }
+        return Change(
+            number, body, {name: references[name] for name in references if name in properties}, None, creation
+        )
+
+    def _patched(
+        self, read: ReadPart, row: JsonObject, item: Any, creation: JsonObject
+    ) -> tuple[JsonObject, JsonObject]:
+        """Return the properties and the vectors that a row sets in an object that exists."""
+        reader = read.destination.reader
+        unset: Collection[str] = ()
+        if self._request.creates and is_pydantic(item):
+            unset = row.keys() - model_properties(item, self._request.given_class, only_given=True).keys()
+        places = reader.properties
+        removed = [places[name] for name in row if row[name] is None and name in places] if self._removes_none else []
+        properties = omit(
+            dict.fromkeys(filter(None, removed)) | creation["properties"], *(places.get(it) or "" for it in unset)
+        )
+        # The result of a query has the vector that the vectorizer made of the old text.
+        echoed = self.vectors.computed if ABOUT in row else ()
+        columns = reader.vector_columns.items()
+        left_out = [
+            name for name, column in columns if column in unset or (name in echoed and column.startswith(ABOUT))
+        ]
+        return properties, omit(vectors_of(creation), *left_out)
+
+    def _is_reference(self, read: ReadPart, name: str, value: Any) -> bool:
+        """Servers append the references of a patch. They are replaced instead, so that an update can be repeated."""
+        if name in read.destination.plan.properties:
+            return name in read.destination.reader.references
+        return is_list_or_tuple(value) and any(is_mapping(item) and "beacon" in item for item in value)
+
+    def _check_names(self, names: Collection[str]) -> None:
+        """Auto-schema would add a misspelled or a Python name to a typed class for good."""
+        if self._definition is not None and not isinstance(self._request.given_class, str):
+            known = properties_by_name(self._definition)
+            for name in names:
+                if name not in known:
+                    raise ValueError(f"{self._request.class_name} has no property {name!r}, it has {', '.join(known)}")
+
+    def apply(self, change: Change) -> Flow[bool]:
+        """Patch an object, and return True if it had to be created. Repeating it has no further effect."""
+        try:
+            yield from self.vectors.patch(change.body, change.references, self._level, change.typed)
+        except UnexpectedStatusCodeException as error:
+            if not (self._request.creates and (error.status_code == 404 or is_tenant_missing(str(error)))):
+                raise
+        else:
+            return False
+        try:
+            yield from objects.create_object(_creation_body(change), self._level, change.typed)
+        except ObjectAlreadyExistsException:  # another client was faster
+            yield from self.vectors.patch(change.body, change.references, self._level, change.typed)
+            return False
+        return True
+
+    def check(self, change: Change) -> Flow[bool]:
+        """Return what `apply` would, as far as that can be known without a write."""
+        body = change.body
+        encode_json(change.whole_body, "changes")
+        response = yield operations.objects_class_head.build(
+            body["class"], body["id"], consistency_level=self._level, tenant=body.get("tenant")
+        )
+        creates_tenants = section(self._definition or {}, "multiTenancyConfig").get("autoTenantCreation")
+        is_missing = response.status_code == 404 or bool(
+            response.status_code == 422 and creates_tenants and "tenant" in body
+        )
+        if is_missing and self._request.creates:
+            _creation_body(change)
+        else:
+            expect(response, f"Update object {body['id']}{', which does not exist' if is_missing else ''}", 204)
+        return is_missing
 
 
 def _creation_body(change: Change) -> JsonObject:
-    body = change.whole_body
-    if change.typed is not None:  # all of it, not only what changed
-        from weaviate.classes.record import additional_of
+    body = change.creation or change.body
+    if change.typed is None:
+        return body
+    from weaviate.classes.record import additional_of
 
-        vectors = _given(_stored_vectors(additional_of(change.typed)))
-        body = objects.replacement_body(change.typed, body["class"], body["id"], vectors, body.get("tenant"))
-    return {**body, "properties": {name: value for name, value in body["properties"].items() if value is not None}}
-
-
-def _stored_vectors(stored: JsonObject) -> JsonObject:
-    return {UNNAMED: stored.get("vector") or None, **section(stored, "vectors")}
-
-
-def _given(vectors: JsonObject) -> Any:
-    """Return vectors by name as writes take them, without those that are None."""
-    given = {name: vector for name, vector in vectors.items() if vector is not None}
-    return given[UNNAMED] if given.keys() == {UNNAMED} else given or None
+    whole = objects.replacement_body(change.typed, body["class"], body["id"], None, body.get("tenant"))
+    properties = {name: value for name, value in whole["properties"].items() if value is not None}
+    return (
+        whole | {"properties": properties} | vector_fields(vectors_of(additional_of(change.typed)) | vectors_of(body))
+    )
 
 
-def class_properties(class_name: str, *, may_be_missing: bool) -> Flow[Mapping[str, JsonObject] | None]:
-    """Return the definitions of the properties of a class, or None if the user may not read them."""
-    definition = yield from unless_hidden(find_class(class_name) if may_be_missing else read_class(class_name))
-    return None if definition is None else properties_by_name(definition)
+def _listed(vector: Any) -> Any:
+    """Return a copy of a vector, or of several by name, as single writes take it."""
+    if is_mapping(vector):
+        return {name: _listed(each) for name, each in vector.items() if each is not None} or None
+    return vector.tolist() if isinstance(vector, ColumnVector) else detached(vector)
 
 
-@dataclass(frozen=True, slots=True)
-class ChangeReader:
-    """Makes changes of what users give. `known` has the properties of the class, `uuid` says where rows have theirs."""
-
-    class_name: ClassName
-    tenant: str | None
-    default_tenant: str | None
-    uuid: str | Callable[[Any], UUID] | None
-    known: Mapping[str, JsonObject] | None
-
-    def for_all(self, changes: Any) -> Change:
-        """Return the change for all matches of a filter, without a uuid."""
-        tenant = self._tenant_of(changes)
-        _, properties = objects.class_and_properties(changes, self.class_name, tenant)
-        if not properties:
-            raise ValueError('changes is empty: give the new values, such as {"status": "archived"}')
-        values = dict(properties)
-        vectors = self._pop_vectors(values)
-        encode_json(values, "changes")
-        return self._change(0, values, None, _given(vectors), tenant)
-
-    def uuid_of(self, row: Any) -> Any:
-        """Return the uuid of a row, unchecked. None for an object of a typed class, which knows its own."""
-        if callable(self.uuid):
-            return self.uuid(row)
-        if objects.typed_object(row):
-            return None
-        key = self.uuid or "id"
-        found = (row.get(key) or section(row, ABOUT).get(key)) if is_mapping(row) else getattr(row, key, None)
-        if found is None:
-            raise ValueError(f'the row has no uuid under {key!r}: add it, or name its key with uuid="..."')
-        return found
-
-    def of_row(self, number: int, row: Any, uuid: Any) -> Change:
-        """Return the change that a row or a typed object asks for."""
-        tenant = self._tenant_of(row)
-        if typed := objects.typed_object(row):
-            return Change(number, *objects.update_body(typed, self.class_name, uuid, None, tenant), typed)
-        row, _ = plain_object(row, self.class_name, None, only_given=True)
-        values = detached(ObjectSource((), self.class_name, None).row_of(row))
-        if isinstance(values, Exception):
-            raise values
-        if object_origin.is_stored_object(values) and "properties" not in (self.known or ()):
-            properties, vectors = values["properties"], _stored_vectors(values)
-        else:
-            properties = {
-                key: value
-                for key, value in values.items()
-                if key != self.uuid and key.partition(".")[0] not in {"id", ABOUT}
-            }
-            vectors = self._pop_vectors(properties)
-        return self._change(number, properties, get_valid_uuid(uuid), _given(vectors), tenant)
-
-    def _pop_vectors(self, values: JsonObject) -> JsonObject:
-        """Remove `vector` and `vectors.NAME`, unless the class has such a property, and return the vectors by name."""
-        keys = [key for key in map(str, values) if key == "vector" or key.startswith("vectors.")]
-        return {key.partition(".")[2]: values.pop(key) for key in keys if key not in (self.known or ())}
-
-    def _change(
-        self, number: int, given: Mapping[str, Any], uuid: str | None, vector: Any, tenant: str | None
-    ) -> Change:
-        """Servers append the references of a patch. They are replaced instead, so that an update can be repeated."""
-        properties: JsonObject = {}
-        references: dict[str, list[JsonObject]] = {}
-        for key, value in given.items():
-            name = property_name_of(check_type(key, str, "the name of a property"))
-            if self._is_reference(name, value):
-                references[name] = [_reference(name, item) for item in value]
-            elif isinstance(value, float) and value.is_integer() and self._data_type(name) == "int":
-                properties[name] = int(value)  # pandas makes floats of a column with gaps
-            else:
-                properties[name] = value
-        return Change(number, objects.object_body(properties, self.class_name, uuid, vector, tenant), references)
-
-    def _tenant_of(self, row: object) -> str | None:
-        tenant = object_origin.tenant_of(self.tenant, self.default_tenant, row, self.class_name)
-        return object_origin.check_tenant(row, tenant) if self.tenant is None else tenant
-
-    def _data_type(self, name: str) -> str | None:
-        return self.known[name]["dataType"][0] if self.known and name in self.known else None
-
-    def _is_reference(self, name: str, value: Any) -> bool:
-        if data_type := self._data_type(name):
-            return is_list_or_tuple(value) and data_type[0].isupper()
-        if self.known is not None and not isinstance(self.class_name, str):
-            # Auto-schema would add a misspelled or a Python name to the class for good.
+def _beacons(name: str, items: Any) -> list[JsonObject]:
+    """Check references before the patch is sent, so that a wrong one leaves the whole object as it is."""
+    beacons = [item.get("beacon") if is_mapping(item) else item for item in items]
+    for item, beacon in zip(items, beacons, strict=True):
+        if not isinstance(beacon, str) or "://" not in beacon:
             raise ValueError(
-                f"{class_name_of(self.class_name)} has no property {name!r}, it has {', '.join(self.known)}"
+                f'the reference {item!r:.80} in {name} is not a beacon: give "weaviate://localhost/CLASS/UUID", '
+                "or leave the property out to keep its references"
             )
-        return is_list_or_tuple(value) and any(is_mapping(item) and "beacon" in item for item in value)
-
-
-def _reference(name: str, item: Any) -> JsonObject:
-    """Check a reference before the patch is sent, so that a wrong one leaves the whole object as it is."""
-    beacon = item.get("beacon") if is_mapping(item) else item
-    if not isinstance(beacon, str) or "://" not in beacon:
-        raise ValueError(
-            f'the reference {item!r:.80} in {name} is not a beacon: give "weaviate://localhost/CLASS/UUID", '
-            "or leave the property out to keep its references"
-        )
-    return {"beacon": beacon}
-
-
-def rows_of(rows: Any) -> Iterator[Any]:
-    """Yield the rows of an iterable, an export or a table. Empty cells of a table change nothing."""
-    if (table := open_table(rows)) is None:
-        for item in rows:
-            yield from cast("Iterable[Any]", item) if isinstance(item, ObjectBatch) else [item]
-        return
-    for part in table.parts(1000, ()):
-        for row in part.rows:
-            yield {name: cell for name, cell in row.items() if cell is not None}
+    return [{"beacon": beacon} for beacon in beacons]
 
 
 class Matches:

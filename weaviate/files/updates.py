@@ -6,24 +6,33 @@ object always takes the same lane, so that two rows for it arrive in their order
 
 from __future__ import annotations
 
+import logging
 import math
 import time
 import warnings
-from collections.abc import Sized
-from dataclasses import dataclass, field
-from os import PathLike
+from dataclasses import dataclass, field, fields
+from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import check_count, check_type, class_name_of, count_text, type_name
+from weaviate._core.hints import did_you_mean
 from weaviate._core.terminal import is_shown, progress_bar
+from weaviate._core.uuids import random_uuid
 from weaviate._server.patience import Attempts, Patience, outage_of
 from weaviate.batch.results import FailedItem, UpdateResult
 from weaviate.batch.sizing import Pacer
 from weaviate.connect.background import BackgroundTasks, BackgroundThreads
+from weaviate.connect.encoding import encode_json
 from weaviate.connect.flow import Pause
-from weaviate.data.objects import typed_object
+from weaviate.data.object_origin import tenant_of
+from weaviate.data.objects import class_and_properties, typed_object
 from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseError, WeaviateConnectionError
-from weaviate.files.update_changes import ChangeReader, Matches, apply_change, class_properties, rows_of, try_change
+from weaviate.files.bulk import read_rows, read_rows_async, start_rows, start_rows_async
+from weaviate.files.import_plan import ImportRequest
+from weaviate.files.records import FileOptions
+from weaviate.files.row_import import ReadPart, RowImport
+from weaviate.files.sources import ROW_ERRORS, size_of
+from weaviate.files.update_changes import Changes, Matches
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.where import plain_where, where_node
 from weaviate.types import is_mapping
@@ -35,8 +44,9 @@ if TYPE_CHECKING:
     from weaviate.batch.settings import BatchSettings
     from weaviate.connect.connection import AsyncConnection, BaseConnection, Connection
     from weaviate.connect.flow import Flow, Steps
+    from weaviate.files.sources import UuidSource, VectorSource
     from weaviate.files.update_changes import Change
-    from weaviate.types import UUID, ClassName, JsonObject
+    from weaviate.types import ClassName, JsonObject
 
 _TURN = 50
 """A lane reports after this many objects. Four turns of each lane may wait."""
@@ -47,7 +57,9 @@ _MOST_OUTAGES = 10
 _MOST_REFUSALS = 1000
 """An update by a filter stops if this many objects fail before one succeeds: they all get the same values."""
 
-_CAN_NOT_BE_SENT = (TypeError, ValueError, LookupError, AttributeError)
+_WAITING_BYTES = 2**25
+
+_LOG = logging.getLogger("weaviate")
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,7 +70,8 @@ class UpdateArguments:
     changes: Any
     where: Any
     all_objects: bool
-    uuid: str | Callable[[Any], UUID] | None
+    uuid: UuidSource
+    vector: VectorSource
     upsert: bool
     tenant: str | None
     dry_run: bool
@@ -66,14 +79,16 @@ class UpdateArguments:
     progress: bool | None
     consistency_level: str | None
     settings: BatchSettings
+    options: FileOptions
 
     def __post_init__(self) -> None:
         for name in ("all_objects", "upsert", "dry_run"):
             check_type(getattr(self, name), bool, name)
         check_count(check_type(self.parallel, int, "parallel"), "parallel", 1)
         check_type(self.tenant, str | None, "tenant")
-        if not callable(self.uuid):
-            check_type(self.uuid, str | None, "uuid")
+        known = [*FileOptions.__annotations__, *(each.name for each in fields(self))]
+        for name in self.options.keys() - FileOptions.__annotations__.keys():  # it may be dry_run
+            raise TypeError(f"update_objects has no argument {name!r}{did_you_mean(name, known)}")
         kind, is_one = type_name(self.changes), is_mapping(self.changes) or typed_object(self.changes) is not None
         if self.where is not None:  # without a misspelled key, the filter would match more
             where_node(self.where, default_checker("schema"))
@@ -85,8 +100,8 @@ class UpdateArguments:
             raise TypeError(f"with where or all_objects, changes must be one dict of new values, {kind} was given")
         if is_one and (self.upsert or self.uuid is not None):
             raise TypeError("upsert and uuid are for rows: a filter finds only objects that exist")
-        if isinstance(self.changes, (str, bytes, PathLike)):
-            raise TypeError(f"changes must be a dict, rows or a dataframe, {kind} was given")
+        if isinstance(self.changes, bytes):
+            raise TypeError(f"changes must be a dict, rows, a dataframe or a path, {kind} was given")
 
     @property
     def has_rows(self) -> bool:
@@ -96,13 +111,19 @@ class UpdateArguments:
 
 def update_objects(connection: Connection, arguments: UpdateArguments) -> UpdateResult:
     """Run an update in threads. Rows are read in the thread of the caller."""
-    threads = BackgroundThreads[_Lane](connection.drive)
-    update = connection.run(_prepare(connection, arguments, threads.start))
 
+    def ask(flow: Flow[None]) -> None:
+        connection.run(patience.outlast(flow))
+
+    threads, patience = BackgroundThreads[_Lane](connection.drive), Patience(connection, "the update")
+    rows = _rows_of(connection, arguments)
+    start_rows(rows, ask)
+    update = _Update(connection, arguments, rows, threads.start, patience)
+    connection.run(update.prepare())
     try:
         with update.progress_bar() as advance:
             try:
-                for item in _items(connection, arguments.changes, update.matches):
+                for item in _uuids(connection, update.matches) if update.matches else read_rows(rows, ask, update.size):
                     advance(update.add(item))
                     while update.is_full:
                         advance(update.end_turn(*threads.wait()))
@@ -119,13 +140,20 @@ def update_objects(connection: Connection, arguments: UpdateArguments) -> Update
 
 async def update_objects_async(connection: AsyncConnection, arguments: UpdateArguments) -> UpdateResult:
     """`update_objects` for asyncio."""
-    tasks = BackgroundTasks[_Lane](connection.drive)
-    update = await connection.run(_prepare(connection, arguments, tasks.start))
 
+    async def ask(flow: Flow[None]) -> None:
+        await connection.run(patience.outlast(flow))
+
+    tasks, patience = BackgroundTasks[_Lane](connection.drive), Patience(connection, "the update")
+    rows = _rows_of(connection, arguments)
+    await start_rows_async(rows, ask)
+    update = _Update(connection, arguments, rows, tasks.start, patience)
+    await connection.run(update.prepare())
+    items = _async_uuids(connection, update.matches) if update.matches else read_rows_async(rows, ask, update.size)
     try:
         with update.progress_bar() as advance:
             try:
-                async for item in _async_items(connection, arguments.changes, update.matches):
+                async for item in items:
                     advance(update.add(item))
                     while update.is_full:
                         advance(update.end_turn(*await tasks.wait()))
@@ -141,41 +169,31 @@ async def update_objects_async(connection: AsyncConnection, arguments: UpdateArg
     return update.report()
 
 
-def _items(connection: Connection, rows: Any, matches: Matches | None) -> Iterator[Any]:
-    if matches is None:
-        yield from rows_of(rows)
-    while matches and (uuids := connection.run(matches.next_uuids())):
+def _rows_of(connection: BaseConnection, arguments: UpdateArguments) -> RowImport:
+    """Return the rows of an update. The changes for the matches of a filter are one row."""
+    given, changes, uuid = arguments.class_name, arguments.changes, arguments.uuid
+    name, tenant = class_name_of(given), tenant_of(arguments.tenant, connection.tenant, given)
+    if not arguments.has_rows:
+        tenant = tenant_of(arguments.tenant, connection.tenant, changes, given)
+        changes, uuid = [dict(class_and_properties(changes, given, tenant)[1])], lambda _: random_uuid()
+    is_implied, options = arguments.tenant is None, arguments.options
+    request = ImportRequest(
+        name, uuid, arguments.vector, tenant, options, given, is_implied, patches=True, creates=arguments.upsert
+    )
+    rows = RowImport(changes, request, connection, partial(_LOG.warning, "Update of %s: %s", name))
+    rows.is_dry = arguments.dry_run
+    return rows
+
+
+def _uuids(connection: Connection, matches: Matches) -> Iterator[str]:
+    while uuids := connection.run(matches.next_uuids()):
         yield from uuids
 
 
-async def _async_items(connection: AsyncConnection, rows: Any, matches: Matches | None) -> AsyncIterator[Any]:
-    if hasattr(rows, "__aiter__"):
-        async for item in rows:
-            for row in rows_of([item]):
-                yield row
-    elif matches is None:
-        for row in rows_of(rows):
-            yield row
-    while matches and (uuids := await connection.run(matches.next_uuids())):
+async def _async_uuids(connection: AsyncConnection, matches: Matches) -> AsyncIterator[str]:
+    while uuids := await connection.run(matches.next_uuids()):
         for uuid in uuids:
             yield uuid
-
-
-def _prepare(
-    connection: BaseConnection, arguments: UpdateArguments, start: Callable[[_Lane, Steps[None]], None]
-) -> Flow[_Update]:
-    where = None if arguments.where is None else plain_where(arguments.where)
-    patience, name = Patience(connection, "the update"), class_name_of(arguments.class_name)
-    known = yield from patience.repeat(lambda: class_properties(name, may_be_missing=arguments.upsert))
-    reader = ChangeReader(arguments.class_name, arguments.tenant, connection.tenant, arguments.uuid, known)
-    update = _Update(connection, arguments, reader, start, patience)
-    if not arguments.has_rows:
-        change = reader.for_all(arguments.changes)
-        update.matches = Matches(connection, where, change, arguments.consistency_level, patience)
-        update.total = (yield from update.matches.reader.count()) if is_shown(arguments.progress) else None
-    elif isinstance(arguments.changes, Sized):
-        update.total = len(arguments.changes)
-    return update
 
 
 @dataclass(eq=False, slots=True)
@@ -204,27 +222,32 @@ class _Update:
         self,
         connection: BaseConnection,
         arguments: UpdateArguments,
-        reader: ChangeReader,
+        rows: RowImport,
         start: Callable[[_Lane, Steps[None]], None],
         patience: Patience,
     ) -> None:
         self.matches: Matches | None = None
-        self.total: int | None = None
+        self.total = rows.source.count
+        self.size = 1 if rows.source.is_stream else None
+        """The rows of a generator don't wait for later ones."""
         self.error: BaseException | None = None
         self.is_stopped = False
-        self._connection, self._arguments, self._reader, self._start = connection, arguments, reader, start
+        self._connection, self._arguments, self._rows, self._start = connection, arguments, rows, start
+        self._changes = Changes(rows, arguments.tenant, arguments.consistency_level)
         self._name = class_name_of(arguments.class_name)
         self._lanes = [_Lane() for _ in range(arguments.parallel)]
         self._pacer = Pacer()
         self._patience = patience
         self._failed: list[FailedItem] = []
         self._read = self._waiting = self._updated = self._created = self._unchanged = self._outages = 0
-        self._room = 1  # the first object goes alone, because auto-schema may have to add its properties
+        self._waiting_bytes = 0
+        self._is_first = True  # the first object goes alone, because auto-schema may have to add its properties
         self._started = time.monotonic()
 
     @property
     def is_full(self) -> bool:
-        return self._waiting >= self._room and not self.is_stopped
+        room = 1 if self._is_first else 4 * _TURN * len(self._lanes)
+        return (self._waiting >= room or self._waiting_bytes >= _WAITING_BYTES) and not self.is_stopped
 
     @property
     def is_sending(self) -> bool:
@@ -234,46 +257,60 @@ class _Update:
         verb = "Checking" if self._arguments.dry_run else "Updating"
         return progress_bar(f"{verb} {self._name}", self.total, wanted=self._arguments.progress)
 
-    def add(self, item: Any) -> int:
-        """Queue a row, or the uuid of a match. Return 1 if it needs no request."""
-        number = self._read
+    def prepare(self) -> Flow[None]:
+        """Check the permissions, and make the change for all matches of a filter."""
+        arguments, rows = self._arguments, self._rows
+        yield from self._patience.outlast(self._changes.vectors.check_access(rows.request.tenant))
+        if arguments.has_rows:
+            return
+        for part in rows.parts(None):
+            rows.feed(part)
+        yield from rows.settle(is_last=True)
+        (change,) = self._changes.of_part(rows.ready.pop())
+        if change.error or change.is_empty:
+            raise change.error or ValueError('changes is empty: give the new values, such as {"status": "archived"}')
+        encode_json(change.whole_body, "changes")
+        self._changes.vectors.warn(change.body)
+        where = None if arguments.where is None else plain_where(arguments.where)
+        self.matches = Matches(self._connection, where, change, arguments.consistency_level, self._patience)
+        self.total = (yield from self.matches.reader.count()) if is_shown(arguments.progress) else None
+
+    def add(self, item: ReadPart | str) -> int:
+        """Queue some rows, or the uuid of a match. Return the number of those that need no request."""
+        if isinstance(item, ReadPart):
+            changes = self._changes.of_part(item)
+            for change in changes:
+                if not (change.error or self.is_stopped):
+                    self._changes.vectors.warn(change.body)
+            return sum(self._add_row(change._replace(size=size_of(change.body))) for change in changes)
         self._read += 1
-        if self.matches is None:
-            change = self._read_row(number, item)
-        elif self._arguments.dry_run:
-            change = None
+        if self.matches is None or self._arguments.dry_run:
             self._updated += 1
-        else:
-            change = self.matches.change._replace(number=number, body={**self.matches.change.body, "id": item})
-        if change is None:
             return 1
+        change = self.matches.change
+        self._queue(change._replace(number=self._read - 1, body={**change.body, "id": item}))
+        return 0
+
+    def _add_row(self, change: Change) -> bool:
+        self._read += 1
+        if change.error:
+            self._fail(change, change.body, _Failure(change.error, 0, stored=False))
+        elif change.is_empty and not self._arguments.upsert:
+            self._unchanged += 1
+        else:
+            self._queue(change)
+            return False
+        return True
+
+    def _queue(self, change: Change) -> None:
         lane = self._lanes[hash(change.body["id"]) % len(self._lanes)]
         lane.changes.append(change)
         self._waiting += 1
+        self._waiting_bytes += change.size
         self._begin_turn(lane)
-        return 0
-
-    def _read_row(self, number: int, row: Any) -> Change | None:
-        uuid = None
-        try:
-            uuid = self._reader.uuid_of(row)
-            change = self._reader.of_row(number, row, uuid)
-        except _CAN_NOT_BE_SENT as error:
-            body = {
-                "class": self._name,
-                "id": str(uuid or ""),
-                "tenant": self._arguments.tenant or self._connection.tenant,
-                "properties": row,
-            }
-            self._fail(number, body, _Failure(error, 0, stored=False))
-            return None
-        if change.is_empty and not self._arguments.upsert:
-            self._unchanged += 1
-            return None
-        return change
 
     def _begin_turn(self, lane: _Lane) -> None:
-        if lane.changes and not lane.is_sending and not self.is_stopped:
+        if lane.changes and not (lane.is_sending or self.is_stopped or (self._is_first and self.is_sending)):
             lane.is_sending = True
             self._start(lane, self._turn(lane.changes[:_TURN], lane.outcomes))
 
@@ -292,20 +329,19 @@ class _Update:
     def _send(self, change: Change) -> Steps[bool | _Failure]:
         """Send a change, again after errors that pass. Connections repeat no patch, but this one is safe to repeat."""
         arguments, retry = self._arguments, self._connection.retry_policy.settings
-        flow = try_change if arguments.dry_run else apply_change
+        flow = self._changes.check if arguments.dry_run else self._changes.apply
         attempts = Attempts(self._name, retries=0 if retry is None or arguments.dry_run else retry.attempts)
         attempt, may_be_stored = 0, bool(change.references)  # which take requests of their own
         while True:
             attempt += 1
             try:
-                sending = flow(change, arguments.consistency_level, upsert=arguments.upsert)
-                is_created = yield from self._connection.steps(sending)
+                is_created = yield from self._connection.steps(flow(change))
             except WeaviateBaseError as error:
                 may_be_stored |= _may_have_arrived(error)
                 may_pass = yield from self._connection.steps(self._patience.wait_after(error, attempts))
                 if not may_pass or self.is_stopped:
                     return _Failure(error, attempt, None if may_be_stored and not arguments.dry_run else False)
-            except _CAN_NOT_BE_SENT as error:
+            except ROW_ERRORS as error:
                 return _Failure(error, 0, stored=False)
             else:
                 self._patience.saw_response()
@@ -314,11 +350,12 @@ class _Update:
     def end_turn(self, lane: _Lane, _result: None, error: BaseException | None) -> int:
         """Count what a lane has sent, and start its next turn. Return the number of objects."""
         lane.is_sending = False
-        self._room = 4 * _TURN * len(self._lanes)
+        self._is_first = False
         done = self._count(lane)
         if error is not None:
             self.stop(error)
-        self._begin_turn(lane)
+        for each in self._lanes:
+            self._begin_turn(each)
         return done
 
     def _count(self, lane: _Lane) -> int:
@@ -326,19 +363,20 @@ class _Update:
         lane.changes, lane.outcomes = lane.changes[len(done) :], []
         self._waiting -= len(done)
         for change, outcome in done:
+            self._waiting_bytes -= change.size
             if isinstance(outcome, bool):
                 self._created += outcome
                 self._updated += not outcome
                 self._outages = 0
                 continue
-            self._fail(change.number, change.whole_body, outcome)
+            self._fail(change, change.whole_body, outcome)
             self._outages = 0 if outage_of(outcome.error) is None else self._outages + 1
             is_hopeless = self.matches is not None and not self._updated and len(self._failed) >= _MOST_REFUSALS
             if is_hopeless or self._outages >= _MOST_OUTAGES or isinstance(outcome.error, UnauthorizedException):
                 self.stop(self.error or outcome.error)
         return len(done)
 
-    def _fail(self, number: int, body: JsonObject, failure: _Failure) -> None:
+    def _fail(self, change: Change, body: JsonObject, failure: _Failure) -> None:
         item = FailedItem(
             kind="object",
             class_name=self._name,
@@ -349,7 +387,8 @@ class _Update:
             status=getattr(failure.error, "status_code", None),
             attempts=failure.attempts,
             stored=failure.stored,
-            index=number,
+            index=change.number,
+            line=change.line,
         )
         self._failed.append(item)
 
@@ -383,10 +422,14 @@ class _Update:
     def _result(self) -> UpdateResult:
         in_flight = _Failure(WeaviateBaseError("the update stopped before the server's response"), 1, stored=None)
         waiting = _Failure(WeaviateBaseError("the update stopped before this object was sent"), 0, stored=False)
+        self.is_stopped = True
+        self._rows.give_up(str(waiting.error))
+        for read in self._rows.take_ready():
+            self.add(read)
         for lane in self._lanes:
             self._count(lane)
             for place, change in enumerate(lane.changes):
-                self._fail(change.number, change.whole_body, in_flight if lane.is_sending and not place else waiting)
+                self._fail(change, change.whole_body, in_flight if lane.is_sending and not place else waiting)
         failed, seconds = sorted(self._failed, key=lambda item: item.index), time.monotonic() - self._started
         counts = self._read, self._updated, self._created, self._unchanged
         return UpdateResult(*counts, failed, self._arguments.dry_run, seconds)

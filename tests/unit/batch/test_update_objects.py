@@ -98,12 +98,11 @@ def test_results_of_a_query_and_the_set_fields_of_models_are_rows(client):
     assert (values(client), values(client, "wordCount")) == (["A", "B"], [5, 2])
 
 
-@pytest.mark.parametrize("reference", [B, {"title": "b"}], ids=["uuid", "result of a query"])
-def test_a_reference_that_is_no_beacon_is_explained_and_its_row_changes_nothing(client, reference):
+def test_a_reference_that_is_no_beacon_is_explained_and_its_row_changes_nothing(client):
     client.schema.property.create("Article", {"name": "parent", "dataType": ["Article"]})
 
     with pytest.warns(UserWarning, match="in parent is not a beacon"):
-        result = client.batch.update_objects("Article", [{"id": A, "title": "new", "parent": [reference]}])
+        result = client.batch.update_objects("Article", [{"id": A, "title": "new", "parent": [{"title": "b"}]}])
 
     assert (result.failed[0].stored, values(client)) == (False, ["a", "b"])
 
@@ -163,6 +162,8 @@ def test_rows_for_one_object_apply_in_their_order_also_if_a_generator_reuses_the
         ([{"id": A, "title": "new"}], {"where": ANY_TITLE}, "one dict"),
         ({"title": "new"}, {"where": ANY_TITLE | {"operand": []}}, "no key 'operand'"),
         ({}, {"all_objects": True}, "empty"),
+        ({"title": "new"}, {"all_objects": True, "dryrun": True}, "no argument 'dryrun', did you mean 'dry_run'"),
+        ({"wordCount": "many"}, {"all_objects": True}, "wordCount is 'many', expected int"),
         ({"word_count": 1}, {"all_objects": True}, "no property 'word_count'"),
         ({"wordCount": float("nan")}, {"all_objects": True}, "wordCount"),
     ],
@@ -212,7 +213,7 @@ def test_a_value_that_no_match_takes_ends_the_update(client, server):
     client.batch.import_objects([{"title": "old"}] * 1200, "Article")
 
     with pytest.raises(UnexpectedStatusCodeException, match="wordCount"):
-        client.batch.update_objects("Article", {"wordCount": "many"}, all_objects=True)
+        client.batch.update_objects("Article", {"wordCount": [1]}, all_objects=True)
 
     assert 1000 <= len(server.patches) < 1200
 

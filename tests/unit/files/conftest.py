@@ -30,6 +30,9 @@ class Library:
     def objects(self):
         return {item["id"]: item for item in self.client.data_object.iterate("Book", include=["vector"])}
 
+    def contents(self):
+        return {uuid: (item["properties"], item.get("vector")) for uuid, item in self.objects().items()}
+
     def column(self, name):
         return sorted((item["properties"].get(name) for item in self.objects().values()), key=str)
 

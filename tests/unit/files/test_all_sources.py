@@ -114,7 +114,26 @@ def test_a_random_table_gives_the_same_objects_from_every_source(books, rows, ha
         assert (result.failed, result.read, result.stored, len(found)) == ([], len(rows), len(expected), len(expected))
         assert all(found.count(item) == expected.count(item) for item in expected), (form, found)
         uuids.add(frozenset(objects))
+        assert_that_updates_give(objects, books, rows, form, has_class)
     assert len(uuids) == 1
+
+
+def assert_that_updates_give(objects, books, rows, form, has_class):
+    """Rows for one uuid are merged by an update, and replaced by an import. So only the last one is used."""
+    rows = list({row["id"] if row["id"] in IDS else number: row for number, row in enumerate(rows)}.values())
+    wanted = {uuid: (item["properties"], item.get("vector")) for uuid, item in objects.items()}
+
+    for uuid, (_, vector) in wanted.items():
+        books.client.data_object.replace({}, "Book", uuid, vector and [9, 9])
+    updated = books.client.batch.update_objects("Book", written(rows, form, books.folder))
+    assert (updated.updated + updated.unchanged, books.contents()) == (len(rows), wanted), form
+
+    types = books.types()
+    books.client.schema.delete_all()
+    if has_class:
+        books.create(**types)
+    created = books.client.batch.update_objects("Book", written(rows, form, books.folder), upsert=True)
+    assert (created.created, books.contents()) == (len(rows), wanted), form
 
 
 @pytest.mark.parametrize("form", FORMS)

@@ -1,0 +1,141 @@
+"""`update_objects` reads rows as `import_objects` does, except for None, empty cells and fields that were not set."""
+
+import asyncio
+import json
+
+import pydantic
+import pytest
+
+import weaviate
+from tests.unit.files.test_all_sources import CHECKSUM, FORMS, IDS, written
+
+A, B = IDS[:2]
+
+
+def update(books, rows, **options):
+    return books.client.batch.update_objects("Book", rows, **options)
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_keys_names_and_vectors_mean_the_same(books, form):
+    options = {"uuid": "sku", "vector": "embedding"}
+    books.create(unitPrice="number")
+    books.load([{"sku": "A-1", "Unit Price": 1.5, "embedding": [1.0, 2.0]}], **options)
+    rows = [{"sku": sku, "Unit Price": "2,5", "embedding": [3.0, 4.0]} for sku in ("A-1", "B-2")]
+
+    result = update(books, written(rows, form, books.folder), upsert=True, **options)
+
+    assert (result.updated, result.created) == (1, 1)
+    assert sorted(books.contents().values(), key=lambda each: each[0]["sku"]) == [
+        ({"sku": sku, "unitPrice": 2.5}, [3, 4]) for sku in ("A-1", "B-2")
+    ]
+
+
+@pytest.mark.parametrize("form", FORMS)
+def test_none_removes_a_property_and_an_empty_cell_does_not(books, form):
+    books.load([{"id": A, "title": "old", "note": "old"}])
+
+    update(books, written([{"id": A, "title": "new", "note": None}], form, books.folder))
+
+    assert books.column("note") == [None if form in {"dicts", "generator", "jsonl"} else "old"]
+
+
+def test_a_failed_row_of_a_file_has_its_line(books):
+    books.create(pages="int")
+    books.load([{"id": A}])
+
+    with pytest.warns(UserWarning, match="3 of 4 objects were not updated"):
+        result = update(books, books.file("a.csv", f"id~pages\n{A}~many\n{B}~2\n~3\n{A}~4\n"), separator="~")
+
+    assert [(item.index, item.line, item.status) for item in result.failed] == [(0, 2, None), (1, 3, 404), (2, 4, None)]
+    assert books.column("pages") == [4]
+
+
+def test_without_upsert_a_key_adds_no_property(books):
+    books.load([{"title": "old"}], uuid=lambda _: weaviate.util.generate_uuid5("A-1", "Book"))
+
+    update(books, [{"sku": "A-1", "title": "new", "id": 7}], uuid="sku")
+
+    assert (books.types(), books.column("title")) == ({"title": "text"}, ["new"])
+
+
+def test_two_rows_for_the_only_object_with_an_id_apply_in_their_order(books):
+    books.load([{"id": 7, "price": 1}])
+
+    assert update(books, [{"id": 7, "price": 1}, {"id": 7, "price": 3}]).updated == 2
+    assert books.column("price") == [3]
+
+
+def test_a_new_property_gets_a_type_that_holds_all_rows(books):
+    books.load([{"id": A}, {"id": B}])
+
+    update(books, [{"id": A, "invoice": CHECKSUM}, {"id": B, "invoice": "INV-1"}])
+
+    assert books.column("invoice") == [CHECKSUM, "INV-1"]
+
+
+def test_a_dry_run_creates_nothing(books):
+    assert update(books, [{"id": A, "invoice": CHECKSUM}], upsert=True, dry_run=True).created == 1
+    assert not books.client.schema.exists("Book")
+
+
+def test_defaults_of_a_model_count_only_for_new_objects(books):
+    class Post(pydantic.BaseModel):
+        id: str
+        title: str
+        status: str = "draft"
+        note: str | None = None
+
+    books.load([{"id": A, "status": "live", "note": "mine"}])
+
+    update(books, [Post(id=A, title="a"), Post(id=B, title="b")], upsert=True)
+
+    assert {uuid: properties for uuid, (properties, _) in books.contents().items()} == {
+        A: {"title": "a", "status": "live", "note": "mine"},
+        B: {"title": "b", "status": "draft"},
+    }
+
+
+READS = {
+    "export": lambda client: client.data_object.export("Book", vectors=True),
+    "batches": lambda client: list(client.data_object.export("Book", vectors=True)),
+    "dicts": lambda client: client.data_object.export("Book", vectors=True).to_dicts(),
+    "dataframe": lambda client: client.data_object.export("Book", vectors=True).to_pandas(),
+    "iterate": lambda client: client.data_object.iterate("Book", include=["vector"]),
+    "query": lambda client: (
+        client.query.get("Book", ["title"]).with_additional(["id", "vector"]).do()["data"]["Get"]["Book"]
+    ),
+}
+
+
+@pytest.mark.parametrize("read", READS)
+@pytest.mark.parametrize("vectors", ["list", "numpy"])
+def test_what_the_client_returns_it_takes_back(read, vectors):
+    with weaviate.Client(":memory:", additional_config=weaviate.Config(vectors=vectors)) as client:
+        client.data_object.create({"title": "Tides"}, "Book", A, [3.0, 4.0])
+        client.data_object.create({"title": "old"}, "Updated", A, [1.0, 1.0])
+
+        client.batch.import_objects(READS[read](client), "Imported")
+        client.batch.update_objects("Updated", READS[read](client))
+
+        for name in "Imported", "Updated":
+            found = client.data_object.get_by_id(A, class_name=name, with_vector=True)
+            assert (found["properties"], list(found["vector"])) == ({"title": "Tides"}, [3, 4])
+
+
+def test_a_row_of_the_user_may_have_the_keys_of_an_object(books):
+    books.load([{"id": A, "class": "lake", "properties": {"depth": 3}}])
+
+    assert books.column("properties") == [{"depth": 3}]
+
+
+def test_files_and_exports_with_asyncio(tmp_path):
+    (tmp_path / "a.jsonl").write_text(json.dumps({"sku": "A-1", "price": 2}))
+
+    async def run():
+        async with weaviate.AsyncClient(":memory:") as client:
+            await client.batch.update_objects("Book", tmp_path / "a.jsonl", uuid="sku", upsert=True)
+            await client.batch.update_objects("Copy", client.data_object.export("Book"), upsert=True)
+            return [item["properties"] async for item in client.data_object.iterate("Copy")]
+
+    assert asyncio.run(run()) == [{"sku": "A-1", "price": 2}]

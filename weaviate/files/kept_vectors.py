@@ -1,0 +1,148 @@
+"""Patches objects so that a vectorizer embeds exactly those whose text changes.
+
+A server decides that by comparing texts, and gets three cases wrong. With tenants, it finds no old object and always
+embeds. It may compare texts that a named vector is not made of. And it compares before it removes what is null:
+https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/merge.go#L247
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+import orjson
+
+from weaviate._core.definitions import (
+    UNNAMED,
+    module_of,
+    module_settings,
+    properties_by_name,
+    section,
+    vectors_by_name,
+)
+from weaviate._core.objects import ObjectContent, differences, vector_fields, vectors_of
+from weaviate._server.objects import get_object
+from weaviate.connect import operations
+from weaviate.connect.encoding import encode_json
+from weaviate.data.objects import update_object
+from weaviate.warnings import warn_caller
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+_BLANKS: Mapping[str, Any] = {"text": "", "string": "", "text[]": [], "string[]": []}
+_NO_UUID = "00000000-0000-0000-0000-000000000000"
+
+
+class KeptVectors:
+    """The vectors that the vectorizers of a class compute, and their sources. `definition` is None if it is hidden."""
+
+    def __init__(self, class_name: str, definition: JsonObject | None) -> None:
+        self._name, self._definition = class_name, definition or {}
+        self._properties = properties_by_name(self._definition)
+        vectors = vectors_by_name(self._definition).items()
+        self.computed = {name: it for name, it in vectors if module_of(it) not in {"none", "ref2vec-centroid"}}
+        self._can_read = definition is not None
+        self._warned: set[str] = set()
+
+    def check_access(self, tenant: str | None) -> Flow[None]:
+        """Find out before the first write if the client may read the stored vectors."""
+        if self.computed:
+            response = yield operations.objects_class_head.build(self._name, _NO_UUID, tenant=tenant)
+            self._can_read = response.status_code != 403
+
+    def warn(self, body: JsonObject) -> None:
+        """Warn once of each way in which a patch can't leave the right vectors."""
+        values: JsonObject = body["properties"]
+        is_unsure = not self._definition and ("tenant" in body or any(value is None for value in values.values()))
+        if not self._can_read and (is_unsure or self._misleads_server(body)):
+            self._warn(
+                f"Without the permissions to read the class {self._name} and its objects, its vectorizer may embed "
+                "unchanged texts again, replace your own vectors, and keep a removed text in the vector."
+            )
+        for vector in self._open(body):
+            listed = module_settings(self.computed[vector]).get("properties") or ()
+            for name, value in values.items():
+                is_unseen = value is None or (name in listed and "tenant" not in body)
+                if is_unseen and not self._is_text(name, value) and self._is_source(name, value, vector):
+                    self._warn(
+                        f"{self._name}.{name} is part of a vector, but the server embeds again only for a changed "
+                        "text, so the vector keeps the old value. Replace these objects with batch.import_objects."
+                    )
+
+    def _warn(self, text: str) -> None:
+        if text not in self._warned:
+            self._warned.add(text)
+            warn_caller(text, UserWarning)
+
+    def patch(
+        self, body: JsonObject, references: Mapping[str, list[JsonObject]], level: str | None, typed: object = None
+    ) -> Flow[None]:
+        """Patch an object. Where the server would err, send its stored vectors along, and empty a text first."""
+        stored = None
+        if self._can_read and self._misleads_server(body):
+            place = {"consistency_level": level, "tenant": body.get("tenant")}
+            stored = yield from get_object(body["id"], body["class"], include="vector", **place)
+        if stored is None:
+            return (yield from update_object(body, references, level, typed))
+        values, open_vectors = body["properties"], self._open(body)
+        changed = self._changed(values, stored)
+        stale = {each for each in open_vectors if any(self._is_source(name, values[name], each) for name in changed)}
+        kept = {name: vector for name, vector in vectors_of(stored).items() if name in open_vectors - stale}
+        removed = [name for name in changed if values[name] is None and self._data_type(name) in _BLANKS]
+        blanks = {name: _BLANKS[self._data_type(name)] for name in removed if stale}
+        first = body | {"properties": values | blanks} | vector_fields(kept | vectors_of(body))
+        yield from update_object(first, references, level, None if blanks else typed)
+        if blanks:
+            rest = {key: body[key] for key in ("class", "id", "tenant") if key in body}
+            yield from self.patch(rest | {"properties": dict.fromkeys(blanks)}, {}, level, typed)
+        return None
+
+    def _open(self, body: JsonObject) -> set[str]:
+        """Return the computed vectors that a patch does not bring."""
+        given = vectors_of(body).keys()
+        is_alias = UNNAMED in given and len(vectors_by_name(self._definition)) == 1  # for the only named vector
+        return set() if is_alias or not (given or body["properties"]) else self.computed.keys() - given
+
+    def _misleads_server(self, body: JsonObject) -> bool:
+        for vector in self._open(body):
+            sees_all_texts = vector != UNNAMED or bool(self._listed(vector))
+            for name, value in body["properties"].items():
+                is_source = self._is_source(name, value, vector)
+                if value is None if is_source else sees_all_texts and self._is_text(name, value):
+                    return True
+            if "tenant" in body:
+                return True
+        return False
+
+    def _changed(self, values: JsonObject, stored: JsonObject) -> set[str]:
+        """Return the properties that get another value. An empty text is like none."""
+        wanted = ObjectContent.of(orjson.loads(encode_json({"properties": values}, "changes")))
+        found = ObjectContent.of(stored)
+        unequal = differences(wanted, found, self._definition) & values.keys()
+        return {name for name in unequal if values[name] is not None or found.properties.get(name) not in ("", [])}
+
+    def _listed(self, vector: str) -> list[str]:
+        """Return the source properties of a vector, or the fields of a multimodal one."""
+        settings = module_settings(self.computed[vector]).items()
+        return [
+            name for key, names in settings if key == "properties" or key.endswith("Fields") for name in names or ()
+        ]
+
+    def _is_source(self, name: str, value: Any, vector: str) -> bool:
+        if listed := self._listed(vector):
+            return name in listed
+        settings = section(section(self._properties.get(name, {}), "moduleConfig"), module_of(self.computed[vector]))
+        return self._is_text(name, value) and not settings.get("skip")
+
+    def _is_text(self, name: str, value: Any) -> bool:
+        """Return True for a property with texts, also for one that auto-schema adds."""
+        if name in self._properties:
+            return self._data_type(name) in _BLANKS
+        return value is None or isinstance(value, (str, list, tuple))
+
+    def _data_type(self, name: str) -> str:
+        data_type: str = self._properties[name]["dataType"][0] if name in self._properties else ""
+        return data_type
