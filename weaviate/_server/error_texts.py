@@ -165,5 +165,11 @@ def waits_for(text: str) -> int:
     return LONG_WAITS if status in {429, 502, 503, 529} else SHORT_WAITS if status == 408 or status >= 500 else 0
 
 
+def is_refused_for_content(text: str) -> bool:
+    """Return True if a provider may have refused a group of texts for one of them, such as one that is too long."""
+    is_of_account = _has(r"(?i)api[ _-]?(key|token)|credential|billing|quota|credit|balance", text)  # Google says 400
+    return not text.startswith("invalid ") and provider_status(text) in {400, 413, 422} and not is_of_account
+
+
 def _has(pattern: str, text: str) -> bool:
     return re.search(pattern, text) is not None

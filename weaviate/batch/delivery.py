@@ -17,6 +17,7 @@ from weaviate._server.error_texts import (
     SHORT_WAITS,
     is_after_storing,
     is_name_taken,
+    is_refused_for_content,
     waits_for,
 )
 from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, seconds_before
@@ -61,6 +62,9 @@ _LOG = logging.getLogger("weaviate")
 
 
 _RETRIED_STATUSES = TRANSIENT_STATUSES | frozenset(range(500, 600))
+
+_MOST_SPLITS_IN_VAIN = 32
+"""After this many, the provider refuses everything, as for the wrong name of a model."""
 
 _SLOW_SECONDS = 10.0
 """A connection that is lost after this time counts as a timeout, because the server may have stored the items."""
@@ -250,8 +254,11 @@ class Delivery:
         ]
         following = self._mark_stored([item for item, _, reason in answers if reason is None])
         _doubt([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
-        again = self._rejected_again(chunk, answers)
-        final = [answer for answer in answers if answer[0] not in again]
+        halved = dict.fromkeys(self._refused_together(answers))
+        again = self._rejected_again(chunk, [answer for answer in answers if answer[0] not in halved])
+        final = [answer for answer in answers if answer[0] not in again and answer[0] not in halved]
+        if halved:
+            following += replace(chunk, items=[*halved], rejections=chunk.rejections + 1).parts((len(halved) + 1) // 2)
         for item, _, reason in final:
             if reason is not None:
                 self._queue.mark_failed(
@@ -271,17 +278,11 @@ class Delivery:
         return following
 
     def _rejected_again(self, chunk: Chunk, answers: Sequence[Answer]) -> dict[Item, int]:
-        """Return the rejected items to send again, each with the number of waits that its error is worth.
-
-        Items whose uuid a later item of the chunk has replaced are not sent again.
-        """
+        """Return the rejected items to send again, each with the number of waits that its error is worth."""
         conf = self._settings.weaviate_error_retries
-        stored = {item.key: item.sequence for item, _, reason in answers if reason is None}
         again: dict[Item, int] = {}
-        for item, _, reason in answers:
-            if reason is None or stored.get(item.key, 0) > item.sequence:
-                continue
-            is_excluded = conf is not None and conf.errors_to_exclude is not None and not conf.admits(reason)
+        for item, reason in _rejected(answers).items():
+            is_excluded = _is_excluded(reason, conf)
             waits = 0 if is_excluded or self._retries.settings is None else waits_for(reason)
             if waits and self._waits >= waits:
                 self._sizer.hopeless.add((item.class_name, waits))
@@ -290,6 +291,16 @@ class Delivery:
             elif chunk.rejections < _retries_for(reason, conf) and not is_excluded:
                 again[item] = 0
         return again
+
+    def _refused_together(self, answers: Sequence[Answer]) -> list[Item]:
+        """Return the objects to send again in halves. Servers fail a whole group if a provider refuses one text."""
+        conf, in_vain = self._settings.weaviate_error_retries, self._sizer.splits_in_vain
+        rejected = _rejected(answers)
+        shared = {reason for reason, count in Counter(rejected.values()).items() if count > 1}
+        reasons = {reason for reason in shared if is_refused_for_content(reason) and not _is_excluded(reason, conf)}
+        items = [item for item, reason in rejected.items() if reason in reasons]
+        in_vain.update({item.class_name for item in items})
+        return [item for item in items if in_vain[item.class_name] <= _MOST_SPLITS_IN_VAIN]
 
     def _send_again(self, chunk: Chunk, again: Mapping[Item, int]) -> Steps[list[Chunk]]:
         """Wait if the cause of a rejection needs time to pass, and return the chunks for the rejected items."""
@@ -313,6 +324,8 @@ class Delivery:
         self._queue.mark_stored([item for item in items if item not in threatened] if threatened else items)
         if items:
             self._waits = 0
+        for name in {item.class_name for item in items} if self._sizer.splits_in_vain else ():
+            self._sizer.splits_in_vain.pop(name, None)
         if hopeless := self._sizer.hopeless:
             hopeless -= {(item.class_name, waits) for item in items for waits in (SHORT_WAITS, LONG_WAITS)}
         _doubt(threatened)
@@ -487,6 +500,16 @@ class Delivery:
             total = left if timeouts.total is None else min(left, timeouts.total)
             timeouts = Timeouts(min(timeouts.connect, left), min(timeouts.read, left), total)
         return self._connection.with_options(timeouts=timeouts, retry=NO_RETRIES)
+
+
+def _rejected(answers: Sequence[Answer]) -> dict[Item, str]:
+    """Return the rejected items with their reasons, except those that a later item with their uuid has replaced."""
+    stored = {item.key: item.sequence for item, _, reason in answers if reason is None}
+    return {it: reason for it, _, reason in answers if reason is not None and stored.get(it.key, 0) <= it.sequence}
+
+
+def _is_excluded(reason: str, conf: WeaviateErrorRetryConf | None) -> bool:
+    return conf is not None and conf.errors_to_exclude is not None and not conf.admits(reason)
 
 
 def _retries_for(reason: str, conf: WeaviateErrorRetryConf | None) -> int:

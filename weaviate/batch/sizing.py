@@ -5,6 +5,7 @@ from __future__ import annotations
 import math
 import sys
 import threading
+from collections import Counter
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.connect import operations
@@ -63,6 +64,8 @@ class Sizer:
         self._load = 1.0
         self.pacer = pacer or Pacer()
         self.hopeless: set[tuple[str, int]] = set()
+        self.splits_in_vain = Counter[str]()
+        """For each class, how often refused objects were sent again in halves since one was stored."""
         rate = settings.objects_per_minute
         self._most_objects = sys.maxsize if rate is None else math.ceil(rate / 60)
         self._resize("object", size)

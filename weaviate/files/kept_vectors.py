@@ -15,6 +15,7 @@ from weaviate._core.definitions import (
     UNNAMED,
     module_of,
     module_settings,
+    omit,
     properties_by_name,
     section,
     vectors_by_name,
@@ -27,12 +28,12 @@ from weaviate.data.objects import update_object
 from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Collection, Mapping
 
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-_BLANKS: Mapping[str, Any] = {"text": "", "string": "", "text[]": [], "string[]": []}
+_TEXTS = frozenset({"text", "string", "text[]", "string[]"})
 _NO_UUID = "00000000-0000-0000-0000-000000000000"
 
 
@@ -81,24 +82,38 @@ class KeptVectors:
         self, body: JsonObject, references: Mapping[str, list[JsonObject]], level: str | None, typed: object = None
     ) -> Flow[None]:
         """Patch an object. Where the server would err, send its stored vectors along, and empty a text first."""
-        stored = None
-        if self._can_read and self._misleads_server(body):
-            place = {"consistency_level": level, "tenant": body.get("tenant")}
-            stored = yield from get_object(body["id"], body["class"], include="vector", **place)
+        stored = (yield from _read(body, level)) if self._can_read and self._misleads_server(body) else None
         if stored is None:
-            return (yield from update_object(body, references, level, typed))
+            yield from update_object(body, references, level, typed)
+            return
         values, open_vectors = body["properties"], self._open(body)
         changed = self._changed(values, stored)
         stale = {each for each in open_vectors if any(self._is_source(name, values[name], each) for name in changed)}
         kept = {name: vector for name, vector in vectors_of(stored).items() if name in open_vectors - stale}
-        removed = [name for name in changed if values[name] is None and self._data_type(name) in _BLANKS]
-        blanks = {name: _BLANKS[self._data_type(name)] for name in removed if stale}
+        removed = [name for name in changed if values[name] is None and self._data_type(name) in _TEXTS]
+        after = section(stored, "properties") | values
+        blanks = {name: self._blank(name, stale, after) for name in removed if stale}
         first = body | {"properties": values | blanks} | vector_fields(kept | vectors_of(body))
         yield from update_object(first, references, level, None if blanks else typed)
         if blanks:
-            rest = {key: body[key] for key in ("class", "id", "tenant") if key in body}
-            yield from self.patch(rest | {"properties": dict.fromkeys(blanks)}, {}, level, typed)
-        return None
+            vectors = vector_fields(vectors_of((yield from _read(body, level)) or {}))
+            rest = omit(body, "vector", "vectors") | {"properties": dict.fromkeys(blanks)}
+            yield from update_object(rest | vectors, {}, level, typed)
+
+    def _blank(self, name: str, vectors: Collection[str], after: JsonObject) -> Any:
+        """Return the value that takes a removed text out of vectors.
+
+        Without any text, a server keeps the old vector or its provider refuses. Then the name of the class stands in,
+        as it does for new objects.
+        """
+        is_last = any(
+            self._is_source(name, None, vector)
+            and not module_settings(self.computed[vector]).get("vectorizeClassName")
+            and not any(value and self._is_source(other, value, vector) for other, value in after.items())
+            for vector in vectors
+        )
+        texts = [self._name] * is_last
+        return texts if self._data_type(name).endswith("[]") else "".join(texts)
 
     def _open(self, body: JsonObject) -> set[str]:
         """Return the computed vectors that a patch does not bring."""
@@ -140,9 +155,13 @@ class KeptVectors:
     def _is_text(self, name: str, value: Any) -> bool:
         """Return True for a property with texts, also for one that auto-schema adds."""
         if name in self._properties:
-            return self._data_type(name) in _BLANKS
+            return self._data_type(name) in _TEXTS
         return value is None or isinstance(value, (str, list, tuple))
 
     def _data_type(self, name: str) -> str:
         data_type: str = self._properties[name]["dataType"][0] if name in self._properties else ""
         return data_type
+
+
+def _read(body: JsonObject, level: str | None) -> Flow[JsonObject | None]:
+    return get_object(body["id"], body["class"], include="vector", consistency_level=level, tenant=body.get("tenant"))

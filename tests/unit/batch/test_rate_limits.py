@@ -67,8 +67,7 @@ def test_an_import_outlasts_what_passes(reason, seconds, use_messages):
     "reason",
     [
         f"{PROVIDER}401 error: invalid api token",
-        f"{PROVIDER}400 error: the text is too long",
-        f"{PROVIDER}413 error: the text is too long",
+        f"{PROVIDER}400 error: API key not valid",
         f"{PROVIDER}429 error: You exceeded your current quota",
         f"{PROVIDER}429 error: this key is limited to 1000 calls / month",
         f"{PROVIDER}429 error: Quota exceeded, limit: 0. Please retry in 26s.",
@@ -90,6 +89,38 @@ def test_the_waits_can_be_turned_off(settings):
     server = Limited(seconds=1)
 
     assert (send(server.batch(**settings), 10).stored, server.elapsed) == (0, 0)
+
+
+class Strict(FaultServer):
+    """Rejects all objects of a request that has one of these numbers."""
+
+    def __init__(self, refused, status=400):
+        super().__init__()
+        self.refused, self.reason = set(refused), f"{PROVIDER}{status} error: the text is too long"
+
+    def _store(self, item):
+        is_rejected = any(each["properties"]["n"] in self.refused for each in self.batches[-1])
+        return _result(item, self.reason) if is_rejected else super()._store(item)
+
+
+@pytest.mark.parametrize("status", [400, 413])
+def test_one_text_that_a_provider_refuses_fails_one_object(status):
+    server = Strict([0, 1, 77, 299], status)
+
+    with batch_on(server, callback=None) as batch:
+        for number in range(300):
+            batch.add_data_object({"n": number}, "Article")
+
+    assert sorted(item.object["n"] for item in batch.failed_objects) == [0, 1, 77, 299]
+    assert (len(server.objects), len(server.batches) < 50) == (296, True)
+
+
+def test_a_provider_that_refuses_every_text_gets_few_extra_requests():
+    server = Strict(range(1000))
+
+    result = send(batch_on(server, callback=None, batch_size=100, dynamic=False), 1000)
+
+    assert (len(result.failed), len(server.batches)) == (1000, 10 + 64)
 
 
 def test_a_limit_that_does_not_pass_is_waited_for_once_and_the_next_one_again():

@@ -283,6 +283,26 @@ def test_a_value_that_can_not_be_sent_is_known_to_be_not_stored(client, server):
     assert (failed.stored, server.patches) == (False, [])
 
 
+@pytest.mark.parametrize("hidden", ["/schema/", "/objects/"])
+def test_without_the_permission_to_read_an_update_warns_of_embeddings_before_it_writes(hidden):
+    class Guarded(Server):
+        def send(self, request, deadline):
+            is_refused = self.is_filled and request.method in {"GET", "HEAD"} and hidden in request.target
+            return answer(403) if is_refused else super().send(request, deadline)
+
+    server = Guarded()
+    server.is_filled = False
+    with weaviate.Client(URL, transport=server) as client:
+        client.schema.create_class({"class": "Article", "vectorizer": "text2vec-openai"})
+        client.data_object.create({"title": "a", "note": "b"}, "Article", A)
+        server.is_filled = True
+
+        with pytest.raises(UserWarning, match="keep a removed text in the vector"):  # warnings are errors in tests
+            client.batch.update_objects("Article", [{"id": A, "note": None}])
+
+    assert server.patches == []
+
+
 def test_a_vector_for_all_matches_does_not_become_a_property(client):
     client.batch.update_objects("Article", {"vector": [1.0, 2.0]}, where=ANY_TITLE)
 
