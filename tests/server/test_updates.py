@@ -87,6 +87,30 @@ def test_objects_that_match_through_a_changed_object_are_all_updated(url_with):
         assert client.batch.update_objects("Chained", {"status": "archived"}, where=where).updated == 80
 
 
+@pytest.mark.not_for(*local_mode.IN_PROCESS, reason="it needs a setting of the server")
+def test_rows_that_exist_are_skipped_beyond_the_maximum_of_results(url_with):
+    rows = [{"number": number} for number in range(130)]
+    with weaviate.Client(url_with({"QUERY_MAXIMUM_RESULTS": "50"})) as client:
+        client.schema.delete_class("Skipped")
+        client.batch.import_objects(rows[:120], "Skipped", uuid="number")
+
+        result = client.batch.import_objects(rows, "Skipped", uuid="number", if_exists="skip")
+
+        assert (result.skipped, result.stored) == (120, 10)
+
+
+@pytest.mark.since("1.30")
+def test_an_upsert_and_an_import_that_skips_create_their_tenants(client, make_class):
+    name = make_class(NUMBER, multiTenancyConfig={"enabled": True, "autoTenantCreation": True})
+    rows = [{"number": number} for number in range(5)]
+
+    planned = client.batch.update_objects(name, rows, uuid="number", tenant="anna", upsert=True, dry_run=True)
+    done = client.batch.update_objects(name, rows, uuid="number", tenant="anna", upsert=True)
+    imported = client.batch.import_objects(rows, name, uuid="number", tenant="ben", if_exists="skip")
+
+    assert (planned.created, done.created, imported.stored) == (5, 5, 5)
+
+
 def test_each_row_that_fails_is_named(client, name):
     rows = [{"id": A, "number": "many"}, {"id": B, "number": None}, {"id": C, "number": 3}, {"number": 4}]
 

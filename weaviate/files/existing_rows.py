@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import compress
 from typing import TYPE_CHECKING, Any
 
-from weaviate._server.error_texts import is_tenant_missing
+from weaviate._server.error_texts import is_tenant_missing, lower_limit
 from weaviate.connect import operations
 from weaviate.connect.operations import expect
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
@@ -19,7 +19,6 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.files.row_import import Destination, ReadPart
 
-_AT_ONCE = 200
 _FEW = 3
 
 
@@ -28,7 +27,7 @@ class UuidLookUp:
 
     def __init__(self, connection: BaseConnection) -> None:
         self._connection = connection
-        self._can_query = True
+        self._at_once = 1000
 
     def find(self, wanted: Iterable[tuple[Destination, Iterable[str]]]) -> Flow[dict[Destination, set[str]]]:
         """Return the uuids that exist. Raises `UnexpectedStatusCodeException` without the permission to read."""
@@ -38,17 +37,20 @@ class UuidLookUp:
         for destination, all_uuids in found.items():
             uuids = sorted(all_uuids)
             all_uuids.clear()
-            for start in range(0, len(uuids), _AT_ONCE):
-                all_uuids.update((yield from self._existing(destination, uuids[start : start + _AT_ONCE])))
+            all_uuids.update((yield from self._existing(destination, uuids)))
         return found
 
     def _existing(self, destination: Destination, uuids: list[str]) -> Flow[set[str]]:
-        if self._can_query and len(uuids) > _FEW:
-            try:
-                return (yield from self._query(destination, uuids))
-            except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
-                self._can_query = is_tenant_missing(str(error))  # which the first objects may create
         found: set[str] = set()
+        while self._at_once and len(uuids) > _FEW:
+            some = uuids[: self._at_once]
+            try:
+                found |= yield from self._query(destination, some)
+                uuids = uuids[len(some) :]
+            except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
+                if is_tenant_missing(str(error)):  # the first objects may create it
+                    return found
+                self._at_once = lower_limit(len(some), error) or 0
         for uuid in uuids:
             response = yield operations.objects_class_head.build(
                 destination.class_name, uuid, tenant=destination.tenant

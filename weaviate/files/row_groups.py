@@ -46,7 +46,10 @@ class RowGroups:
             kept = detached(item) if self._keeps_items else item
             is_flat = row.__class__ is dict and _IMMUTABLE.issuperset(map(type, row.values()))
             can_wait = is_flat and row is not item and not typed_object(item)  # the next one may refer to it
-            self._bytes += sum(len(each) for each in row.values() if each.__class__ is str) if can_wait else 0
+            flat: Any = row
+            self._bytes += (
+                sum(len(each) for each in flat.values() if each.__class__ is str) if is_flat else size_of(row)
+            )
         if self._compute:
             uuid, vector = self._compute(item) if row.__class__ is dict else (None, None)
             if vector is not None and can_wait:
@@ -77,7 +80,7 @@ class RowGroups:
 
     def take(self) -> Part:
         """Return the rows that wait, which may be none."""
-        part = Part(self._rows, (), self._items, computed=self._computed)
+        part = Part(self._rows, (), self._items, computed=self._computed, size=self._bytes)
         self._rows, self._items, self._computed, self._end = [], [], [], monotonic() + _SECONDS
         self._bytes = 0
         return part

@@ -267,7 +267,7 @@ class RowImport:
         if not self._waiting:
             self._deadline = time.monotonic() + _WAITING_SECONDS
         self._waiting += len(part.rows)
-        self._waiting_bytes += size_of(part.rows)
+        self._waiting_bytes += size_of(part.rows) if part.size is None else part.size
         is_full = self._waiting >= max(SURVEYED_ROWS, len(self.main.seen)) or self._waiting_bytes >= PART_BYTES
         return is_full or time.monotonic() > self._deadline or _is_typed(part)
 
@@ -372,8 +372,8 @@ class RowImport:
         if destination.renumbers:
             self._renumber(read, reader.older)
         if reader.older or self._unresolved or self._existing:
-            if self.source.is_stream or self.request.has_functions:
-                read.entries = [(detached(values), uuid, detached(vector)) for values, uuid, vector in read.entries]
+            if self.source.is_stream or self.request.has_functions:  # only the last row of a part may be no copy
+                read.entries[-1:] = [(detached(it), uuid, detached(vector)) for it, uuid, vector in read.entries[-1:]]
             self._unresolved.append((read, reader.older))
             reader.older = {}
         elif reader.has_uuids:

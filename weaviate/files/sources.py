@@ -75,6 +75,7 @@ class Part:
     `shard`: the class and tenant of rows from a list of failed objects.
     `types`: the Python types in each column of a table.
     `computed`: the uuid and the vector of each row, if the user's functions were called already.
+    `size`: about the bytes of the rows, if they were counted already.
     """
 
     rows: list[Any]
@@ -84,6 +85,7 @@ class Part:
     shard: tuple[str, str | None] | None = None
     types: Mapping[str, Collection[Any]] | None = None
     computed: Sequence[tuple[Any, Any]] = ()
+    size: int | None = None
 
 
 class Source(ABC):

@@ -16,7 +16,7 @@ import weaviate
 from tests.typing.typed_library import Article
 from tests.unit.support import META, URL, answer
 from weaviate.exceptions import BatchError, UnexpectedStatusCodeException, WeaviateConnectionError
-from weaviate.local import LocalTransport
+from weaviate.local import HashingVectorizer, LocalTransport
 
 A, B, C = (str(UUID(int=number)) for number in (1, 2, 3))
 ANY_TITLE = {"path": ["title"], "operator": "Like", "valueText": "*"}
@@ -25,8 +25,8 @@ ANY_TITLE = {"path": ["title"], "operator": "Like", "valueText": "*"}
 class Server(LocalTransport):
     """Local mode. `fault` may answer a patch in its place."""
 
-    def __init__(self):
-        super().__init__()
+    def __init__(self, **options):
+        super().__init__(**options)
         self.patches, self.fault = [], lambda: None
 
     def send(self, request, deadline):
@@ -290,7 +290,7 @@ def test_without_the_permission_to_read_an_update_warns_of_embeddings_before_it_
             is_refused = self.is_filled and request.method in {"GET", "HEAD"} and hidden in request.target
             return answer(403) if is_refused else super().send(request, deadline)
 
-    server = Guarded()
+    server = Guarded(vectorizer=HashingVectorizer())
     server.is_filled = False
     with weaviate.Client(URL, transport=server) as client:
         client.schema.create_class({"class": "Article", "vectorizer": "text2vec-openai"})

@@ -296,6 +296,18 @@ def test_what_is_not_obvious_is_said(command: Command, library: Path, tmp_path: 
     assert summary.startswith("imported 1 object in ")
 
 
+def test_rows_that_exist_can_be_skipped(command: Command, tmp_path: Path) -> None:
+    file = tmp_path / "songs.csv"
+    options = ("--class", "Song", "--url", tmp_path / "new.db", "--uuid", "title", "--if-exists", "skip")
+    file.write_text("title\nSea\nSalt\n")
+    command("import", file, *options)
+    file.write_text("title\nSea\nSalt\nWind\n")
+
+    done = command("import", file, *options)
+
+    assert (done.status, "imported 1 object" in done.err, "2 skipped" in done.err) == (0, True, True), done.err
+
+
 def test_a_dry_run_stores_nothing(command: Command, tmp_path: Path) -> None:
     file, library = tmp_path / "songs.csv", tmp_path / "new.db"
     file.write_text("Song Title,year\n" + "Sea,1999\n" * 9 + "Sea\n")
