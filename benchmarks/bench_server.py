@@ -19,8 +19,6 @@ from pathlib import Path
 from statistics import median
 from typing import TYPE_CHECKING, Self
 
-import httptools
-
 import weaviate
 from benchmarks.harness import ROOT, clean_environ, environment, installed, print_table, serving
 from benchmarks.server_client import DIMENSIONS, NOTES
@@ -58,7 +56,7 @@ class Table:
 TABLES = (
     Table(
         "without GraphQL, on loopback",
-        ("ours", "speedups", "v4"),
+        ("ours", "v4"),
         (
             Work("10 rows", 45, 20),
             Work("10 rows, filtered", 45, 20),
@@ -74,7 +72,7 @@ TABLES = (
     ),
     Table(
         "without GraphQL, 80 ms away",
-        ("ours", "speedups", "v4"),
+        ("ours", "v4"),
         (
             Work("a search after 12 idle seconds", 2, pause=12),
             Work("100 searches at once", 9),
@@ -144,15 +142,13 @@ def fill(client: weaviate.Client) -> None:
 
 @contextmanager
 def workers(names: Sequence[str], ports: Sequence[str]) -> Generator[dict[str, Worker]]:
-    """Start a process for each client. All can import numpy, and only "speedups" can import httptools."""
+    """Start a process for each client. All can import numpy."""
     program, numpy = ROOT / "benchmarks" / "server_client.py", installed("numpy")
-    with tempfile.TemporaryDirectory() as speedups, ExitStack() as running:
-        Path(speedups, "httptools").symlink_to(Path(httptools.__file__).parent)
+    with ExitStack() as running:
         started: dict[str, Worker] = {}
         for name in names:
             python = environment(name if name in {"v3", "v4"} else "bench")
-            folders = [numpy, Path(speedups)] if name == "speedups" else [numpy]
-            started[name] = running.enter_context(Worker([python, "-I", program, name, *ports, *folders]))
+            started[name] = running.enter_context(Worker([python, "-I", program, name, *ports, numpy]))
         yield started
 
 

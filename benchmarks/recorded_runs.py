@@ -36,7 +36,7 @@ def _circumstances() -> dict[str, Any]:
     from weaviate import __version__
 
     cpu = re.search(r"model name\s*: (.*)", Path("/proc/cpuinfo").read_text()) if sys.platform == "linux" else None
-    clients = {"ours": f"weaviate-typed {__version__}", "speedups": 'with the extra "speedups"'}
+    clients = {"ours": f"weaviate-typed {__version__}"}
     for client in ("v3", "v4"):
         pins = (ROOT / "scripts" / "requirements" / f"{client}.txt").read_text()
         clients[client] = f"weaviate-client {pins.partition('weaviate-client==')[2].split()[0]}"
