@@ -189,12 +189,13 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
 
     @cached_property
     def _query_settings(self) -> QuerySettings:
+        from weaviate._server.catalog import Catalog
         from weaviate.gql.execute import QuerySettings
         from weaviate.search.query_api import QueryApi
 
         types = None if self._generated.query_types is None else self._generated.query_types.module
         api = QueryApi(self._connection)
-        return QuerySettings.of(self._config, types, api.execute, self._connection.apis)
+        return QuerySettings.of(self._config, types, api.execute, Catalog.of(self._connection))
 
     def __repr__(self) -> str:
         return f"<weaviate.{type(self).__name__} {self._shown}>"

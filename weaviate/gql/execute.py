@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import TYPE_CHECKING, Any, Protocol, cast
 
+from weaviate._server.catalog import Catalog
 from weaviate.connect import operations
 from weaviate.connect.flow import OneDeadline
 from weaviate.connect.operations import decode_object
@@ -62,7 +63,7 @@ class QuerySettings:
         config: Config,
         query_types: ModuleType | None,
         send: SendQuery | None = None,
-        apis: ServerApis | None = None,
+        catalog: Catalog | None = None,
     ) -> QuerySettings:
         """Return the settings for a client's `Config` and its `query_types`, which replace the built-in tables."""
         level = config.validation
@@ -72,7 +73,7 @@ class QuerySettings:
         if level == "schema":
             from weaviate.gql.validation import SchemaCheck
 
-            validation = SchemaCheck(apis or ServerApis())
+            validation = SchemaCheck(catalog.apis, catalog) if catalog else SchemaCheck(ServerApis())
         return cls(checker, config.raise_graphql_errors, validation, send)
 
 
@@ -82,7 +83,7 @@ def with_renewed_settings(stored: State) -> State:
     if (api := getattr(settings.send, "__self__", None)) is not None:
         settings = replace(settings, send=type(api)(connection).execute)
     if settings.validation is not None:
-        settings = replace(settings, validation=type(settings.validation)(connection.apis))
+        settings = replace(settings, validation=type(settings.validation)(connection.apis, Catalog.of(connection)))
     return stored | {"_settings": settings}
 
 

@@ -183,6 +183,11 @@ def search(a, b, c, **more):
     client.query.raw("{ Get { Article %s { title } } }" % a)
     client.query.raw("{ Get { Article(nearVector: {vector: " + str(a) + "}) { title } } }")
     client.batch.delete_objects("Note", a, tenant=b)
+## clauses that the client rewrites
+client.query.aggregate("Article").with_bm25("tides").with_meta_count().do()
+client.query.aggregate("Article").with_near_vector([0.5], distance=0.3).with_meta_count().do()
+client.query.get("Article", "title").with_where(RECENT).and_where(TIDES).with_sort({"path": "year"}).do()
+client.query.get("Article", "title").with_where({"path": "title", "operator": "ContainsAny", "valueText": []}).do()
 ## a file that is not opened
 client.query.get("Article", "title").with_near_image({"image": "missing.png"}).do()
 ## typed classes

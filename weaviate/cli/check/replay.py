@@ -21,7 +21,6 @@ from weaviate.gql.execute import QueryText
 from weaviate.gql.get import GetBuilder
 from weaviate.gql.multi_get import MultiGetBuilder
 from weaviate.gql.where import refuse_misspelled_keys
-from weaviate.gql.wrong_answers import warn_of_text
 from weaviate.search.graphql_errors import is_unknown_class
 from weaviate.search.introspection import is_introspection
 from weaviate.search.translation import Translation
@@ -73,7 +72,8 @@ class Judge:
         except GraphQLRequiredError as error:
             return [*sure, str(error)], others
         except _ERRORS as error:
-            refused = [str(error)]
+            # An aggregate's keywords become a filter before the translation, which takes the server's classes.
+            refused = [] if str(error).endswith("has no key 'bm25'") else [str(error)]
         # The schema says the same in other words, but nothing about the inside of an unknown class.
         is_explained = any(not ABOUT_STAND_IN.search(each) and not is_unknown_class({"message": each}) for each in sure)
         return sure, others if is_explained else [*others, *refused]
@@ -88,8 +88,8 @@ def _aggregate(class_name: str) -> AggregateBuilder:
 
 
 def _raw(gql_query: str) -> QueryText:
-    (query := QueryText(gql_query)).ast()
-    warn_of_text(gql_query)
+    query = QueryText(gql_query)
+    query.ast()  # raises for a wrong syntax
     return query
 
 
