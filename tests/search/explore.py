@@ -1,9 +1,11 @@
-"""Compare the two query APIs for as long as you like, or record what the tests replay.
+"""Look for wrong answers for as long as you like, or record what the tests replay.
 
     python -m tests.search.explore --minutes 10 --seed 1
+    python -m tests.search.explore --minutes 10 --version 1.30
     python -m tests.search.explore --record
 
-Both start a server of 1.39 and the stand-in for its modules.
+It starts a server, by default the newest, and compares its answers with those of `plain_answers.py`. If the server has
+both query APIs, half of the time is for comparing these with each other.
 """
 
 from __future__ import annotations
@@ -13,19 +15,24 @@ import gzip
 import json
 import logging
 import re
+import sys
 import tempfile
 import time
 from collections import Counter
 from contextlib import contextmanager
+from itertools import cycle
 from pathlib import Path
+from random import Random
 from typing import TYPE_CHECKING, Any
 
 from hypothesis import HealthCheck, Phase, given, seed, settings
 
+import weaviate
 from tests import servers
 from tests.local.conftest import exchange_with
 from tests.search import library, modules
 from tests.search.comparison import Server, difference
+from tests.search.plain_answers import Shop
 from tests.search.queries import queries
 
 if TYPE_CHECKING:
@@ -38,10 +45,10 @@ ATTEMPTS = 8
 
 
 @contextmanager
-def filled_server() -> Iterator[Server]:
+def filled_server(version: str) -> Iterator[Server]:
     calls: list[str] = []
     with modules.serving(calls) as url, tempfile.TemporaryDirectory() as folder:
-        started = servers.start("1.39", Path(folder), modules.environment(url))
+        started = servers.start(version, Path(folder), modules.environment(url))
         try:
             library.load(exchange_with(started.url), url)
             yield Server(started.url, calls)
@@ -96,15 +103,51 @@ def main() -> None:
     parser = argparse.ArgumentParser()
     parser.add_argument("--minutes", type=float, default=1)
     parser.add_argument("--seed", type=int, default=0)
+    parser.add_argument("--version", choices=servers.VERSIONS, default=servers.NEWEST)
     parser.add_argument("--record", action="store_true")
     arguments = parser.parse_args()
     logging.getLogger("weaviate").setLevel(logging.ERROR)  # many queries are refused
-    with filled_server() as server:
-        if arguments.record:
+    if arguments.record:
+        with filled_server(arguments.version) as server:
             record(server)
-            return
-        end = time.monotonic() + arguments.minutes * 60
-        counts: Counter[str] = Counter()
+        return
+    has_messages = arguments.version >= "1.39"
+    seconds = arguments.minutes * (30 if has_messages else 60)
+    counts = compare_with_python(arguments.version, seconds, arguments.seed, has_messages=has_messages)
+    print(counts.total(), "queries against plain Python:", dict(counts), flush=True)
+    if has_messages:
+        counts += (by_api := compare_apis(arguments.version, seconds, arguments.seed))
+        print(by_api.total(), "queries by both APIs:", dict(by_api))
+    sys.exit(bool(counts["wrong"] or counts["different"]))
+
+
+def compare_with_python(version: str, seconds: float, number: int, *, has_messages: bool) -> Counter[str]:
+    """Count the outcomes of queries to new classes, by each API in turn."""
+    draw, counts = Random(number), Counter[str]()
+    apis = cycle(["graphql", "search"] if has_messages else ["graphql"])
+    with tempfile.TemporaryDirectory() as folder:
+        # Servers sort in another way once they have written their files.
+        started = servers.start(version, Path(folder), {"PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS": "1"})
+        try:
+            end = time.monotonic() + seconds
+            while time.monotonic() < end:
+                with weaviate.Client(started.url, additional_config=weaviate.Config(query_api=next(apis))) as client:
+                    shop = Shop(client, "Shop", draw)
+                    for query, outcome in (shop.ask() for _ in range(400)):
+                        counts[outcome.partition(": ")[0]] += 1
+                        if outcome.startswith("wrong"):
+                            print(query, f"    {outcome}", sep="\n", flush=True)
+                    client.schema.delete_class("Shop")
+        finally:
+            started.database.stop()
+    return counts
+
+
+def compare_apis(version: str, seconds: float, number: int) -> Counter[str]:
+    """Count the outcomes of `compare`."""
+    counts = Counter[str]()
+    with filled_server(version) as server:
+        end = time.monotonic() + seconds
 
         def visit(query: str) -> None:
             if time.monotonic() > end:
@@ -114,8 +157,8 @@ def main() -> None:
             if outcome.startswith("different"):
                 print(query, f"    {outcome}", sep="\n", flush=True)
 
-        explored(visit, arguments.seed)
-        print(sum(counts.values()), "queries:", dict(counts))
+        explored(visit, number)
+    return counts
 
 
 def record(server: Server) -> None:

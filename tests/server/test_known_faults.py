@@ -46,24 +46,27 @@ def name(client, make_class):
 
 @pytest.fixture
 def check(client, back_end):
-    def check(fault, ask, *, right):
+    def check(fault, ask, *, right, is_noted=True):
         """Check the result of a request that reaches the server as it is."""
         with warnings.catch_warnings(record=True, action="always") as caught:
             result = ask()
         is_wrong = not back_end.is_local and fault.is_in(release_numbers(client.get_meta()["version"]))
         assert (result != right) == is_wrong, result
-        assert any(each.category is ProductionWarning for each in caught) == back_end.is_local
+        assert any(each.category is ProductionWarning for each in caught) == (back_end.is_local and is_noted)
 
     return check
 
 
 @pytest.fixture
 def repaired(client, back_end, check):
-    def repaired(fault, query, *, right):
+    def repaired(fault, query, *, right, **noted):
         """Check that a query has the fault as it is written, and that the client answers it rightly."""
         if "DISABLE_GRAPHQL" not in back_end.env:
             check(
-                fault, lambda: numbers(client.rest.graphql.post(body={"query": query.build()}).to_dict()), right=right
+                fault,
+                lambda: numbers(client.rest.graphql.post(body={"query": query.build()}).to_dict()),
+                right=right,
+                **noted,
             )
         assert numbers(query.do()) == numbers(client.query.raw(query.build())) == right
 
@@ -96,6 +99,40 @@ def test_a_sort_with_missing_values(client, name, repaired, back_end):
     repaired(faults.SORT_WITHOUT_VALUE, query.copy().with_sort(by("odd")).with_limit(4), right=[2, 0, 1, 3])
     if back_end.name != "http":  # it can't know that the client will ask for the rest of the page
         assert numbers(query.with_sort(by("odd", "desc")).with_offset(1).with_limit(2).do()) == [1, 2]
+
+
+def test_sorts_and_pages_across_shards(client, make_class, repaired, back_end):
+    types = {"n": "int", "rank": "int", "place": "geoCoordinates"}
+    name = make_class(*map(prop, types, types.values()), shardingConfig={"desiredCount": 2})
+    for n in range(24):  # shards return the first ones written, and are merged by uuid
+        client.data_object.create({"n": n, "rank": n}, name, uid(30 - n))
+    query = client.query.get(name, ["n"]).with_where({"operator": "And", "operands": [ALL, ALL]}).with_limit(12)
+
+    repaired(faults.SORT_OF_SHARDS, query.copy().with_sort(by("rank")), right=[*range(12)], is_noted=False)
+    assert query.copy().with_sort(by("rank")).with_limit(1).do()["data"]["Get"][name] == [{"n": 0}]
+    assert len(numbers(query.copy().with_sort(by("place")).do())) == 12
+    pages = [query.copy().with_limit(4).with_offset(offset) for offset in range(0, 24, 4)]
+    assert sorted(n for page in pages for n in numbers(page.do())) == [*range(24)]
+    if not back_end.is_local and "DISABLE_GRAPHQL" not in back_end.env:
+        repaired(faults.PAGE_OF_SHARDS, pages[0], right=[23, 22, 21, 20])
+
+
+def test_a_negation_after_a_shard_was_loaded_again(client, make_class, repaired, back_end):
+    name = make_class(prop("n", "int"), multiTenancyConfig={"enabled": True})
+    client.schema.add_class_tenants(name, ["anna"])
+    for values in [1, 2, 3], [4, 5], [9, 9]:
+        for status in (weaviate.TenantActivityStatus.COLD, weaviate.TenantActivityStatus.HOT):
+            client.schema.update_class_tenants(name, [weaviate.Tenant("anna", status)])
+        rows = [{"id": uid(key), "n": n, "vector": [1, n]} for key, n in enumerate(values)]
+        client.batch.import_objects(rows, name, uuid="id", tenant="anna")
+    not_nine = ALL | {"operator": "NotEqual", "valueInt": 9}
+
+    count = client.query.aggregate(name).with_where(not_nine).with_meta_count().with_tenant("anna")
+    repaired(faults.NEGATED_COUNT, count, right=[1], is_noted=False)
+    objects = client.query.get(name, ["n"]).with_where(not_nine).with_tenant("anna")
+    if back_end.version != "1.30":  # there it takes the flushes of `tests/search/explore.py`
+        repaired(faults.OLD_VERSIONS, objects, right=[3], is_noted=False)
+    assert client.batch.delete_objects(name, not_nine, tenant="anna")["results"]["successful"] == 1
 
 
 def test_a_property_that_was_added_later(client, name, check, repaired, back_end):

@@ -1,6 +1,7 @@
 """Objects on servers: every type of value, vectors, lists, and what is not there."""
 
 import datetime
+import json
 import uuid
 
 import httpx
@@ -10,6 +11,7 @@ import pytest
 import weaviate
 from tests.local_mode import IN_PROCESS
 from weaviate._core.objects import ObjectContent, differences
+from weaviate.connect.encoding import encode_json
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
 
 WHEN = datetime.datetime(2024, 5, 1, 12, 30, tzinfo=datetime.timezone(datetime.timedelta(hours=2)))
@@ -97,9 +99,12 @@ def test_an_object_is_recognised_although_the_server_has_completed_it(client, ty
     client.data_object.create(sent["properties"], typed, KEY, sent["vector"])
     stored = client.data_object.get_by_id(KEY, class_name=typed, with_vector=True)
 
-    content, definition = ObjectContent.of(stored), client.schema.get(typed)
-    assert differences(ObjectContent.of(sent), content, definition) == set()
-    assert differences(ObjectContent.of(sent | {"properties": VALUES}), content, definition) == {"text"}
+    def changes(item):
+        as_sent = ObjectContent.of(json.loads(encode_json(item, "item")))
+        return differences(as_sent, ObjectContent.of(stored), client.schema.get(typed))
+
+    assert changes(sent) == set()
+    assert changes(sent | {"properties": VALUES}) == {"text"}
 
 
 class LosesTheFirstAnswer(httpx.HTTPTransport):

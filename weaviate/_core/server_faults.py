@@ -47,9 +47,21 @@ SORT_WITHOUT_VALUE = Fault(
     "can leave out the objects without a value when it sorts by '{}' alone. Add a second sort key, such as _id.",
     first=(1, 25),
 )
+SORT_OF_SHARDS = Fault(
+    "merges the shards of a class in the wrong order if the query does not return '{}', which it sorts by. Return it.",
+    first=(1, 25),
+)
+PAGE_OF_SHARDS = Fault(
+    "repeats and skips objects in the pages of a filter on {}, because that class has several shards. Sort by _id."
+)
 LATE_PROPERTY = Fault(
     "misses objects: those from before the property '{}' was added are not in its indexes for null and length."
     " Use Not with IsNull false, which finds them."
+)
+OLD_VERSIONS = Fault(
+    "lets NotEqual, ContainsNone and Not on {} match the old versions of changed objects, also in a batch delete. Add a"
+    " filter that objects must match, such as _id Like *.",
+    fixed=(1, 39),
 )
 GEO_FILTER = Fault(
     "finds nothing with a geo filter on '{}' in an aggregate or a batch delete. Search first, and use the ids.",
@@ -86,6 +98,10 @@ EXPIRED_OBJECTS = Fault(
 OPEN_DISTANCE = Fault(
     "never ends an aggregate within a distance in this index of {} without an object limit, so the client sent {:,}."
     " That limit was reached, and more objects may be in range. Set a higher one with with_object_limit."
+)
+NEGATED_COUNT = Fault(
+    "can count deleted objects and old versions for NotEqual, ContainsNone or Not on {}. Add a filter that objects"
+    " must match, such as _id Like *."
 )
 HYBRID_FILTER = Fault(
     "ignores the filter of this aggregate of {} in the keyword part of its hybrid search, so it may count too many"

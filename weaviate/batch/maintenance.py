@@ -74,9 +74,9 @@ def _delete(given: _Deletion, *, dry_run: bool, repeat: bool) -> Flow[JsonObject
 def _with_right_filter(deletion: _Deletion) -> Flow[_Deletion]:
     """Return a deletion whose filter matches the right objects despite the known faults of the server."""
     from weaviate.gql.where import rest_where
-    from weaviate.search.filter_repairs import may_need_repair
+    from weaviate.search.filter_repairs import has_operator, repaired_operators
 
-    if not may_need_repair(deletion.where):
+    if not has_operator(deletion.where, repaired_operators(deletion.connection.apis.release)):
         return deletion
     from weaviate.search.query_api import QueryApi
 

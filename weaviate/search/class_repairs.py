@@ -17,6 +17,8 @@ from weaviate.search.argument_types import check_arguments
 from weaviate.search.fields import EnumName, entries
 from weaviate.search.filter_repairs import (
     combined,
+    every_object,
+    is_negative,
     listed,
     lone_range,
     needs_value,
@@ -30,7 +32,7 @@ from weaviate.search.replies import inner
 from weaviate.search.thresholds import MOST_RESULTS, has_threshold, needs_embedding
 
 if TYPE_CHECKING:
-    from graphql import FieldNode
+    from graphql import FieldNode, SelectionNode
 
     from weaviate._core.server_faults import Fault
     from weaviate.connect.base_connection import BaseConnection
@@ -38,9 +40,13 @@ if TYPE_CHECKING:
     from weaviate.search.thresholds import Send
     from weaviate.types import JsonObject
 
+_NAME = re.compile(r"[_A-Za-z][_0-9A-Za-z]*")
 _METADATA = frozenset({"_creationTimeUnix", "_id", "_lastUpdateTimeUnix", "id"})
 _COUNT = "_objects"
 """The alias of a count that the client adds to an aggregate."""
+
+_SORTED = "_sorted_"
+"""The start of the alias of a property that the client selects for a sort."""
 
 
 class ClassRepair:
@@ -51,6 +57,8 @@ class ClassRepair:
 
     def __init__(self, given: FieldNode, send: Send, connection: BaseConnection) -> None:
         self.given, self.is_changed = given, False
+        self.added: list[SelectionNode] = []
+        """What the client selects for itself."""
         self.arguments = {
             name: value for name, value in entries(given.arguments or (), {}).items() if value is not None
         }
@@ -58,17 +66,21 @@ class ClassRepair:
 
     def field(self) -> FieldNode:
         """Return the query with its repairs."""
-        return with_arguments(self.given, self.arguments)
+        return with_arguments(with_selections(self.given, [*selections(self.given), *self.added]), self.arguments)
 
     def right_filter(self, where: Any, *, deletes: bool = False) -> Flow[Any]:
         """Return the filter for a request that works on all matches. It is the same object if nothing is wrong."""
-        where = yield from self._with_late_objects(where)
+        where = yield from self._for_any_request(where)
         if self._has(server_faults.GEO_FILTER) or self._has(server_faults.GEO_LIMIT):
             return (yield from with_uuids_for_areas(where, self._find, deletes=deletes))
         return where
 
-    def _with_late_objects(self, where: Any) -> Flow[Any]:
-        return with_late_objects(where, self._connection.apis.release, self._definition)
+    def _for_any_request(self, where: Any) -> Flow[Any]:
+        where = yield from with_late_objects(where, self._connection.apis.release, self._definition)
+        # The indexes of a search have no old versions.
+        if self._has(server_faults.OLD_VERSIONS) and is_negative(where) and not self._searches():
+            return combined("And", where, every_object())
+        return where
 
     def _has(self, fault: Fault) -> bool:
         return fault.is_in(self._connection.apis.release)
@@ -89,7 +101,7 @@ class ClassRepair:
 
     def _rows(self, root: str, arguments: JsonObject, selection: str | None = None) -> Flow[list[JsonObject]]:
         """Send a further query for the class. By default, it selects the same."""
-        node = self.given if selection is None else with_selections(self.given, parse_selection(selection))
+        node = self.field() if selection is None else with_selections(self.given, parse_selection(selection))
         document = query_document(field_node(root, [with_arguments(node, arguments)]))
         answer = yield from self._send(QueryDocument(document), None)
         if answer.get("errors"):
@@ -133,11 +145,34 @@ class GetRepair(ClassRepair):
         # Local mode knows if the fault touches the data.
         if has_late_threshold and self._has(server_faults.BOOST_THRESHOLD) and not self._connection.is_in_process:
             server_faults.BOOST_THRESHOLD.warn()
-        self._change(where=(yield from self._with_late_objects(self.arguments.get("where"))))
+        self._change(where=(yield from self._for_any_request(self.arguments.get("where"))))
+        keys = listed(self.arguments.get("sort"))
+        yield from self._select_keys(keys)
         if not self._searches():
-            keys = listed(self.arguments.get("sort"))
             self._sort_objects(keys)
             yield from self._read_all_matches(keys)
+            is_page = not keys and {"offset", "where"} <= self.arguments.keys()
+            if is_page and (yield from self._has_shards(server_faults.PAGE_OF_SHARDS)):
+                self._change(sort=[{"path": ["_id"], "order": EnumName("asc")}])
+
+    def _may_have_shards(self, fault: Fault) -> bool:
+        return self._has(fault) and "tenant" not in self.arguments and not self._connection.is_in_process
+
+    def _has_shards(self, fault: Fault) -> Flow[bool]:
+        """Return True if the query reads several shards, and the server has this fault for them."""
+        definition = (yield from self._definition()) if self._may_have_shards(fault) else None
+        return bool(inner(definition, "shardingConfig").get("actualCount", 1) > 1)
+
+    def _select_keys(self, keys: list[JsonObject]) -> Flow[None]:
+        """A server merges shards by the returned properties. Selecting more is cheaper than asking for the class."""
+        selected = {each.name.value for each in fields_of(self.given)} | _METADATA
+        names = [name for name in map(property_of, keys) if name and _NAME.fullmatch(name) and name not in selected]
+        if not names or "groupBy" in self.arguments or not self._may_have_shards(server_faults.SORT_OF_SHARDS):
+            return
+        # A grouped task reads what is selected.
+        if not calls_models(self.given) or (yield from self._has_shards(server_faults.SORT_OF_SHARDS)):
+            self.added += (field_node(name, alias=_SORTED + name) for name in names)
+            self.is_changed = True
 
     def _sort_objects(self, keys: list[JsonObject]) -> None:
         """With a second key, a server sorts the objects themselves, not an index that lacks those without a value."""
@@ -172,11 +207,18 @@ class GetRepair(ClassRepair):
         return item.get("dataType") in (["date"], ["int"], ["number"])
 
     def complete(self, rows: list[JsonObject]) -> Flow[None]:
+        """Complete a page, and remove what the client has selected."""
+        yield from self._fill(rows)
+        for row in rows if self.added else ():
+            for key in [key for key in row if key.startswith(_SORTED)]:
+                del row[key]
+
+    def _fill(self, rows: list[JsonObject]) -> Flow[None]:
         """Add the objects without a value to a page that is not full."""
         if not self._may_end_early or (missing := self.arguments["limit"] - len(rows)) < 1:
             return
         keys = listed(self.arguments["sort"])
-        shown = [key_of(each) for each in fields_of(self.given) if each.name.value == property_of(keys[0])]
+        shown = [key_of(each) for each in fields_of(self.field()) if each.name.value == property_of(keys[0])]
         if not rows or not shown or _may_be_from_index(rows[-1].get(shown[0])):
             rest = {"offset": self.arguments.get("offset", 0) + len(rows), "limit": missing, "sort": keys * 2}
             rows += yield from self._rows("Get", self.arguments | rest)
@@ -189,12 +231,6 @@ class AggregateRepair(ClassRepair):
         super().__init__(given, send, connection)
         check_arguments("Aggregate", self.arguments)
         check_arguments("Get", {"bm25": self.arguments.get("bm25")})
-        self._has_own_limit = False
-
-    def field(self) -> FieldNode:
-        """Return the query with its repairs."""
-        count = parse_selection(f"{_COUNT}:meta{{count}}") if self._has_own_limit else ()
-        return with_selections(super().field(), [*selections(self.given), *count])
 
     def prepare(self) -> Flow[None]:
         """Change the arguments, or warn."""
@@ -206,9 +242,25 @@ class AggregateRepair(ClassRepair):
         self._change(where=(yield from self.right_filter(self.arguments.get("where"))))
         if "bm25" in self.arguments:
             yield from self._filter_by_keywords()
+        elif not self._searches():
+            self._count_living_objects()
         elif "objectLimit" not in self.arguments and (yield from self._needs_limit()):
-            self._has_own_limit = True
+            self.added += parse_selection(f"{_COUNT}:meta{{count}}")
             self._change(objectLimit=MOST_RESULTS)
+
+    def _count_living_objects(self) -> None:
+        """Without groups, a server counts the matches in its indexes, and does not look for the objects."""
+        where = self.arguments.get("where")
+        is_counted = "groupBy" not in self.arguments and any(
+            each.name.value == "meta" for each in fields_of(self.given)
+        )
+        if (
+            is_counted
+            and is_negative(where)
+            and self._has(server_faults.NEGATED_COUNT)
+            and not self._connection.is_in_process
+        ):
+            self._change(where=combined("And", where, every_object()))
 
     def _filter_by_keywords(self) -> Flow[None]:
         from weaviate.search.keyword_filters import keyword_filter
@@ -239,7 +291,7 @@ class AggregateRepair(ClassRepair):
 
     def complete(self, rows: list[JsonObject]) -> Flow[None]:
         """Warn if the limit that the client has set was reached."""
-        if not self._has_own_limit:
+        if not self.added:
             return
         count = sum(row.pop(_COUNT)["count"] for row in rows)
         # Groups lack the objects without a value. A second search by a text would cost an embedding.

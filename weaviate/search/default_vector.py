@@ -19,7 +19,6 @@ from weaviate.gql.execute import QueryDocument
 from weaviate.search.answer_vectors import objects_at
 from weaviate.search.query_nodes import (
     ParsedQuery,
-    calls_models,
     fields_of,
     key_of,
     selections,
@@ -81,7 +80,7 @@ class _Query:
     ) -> None:
         self._query, self._operation_name, self._places = query, operation_name, places
         self._send, self._catalog = send, catalog
-        self._is_paid = any(_is_paid(node) for root in query.roots for node in fields_of(root))
+        self._is_paid = query.is_paid
 
     def answer(self) -> Flow[JsonObject]:
         known: set[str] = set()
@@ -129,14 +128,6 @@ class _Query:
             is_reference = len(keys) > 3
             found |= {name} if any(gaps) and (is_reference or all(gaps)) else set()
         return found
-
-
-def _is_paid(query: FieldNode) -> bool:
-    for each in query.arguments or ():
-        name = each.name.value
-        if name == "hybrid" or (name.startswith(("ask", "near")) and name not in {"nearObject", "nearVector"}):
-            return True
-    return calls_models(query)
 
 
 def _vectors(node: FieldNode) -> list[FieldNode]:

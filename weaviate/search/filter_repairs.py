@@ -18,9 +18,9 @@ if TYPE_CHECKING:
 
 RANGES = frozenset({"GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual"})
 
-REPAIRED_OPERATORS = frozenset({"IsNull", "WithinGeoRange"})
-"""A filter without these is right as it is, unless it is for a page."""
+NEGATIONS = frozenset({"ContainsNone", "Not", "NotEqual"})
 
+_ALWAYS_REPAIRED = frozenset({"IsNull", "WithinGeoRange"})
 _NEED_A_VALUE = RANGES | {"ContainsAll", "ContainsAny", "Equal", "Like"}
 _FIRST_WITH_NOT = (1, 33)
 _WITH_NULL_INDEX = frozenset({"boolean", "date", "int", "number", "text", "uuid"})
@@ -39,6 +39,11 @@ def combined(operator: str, *operands: JsonObject) -> JsonObject:
 def no_object() -> JsonObject:
     """Return a filter that matches nothing, at the cost of one look-up."""
     return condition("_id", "Equal", valueText="none")
+
+
+def every_object() -> JsonObject:
+    """Return a filter that matches all objects, and reads all their uuids for it."""
+    return condition("_id", "Like", valueText="*")
 
 
 def property_of(clause: Any) -> str | None:
@@ -61,9 +66,14 @@ def conditions(where: Any) -> Iterator[JsonObject]:
             yield from conditions(operand)
 
 
-def may_need_repair(where: JsonObject) -> bool:
-    """Return True if a filter has one of `REPAIRED_OPERATORS`."""
-    return any(each.get("operator") in REPAIRED_OPERATORS for each in conditions(where))
+def repaired_operators(release: tuple[int, ...]) -> frozenset[str]:
+    """Return the operators that a server gets wrong. A filter without them is right, except for a page or a count."""
+    return _ALWAYS_REPAIRED | NEGATIONS if server_faults.OLD_VERSIONS.is_in(release) else _ALWAYS_REPAIRED
+
+
+def has_operator(where: JsonObject, operators: frozenset[str]) -> bool:
+    """Return True if a checked filter has one of these operators, at any depth."""
+    return where["operator"] in operators or any(has_operator(each, operators) for each in where.get("operands", ()))
 
 
 def lone_range(where: Any) -> JsonObject | None:
@@ -71,6 +81,14 @@ def lone_range(where: Any) -> JsonObject | None:
     while is_object(where) and str(where.get("operator")) in {"And", "Or"} and len(listed(where.get("operands"))) == 1:
         (where,) = listed(where["operands"])
     return where if property_of(where) and str(where.get("operator")) in {*RANGES, "Like"} else None
+
+
+def is_negative(where: Any) -> bool:
+    """Return True if a filter may match an object that is in no index. Servers then include some that are gone."""
+    operator = where.get("operator") if is_object(where) else None
+    if operator in ("And", "Or"):
+        return (all if operator == "And" else any)(map(is_negative, listed(where.get("operands"))))
+    return operator == "Not" or (operator in ("ContainsNone", "NotEqual") and bool(property_of(where)))
 
 
 def needs_value(where: Any, name: str) -> bool:

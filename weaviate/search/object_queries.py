@@ -6,6 +6,7 @@ from copy import copy
 from itertools import groupby
 from typing import TYPE_CHECKING, Any, Unpack, cast
 
+from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._server.error_texts import lower_limit
 from weaviate.connect.message_api import RefusedCall, ReplyTooLargeError
 from weaviate.connect.message_tables import INSTALLED
@@ -16,7 +17,7 @@ from weaviate.search.filters import filter_message, uuid_filter
 from weaviate.search.generative import generate_message, rerank_message
 from weaviate.search.module_calls import ModuleCalls, add_grouped, generation_error, with_properties
 from weaviate.search.new_fields import completed, selects_new
-from weaviate.search.replies import FoundObject, search
+from weaviate.search.replies import FoundObject, inner_list, packed_vector, search
 from weaviate.search.rows import ClassSelection, GroupSelection
 from weaviate.search.search_messages import (
     boost_message,
@@ -411,6 +412,8 @@ class GetTranslation:
         groups = [FoundObject() for _ in reply["groupByResults"]]
         for number, (group, result) in enumerate(zip(groups, reply["groupByResults"], strict=True), first):
             if self._group is not None:
+                for hit in result["objects"]:
+                    _use_default_vector(hit)
                 rows = [] if hits is None else (yield from self._rows(hits, result["objects"]))
                 group.add_metadata(group=self._group.read(number, result, rows))
             if result["rerank"] is not None:
@@ -422,6 +425,15 @@ class GetTranslation:
                 raise QueryValueError("groupBy.objectsPerGroup must be at least 1 to generate or rerank")
             groups = yield from self._run_modules(list(zip(uuids, groups, strict=True)))
         return self._selected.read([[group] for group in groups])
+
+
+def _use_default_vector(hit: FoundObject) -> None:
+    """Let a sole vector `default` be the `vector` of a hit of a group, where a query can't select named ones."""
+    vectors = inner_list(hit.metadata, "vectors")
+    if [each["name"] for each in vectors] == [DEFAULT_VECTOR] and isinstance(
+        packed := packed_vector(vectors[0]), bytes
+    ):
+        hit.add_metadata(vectorBytes=packed)
 
 
 def _with_limit(message: AnyDict, limit: int) -> JsonObject:

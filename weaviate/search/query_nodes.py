@@ -40,6 +40,13 @@ class ParsedQuery:
             return cls(query, document, _roots(document))
         return cls(query, document, _roots(document_of(selected_fields(document, {}, operation_name).of_any().fields)))
 
+    @property
+    def is_paid(self) -> bool:
+        """True if a module may call a model for the query: to embed a search, to rerank or to generate."""
+        queries = [node for root in self.roots for node in fields_of(root)]
+        names = {each.name.value for node in queries for each in node.arguments or ()} - {"nearObject", "nearVector"}
+        return any(name.startswith(("ask", "hybrid", "near")) for name in names) or any(map(calls_models, queries))
+
     def ast(self) -> DocumentNode:
         """Return the query as a graphql-core document."""
         return self.document

@@ -5,7 +5,6 @@
 
 from __future__ import annotations
 
-import re
 from typing import TYPE_CHECKING, Any
 
 from graphql import EnumValueNode, GraphQLError, ListValueNode, ObjectValueNode
@@ -15,7 +14,7 @@ from weaviate.exceptions import WeaviateGraphQLError, WeaviateQueryError
 from weaviate.gql.document import query_document
 from weaviate.gql.execute import QueryDocument
 from weaviate.search.class_repairs import AggregateRepair, GetRepair
-from weaviate.search.filter_repairs import REPAIRED_OPERATORS, listed
+from weaviate.search.filter_repairs import NEGATIONS, listed, repaired_operators
 from weaviate.search.query_nodes import ParsedQuery, fields_of, key_of, with_selections, written_text
 from weaviate.search.replies import inner
 from weaviate.types import is_list, is_object
@@ -32,16 +31,16 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _REPAIRS: dict[str, type[AggregateRepair | GetRepair]] = {"Aggregate": AggregateRepair, "Get": GetRepair}
-_IN_ANY_QUERY = ("boost", "offset", "sort", *REPAIRED_OPERATORS)
-_IN_AGGREGATES = re.compile(r"bm25|certainty|distance|hybrid")
+_IN_ANY_QUERY = ("boost", "offset", "sort")
+_IN_AGGREGATES = ("bm25", "certainty", "distance", "hybrid", *NEGATIONS)
 
 
 def answer_repaired(
     query: QueryLike, operation_name: str | None, send: Send, connection: BaseConnection
 ) -> Flow[JsonObject]:
     """Return the right answer to a query: `{"data": ..., "errors": [...]}`. `send` sends a query as it is."""
-    text = written_text(query)
-    if text is not None and not _is_suspicious_text(text):
+    text, operators = written_text(query), repaired_operators(connection.apis.release)
+    if text is not None and not _is_suspicious_text(text, operators):
         return send(query, operation_name)
     try:
         parsed = ParsedQuery.of(query, operation_name)
@@ -49,7 +48,7 @@ def answer_repaired(
             (root, _REPAIRS[root.name.value](node, send, connection))
             for root in parsed.roots
             for node in fields_of(root)
-            if root.name.value in _REPAIRS and (text is not None or _is_suspicious(root, node))
+            if root.name.value in _REPAIRS and (text is not None or _is_suspicious(root, node, operators))
         ]
     except (GraphQLError, RecursionError, WeaviateQueryError):
         return send(query, operation_name)  # the answer has the error
@@ -67,13 +66,13 @@ def _answer(
     try:
         for _, repair in repairs:
             yield from repair.prepare()
-        if changed := {id(repair.given): repair.field() for _, repair in repairs if repair.is_changed}:
-            roots = [
-                with_selections(root, (changed.get(id(each), each) for each in fields_of(root))) for root in query.roots
-            ]
-            answer = yield from send(QueryDocument(query_document(*roots)), None)
-        else:
-            answer = yield from send(query, operation_name)
+        answer = yield from _send_changed(query, operation_name, send, [repair for _, repair in repairs])
+        # A key to sort by may not exist, or need subfields. Then the server refuses the query before it runs.
+        sorts = [repair for _, repair in repairs if isinstance(repair, GetRepair) and repair.added]
+        if sorts and answer.get("errors") and not (answer.get("data") and query.is_paid):
+            for repair in sorts:
+                repair.added.clear()
+            answer = yield from _send_changed(query, operation_name, send, [repair for _, repair in repairs])
         for root, repair in repairs:
             if is_list(rows := inner(answer.get("data"), key_of(root)).get(key_of(repair.given))):
                 yield from repair.complete(rows)
@@ -85,28 +84,40 @@ def _answer(
     return answer
 
 
-def _is_suspicious_text(text: str) -> bool:
+def _send_changed(
+    query: ParsedQuery, operation_name: str | None, send: Send, repairs: Sequence[AggregateRepair | GetRepair]
+) -> Flow[JsonObject]:
+    changed = {id(repair.given): repair.field() for repair in repairs if repair.is_changed}
+    if not changed:
+        return send(query, operation_name)
+    roots = [with_selections(root, (changed.get(id(each), each) for each in fields_of(root))) for root in query.roots]
+    return send(QueryDocument(query_document(*roots)), None)
+
+
+def _is_suspicious_text(text: str, operators: frozenset[str]) -> bool:
     """Return False if the text of a query shows that no fault touches it. That saves parsing it."""
-    is_search = "Aggregate" in text and _IN_AGGREGATES.search(text) is not None
-    return is_search or any(word in text for word in _IN_ANY_QUERY) or may_have_far_date(text)
+    words = (*_IN_ANY_QUERY, *operators, *(_IN_AGGREGATES if "Aggregate" in text else ()))
+    return any(word in text for word in words) or may_have_far_date(text)
 
 
-def _is_suspicious(root: FieldNode, node: FieldNode) -> bool:
+def _is_suspicious(root: FieldNode, node: FieldNode, operators: frozenset[str]) -> bool:
     """Return False if a builder's query for a class shows that no fault touches it. That saves reading its values."""
     arguments = {each.name.value: each.value for each in node.arguments or ()}
-    if "where" in arguments and ("offset" in arguments or _has_repaired_operator(arguments["where"])):
+    is_get = root.name.value == "Get"
+    operators = operators if is_get else operators | NEGATIONS
+    if "where" in arguments and ("offset" in arguments or _has_operator(arguments["where"], operators)):
         return True
-    if root.name.value == "Get":
+    if is_get:
         return "sort" in arguments or "boost" in arguments
     return any(name.startswith(("bm25", "hybrid", "near")) for name in arguments)
 
 
-def _has_repaired_operator(where: ValueNode) -> bool:
+def _has_operator(where: ValueNode, operators: frozenset[str]) -> bool:
     for each in where.fields if isinstance(where, ObjectValueNode) else ():
-        if isinstance(each.value, EnumValueNode) and each.value.value in REPAIRED_OPERATORS:
+        if isinstance(each.value, EnumValueNode) and each.value.value in operators:
             return True
         if each.name.value == "operands" and isinstance(each.value, ListValueNode):
-            return any(map(_has_repaired_operator, each.value.values))
+            return any(_has_operator(operand, operators) for operand in each.value.values)
     return False
 
 
