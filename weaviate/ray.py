@@ -25,7 +25,7 @@ from weaviate.types import printable
 from weaviate.version import install_command
 
 try:
-    import ray
+    ray: Any = import_module("ray")
     from ray.data import Datasink, Datasource
     from ray.data.block import BlockMetadata
     from ray.data.datasource import ReadTask

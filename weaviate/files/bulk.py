@@ -22,6 +22,7 @@ from weaviate.files.object_source import ObjectSource, is_batch
 from weaviate.files.row_import import RowImport
 from weaviate.files.row_queue import LINKED_ROWS, RowQueue
 from weaviate.files.table_sources import is_arrow
+from weaviate.types import printable
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
@@ -336,7 +337,7 @@ class BulkImport:
         if result.failed:
             first = result.failed[0]
             place = (f"line {first.line}" if first.attempts else "") if first.line else first.uuid
-            reason = f"{place}: {first.reason}" if place else first.reason
+            reason = printable(f"{place}: {first.reason}" if place else first.reason)
             warnings.warn(
                 f"{len(result.failed)} of {result.read} objects were not stored, first: {reason}. See result.failed",
                 stacklevel=4,

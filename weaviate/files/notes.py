@@ -6,7 +6,7 @@ import shlex
 from dataclasses import dataclass
 from typing import Any
 
-from weaviate.types import is_list, is_mapping
+from weaviate.types import is_list, is_mapping, printable
 
 
 @dataclass(frozen=True)
@@ -18,7 +18,7 @@ class Note:
     value: Any = True
 
     def __str__(self) -> str:
-        return f"{self.text}: {self.option}={self.value!r}" if self.option else self.text
+        return printable(f"{self.text}: {self.option}={self.value!r}" if self.option else self.text)
 
     def for_shell(self) -> str:
         """Return the note for people at a terminal."""
