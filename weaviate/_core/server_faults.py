@@ -21,7 +21,9 @@ class Fault:
     fixed: tuple[int, ...] | None = None
 
     def is_in(self, release: tuple[int, ...]) -> bool:
-        """Return True if a server of this version has the fault."""
+        """Return True if a server of this version has the fault. An unknown version counts as new."""
+        if not release:
+            return self.fixed is None
         return self.first <= release and (self.fixed is None or release < self.fixed)
 
     def about(self, *values: object) -> str:
