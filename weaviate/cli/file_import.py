@@ -10,9 +10,10 @@ from typing import TYPE_CHECKING
 from weaviate._core.vector_arrays import ColumnVector
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.cli.object_rows import NewObject, failed_row, new_object, row_of
-from weaviate.cli.run_report import json_line, printable
+from weaviate.cli.run_report import json_line
 from weaviate.files.bulk import BulkImport, import_objects, read_rows, start_rows
 from weaviate.files.row_queue import refused_row
+from weaviate.types import printable
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator

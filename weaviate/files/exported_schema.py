@@ -74,7 +74,7 @@ def for_columns(classes: Sequence[JsonObject], fitting: Collection[str], *, has_
         definition = classes[0] | {"properties": kept}
     else:
         definition = {"class": classes[0]["class"], "properties": [omit(item, "moduleConfig") for item in kept]}
-    return needed_classes([definition, *classes[1:]], definition["class"])
+    return needed_classes([definition, *classes[1:]], classes[0]["class"])
 
 
 def adapted(

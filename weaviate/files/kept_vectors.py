@@ -22,9 +22,9 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.objects import ObjectContent, differences, vector_fields, vectors_of
 from weaviate._server.objects import get_object
-from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.data.objects import update_object
+from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
@@ -34,7 +34,10 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _TEXTS = frozenset({"text", "string", "text[]", "string[]"})
-_NO_UUID = "00000000-0000-0000-0000-000000000000"
+
+
+class ReadRefusedError(Exception):
+    """An object was not patched, because the client may not read it. Call `stop_reading`, and try again."""
 
 
 class KeptVectors:
@@ -45,24 +48,22 @@ class KeptVectors:
         self._properties = properties_by_name(self._definition)
         vectors = vectors_by_name(self._definition).items()
         self.computed = {name: it for name, it in vectors if module_of(it) not in {"none", "ref2vec-centroid"}}
-        self._can_read = definition is not None
+        self._can_read = True
         self._warned: set[str] = set()
 
-    def check_access(self, tenant: str | None) -> Flow[None]:
-        """Find out before the first write if the client may read the stored vectors."""
-        if self.computed:
-            response = yield operations.objects_class_head.build(self._name, _NO_UUID, tenant=tenant)
-            self._can_read = response.status_code != 403
+    def stop_reading(self) -> None:
+        """Warn, and leave it to the server which objects it embeds."""
+        self._warn(
+            f"Without the permissions to read the class {self._name} and its objects, its vectorizer may embed "
+            "unchanged texts again, replace your own vectors, and keep a removed text in the vector."
+        )
+        self._can_read = False
 
     def warn(self, body: JsonObject) -> None:
         """Warn once of each way in which a patch can't leave the right vectors."""
         values: JsonObject = body["properties"]
-        is_unsure = not self._definition and ("tenant" in body or any(value is None for value in values.values()))
-        if not self._can_read and (is_unsure or self._misleads_server(body)):
-            self._warn(
-                f"Without the permissions to read the class {self._name} and its objects, its vectorizer may embed "
-                "unchanged texts again, replace your own vectors, and keep a removed text in the vector."
-            )
+        if not self._definition and ("tenant" in body or any(value is None for value in values.values())):
+            self.stop_reading()
         for vector in self._open(body):
             listed = module_settings(self.computed[vector]).get("properties") or ()
             for name, value in values.items():
@@ -82,7 +83,12 @@ class KeptVectors:
         self, body: JsonObject, references: Mapping[str, list[JsonObject]], level: str | None, typed: object = None
     ) -> Flow[None]:
         """Patch an object. Where the server would err, send its stored vectors along, and empty a text first."""
-        stored = (yield from _read(body, level)) if self._can_read and self._misleads_server(body) else None
+        try:
+            stored = (yield from _read(body, level)) if self._can_read and self._misleads_server(body) else None
+        except UnexpectedStatusCodeException as error:
+            if error.status_code == 403:
+                raise ReadRefusedError from error
+            raise
         if stored is None:
             yield from update_object(body, references, level, typed)
             return

@@ -2,7 +2,7 @@
 
 * None removes a property, and an empty cell of a table leaves it as it is;
 * so does a field of a pydantic model that was not set, and one of a typed object that was not changed;
-* without `upsert`, a key adds no property to the class.
+* a key is written to an object that exists only if the class has it as a property.
 """
 
 from __future__ import annotations
@@ -71,6 +71,7 @@ class Changes:
         self._request, self._tenant, self._level = rows.request, tenant, level
         self._removes_none = isinstance(rows.source, (ObjectSource, JsonSource))
         self._definition = definition = rows.main.plan.definition
+        self._known = properties_by_name(definition or {})
         is_hidden = definition is None and rows.main.may_have_objects
         self.vectors = KeptVectors(rows.request.class_name, None if is_hidden else definition or {"properties": []})
 
@@ -116,15 +117,16 @@ class Changes:
         self, read: ReadPart, row: JsonObject, item: Any, creation: JsonObject
     ) -> tuple[JsonObject, JsonObject]:
         """Return the properties and the vectors that a row sets in an object that exists."""
-        reader = read.destination.reader
-        unset: Collection[str] = ()
+        reader, unset = read.destination.reader, set[str]()
         if self._request.creates and is_pydantic(item):
             unset = row.keys() - model_properties(item, self._request.given_class, only_given=True).keys()
-        places = reader.properties
-        removed = [places[name] for name in row if row[name] is None and name in places] if self._removes_none else []
-        properties = omit(
-            dict.fromkeys(filter(None, removed)) | creation["properties"], *(places.get(it) or "" for it in unset)
-        )
+        places = {name: place for name, place in reader.properties.items() if place and name in row}
+        removed = {place: None for name, place in places.items() if row[name] is None and self._removes_none}
+        keys = {name for name in places if read.destination.plan.columns[name].is_key}
+        skipped = [
+            place for name, place in places.items() if name in unset or (name in keys and place not in self._known)
+        ]
+        properties = omit(removed | creation["properties"], *skipped)
         # The result of a query has the vector that the vectorizer made of the old text.
         echoed = self.vectors.computed if ABOUT in row else ()
         columns = reader.vector_columns.items()
@@ -142,10 +144,10 @@ class Changes:
     def _check_names(self, names: Collection[str]) -> None:
         """Auto-schema would add a misspelled or a Python name to a typed class for good."""
         if self._definition is not None and not isinstance(self._request.given_class, str):
-            known = properties_by_name(self._definition)
             for name in names:
-                if name not in known:
-                    raise ValueError(f"{self._request.class_name} has no property {name!r}, it has {', '.join(known)}")
+                if name not in self._known:
+                    known = ", ".join(self._known)
+                    raise ValueError(f"{self._request.class_name} has no property {name!r}, it has {known}")
 
     def apply(self, change: Change) -> Flow[bool]:
         """Patch an object, and return True if it had to be created. Repeating it has no further effect."""

@@ -29,6 +29,7 @@ from weaviate.data.objects import class_and_properties, typed_object
 from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseError, WeaviateConnectionError
 from weaviate.files.bulk import read_rows, read_rows_async, start_rows, start_rows_async
 from weaviate.files.import_plan import ImportRequest
+from weaviate.files.kept_vectors import ReadRefusedError
 from weaviate.files.records import FileOptions
 from weaviate.files.row_import import ReadPart, RowImport
 from weaviate.files.sources import ROW_ERRORS, size_of
@@ -175,7 +176,7 @@ def _rows_of(connection: BaseConnection, arguments: UpdateArguments) -> RowImpor
     name, tenant = class_name_of(given), tenant_of(arguments.tenant, connection.tenant, given)
     if not arguments.has_rows:
         tenant = tenant_of(arguments.tenant, connection.tenant, changes, given)
-        changes, uuid = [dict(class_and_properties(changes, given, tenant)[1])], lambda _: random_uuid()
+        changes, uuid = [dict(class_and_properties(changes, given, tenant)[1])], _any_uuid
     is_implied, options = arguments.tenant is None, arguments.options
     request = ImportRequest(
         name, uuid, arguments.vector, tenant, options, given, is_implied, patches=True, creates=arguments.upsert
@@ -183,6 +184,11 @@ def _rows_of(connection: BaseConnection, arguments: UpdateArguments) -> RowImpor
     rows = RowImport(changes, request, connection, partial(_LOG.warning, "Update of %s: %s", name))
     rows.is_dry = arguments.dry_run
     return rows
+
+
+def _any_uuid(_: object) -> str:
+    """Stand in for the uuids of the matches."""
+    return random_uuid()
 
 
 def _uuids(connection: Connection, matches: Matches) -> Iterator[str]:
@@ -258,9 +264,8 @@ class _Update:
         return progress_bar(f"{verb} {self._name}", self.total, wanted=self._arguments.progress)
 
     def prepare(self) -> Flow[None]:
-        """Check the permissions, and make the change for all matches of a filter."""
+        """Make the change for all matches of a filter."""
         arguments, rows = self._arguments, self._rows
-        yield from self._patience.outlast(self._changes.vectors.check_access(rows.request.tenant))
         if arguments.has_rows:
             return
         for part in rows.parts(None):
@@ -352,7 +357,9 @@ class _Update:
         lane.is_sending = False
         self._is_first = False
         done = self._count(lane)
-        if error is not None:
+        if isinstance(error, ReadRefusedError):  # only the caller's thread can warn before the write
+            self._changes.vectors.stop_reading()
+        elif error is not None:
             self.stop(error)
         for each in self._lanes:
             self._begin_turn(each)

@@ -299,8 +299,10 @@ def test_without_the_permission_to_read_an_update_warns_of_embeddings_before_it_
 
         with pytest.raises(UserWarning, match="keep a removed text in the vector"):  # warnings are errors in tests
             client.batch.update_objects("Article", [{"id": A, "note": None}])
+        assert server.patches == []
 
-    assert server.patches == []
+        with pytest.warns(UserWarning, match="Without the permissions"):
+            assert client.batch.update_objects("Article", [{"id": A, "note": None}]).updated == 1
 
 
 def test_a_vector_for_all_matches_does_not_become_a_property(client):

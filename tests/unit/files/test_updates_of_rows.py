@@ -51,10 +51,11 @@ def test_a_failed_row_of_a_file_has_its_line(books):
     assert books.column("pages") == [4]
 
 
-def test_without_upsert_a_key_adds_no_property(books):
+@pytest.mark.parametrize("upsert", [False, True])
+def test_a_key_adds_no_property_to_an_object_that_exists(books, upsert):
     books.load([{"title": "old"}], uuid=lambda _: weaviate.util.generate_uuid5("A-1", "Book"))
 
-    update(books, [{"sku": "A-1", "title": "new", "id": 7}], uuid="sku")
+    update(books, [{"sku": "A-1", "title": "new", "id": 7}], uuid="sku", upsert=upsert)
 
     assert (books.types(), books.column("title")) == ({"title": "text"}, ["new"])
 
