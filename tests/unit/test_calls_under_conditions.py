@@ -45,8 +45,8 @@ batch.create_objects               1       1       1       1       1       1    
 batch.create_references            1       1       1       1       1       1       P       3      4!
 batch.flush                        1       1       1       1       1       1       4       2      4!
 batch.import_objects               2       2       2       2       2       2       5       3      23
-batch.update_objects               2       2       2       2       2       2       5       3      23
-batch.update_objects:where         3       3       3       3       3       3       6       4      24
+batch.update_objects               2       3       2       2       2       2       5       3      23
+batch.update_objects:where         3       4       3       3       3       3       6       4      24
 batch.delete_objects               2       2       2       2       2       3       P       3      2!
 batch.delete_objects:all           2       2       2       2       2       3       P       3      23
 query.get                          1       1       1       1       1       1      3!       2      3!
