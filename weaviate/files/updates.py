@@ -36,7 +36,7 @@ from weaviate.files.sources import ROW_ERRORS, size_of
 from weaviate.files.update_changes import Changes, Matches
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.where import plain_where, where_node
-from weaviate.types import is_mapping
+from weaviate.types import is_mapping, printable
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Callable, Iterator
@@ -421,7 +421,7 @@ class _Update:
             first, verb = result.failed[0], "would not be" if result.dry_run else "were not"
             warnings.warn(
                 f"{len(result.failed)} of {count_text(result.matches)} {verb} updated, see result.failed. "
-                f"First: {first.uuid or f'row {first.index}'}: {first.reason}",
+                f"First: {printable(first.uuid or f'row {first.index}')}: {printable(first.reason)}",
                 stacklevel=4,
             )
         return result
