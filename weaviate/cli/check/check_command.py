@@ -107,7 +107,7 @@ class ProjectCheck:
             callers = [caller for caller in source.calls if name_of(caller.func) in {name, f".{name}"}]
             for caller in callers[:_MOST_CALLERS]:
                 if not is_wrong_on_purpose(source, caller):
-                    self._replay(all_ways(Goal(source, call, caller), self._follow))
+                    self._replay(ways := all_ways(Goal(source, call, caller), self._follow, ways))
 
     def _follow(self, way: Way) -> None:
         Interpreter(self._project, way).run(way.goal.source.scope_of(way.goal.caller or way.goal.call))

@@ -150,7 +150,7 @@ class Replay:
             self.problems.append(Problem(step, message))
 
     def _errors(self, builder: Any, *, is_complete: bool) -> list[str]:
-        is_text = isinstance(builder, QueryText)  # its holes are all that is missing
+        is_text = hasattr(builder, "text")  # its holes are all that is missing
         try:
             errors = self._judge.errors(builder, is_complete=is_complete or is_text)
         except QueryAttributeError as error:  # it selects nothing

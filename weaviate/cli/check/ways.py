@@ -59,12 +59,12 @@ class Way:
         self.tested: set[str] = set()
         """The strings in the tests on this way, as in `if client.schema.exists("Draft")`."""
         self.subjects: dict[Hashable, set[str]] = {}
-        self._followed, self._given = followed, given
+        self.followed, self._given = followed, given
         self._origins: dict[str, ast.AST] = {}
 
     def follows(self, cause: Cause) -> bool:
         """Return True if a name is to be looked up, or a statement or call to be entered."""
-        return cause in self._followed or cause in self.around
+        return cause in self.followed or cause in self.around
 
     def note_query(self, trace: Trace) -> None:
         """Keep a query if it starts at the call of this way."""
@@ -149,13 +149,15 @@ def _positive(test: ast.expr) -> tuple[ast.expr, bool]:
             return test, False
 
 
-def all_ways(goal: Goal, follow: Callable[[Way], object]) -> list[Way]:
+def all_ways(goal: Goal, follow: Callable[[Way], object], before: Sequence[Way] = ()) -> list[Way]:
     """Return the ways that reach a goal. `follow` goes one.
 
     Each round follows what made a part of the query unknown in the round before, until there would be too many ways.
+    The ways `before` to the same query save rounds.
     """
     called = getattr(goal.caller, "func", None)
     followed: set[Cause] = {name_of(called) or ""} if called else set()
+    followed.update(cause for way in before[:1] for cause in way.followed if not isinstance(cause, _FORKS))
     ways: list[Way] = []
     for _ in range(_MOST_ROUNDS):
         try:
