@@ -9,6 +9,7 @@ from weaviate._core.definitions import (
     as_allowed,
     creatable,
     has_tenants,
+    is_reference,
     properties_by_name,
     references_of,
     section,
@@ -114,14 +115,14 @@ def add_properties(name: str, properties: Iterable[JsonObject]) -> Flow[None]:
 
 
 def add_missing_properties(name: str, properties: Sequence[JsonObject]) -> Flow[None]:
-    """Add those properties that a class lacks, also if another program adds them at the same time."""
-    definition = (yield from read_class(name)) if properties else {}
-    for item in properties:
-        if item["name"] not in properties_by_name(definition):
+    """Add the properties that a class lacks, unless it is hidden. References, whose class may be missing, are last."""
+    definition = (yield from catalog.unless_hidden(catalog.find_class(name))) if properties else None
+    for item in sorted(properties, key=is_reference):
+        if definition is not None and item["name"] not in properties_by_name(definition):
             try:
                 yield from add_properties(definition["class"], [item])
-            except UnexpectedStatusCodeException:
-                if item["name"] not in properties_by_name((yield from read_class(name))):
+            except UnexpectedStatusCodeException:  # another program may have been faster
+                if item["name"] not in properties_by_name((yield from catalog.find_class(name)) or {}):
                     raise
 
 

@@ -4,19 +4,14 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.arguments import DEFAULT_VECTOR, PRIMITIVE_TYPES, release_numbers
+from weaviate._core.arguments import DEFAULT_VECTOR, release_numbers
 from weaviate._core.definitions import (
     UNNAMED,
-    as_allowed,
     has_tenants,
     portable,
-    properties_by_name,
-    references_of,
     replication_factor,
     section,
     vectorizers,
-    without_named_vectors,
-    without_references,
 )
 from weaviate._server import catalog, schema_calls
 from weaviate._server.error_texts import is_name_taken, is_not_in_schema
@@ -25,7 +20,7 @@ from weaviate.connect.operations import decode_object, expect
 from weaviate.connect.startup import META
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.notes import Note
-from weaviate.types import is_mapping, is_object
+from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -69,7 +64,7 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
                 inferred["multiTenancyConfig"] = {"enabled": True, "autoTenantCreation": True}
             classes = (yield from _for_this_server(plan.classes, say)) if plan.classes else [inferred]
             yield from _create_classes(classes, plan.request.tenant, say)
-        yield from _add_properties(class_name, _unique(list(needed.values())))
+        yield from schema_calls.add_missing_properties(class_name, _unique(list(needed.values())))
     except UnexpectedStatusCodeException as error:
         is_optional = error.status_code == 422 and not is_requested
         if error.status_code not in _NOT_ALLOWED and not is_optional:
@@ -155,39 +150,9 @@ def _for_this_server(classes: Sequence[JsonObject], say: Callable[[Note], None])
 
 
 def _create_classes(classes: Sequence[JsonObject], tenant: str | None, say: Callable[[Note], None]) -> Flow[None]:
-    """Create classes. References, and named vectors beside one without a name, can only be added afterwards."""
+    yield from schema_calls.create_classes(classes, lambda name, text: say(Note(f"{name}: the server {text}")))
     for item in classes:
-        yield from _create_class(without_references(item), say)
-    for item in classes:
-        name = item["class"]
         if tenant and has_tenants(item):
-            response = yield operations.tenants_create.build(name, body=[{"name": tenant}])
+            response = yield operations.tenants_create.build(item["class"], body=[{"name": tenant}])
             if not is_name_taken(response.text):
-                expect(response, f"Add tenant {tenant} to class {name}", 200)
-        if without_named_vectors(item) != item:
-            yield from schema_calls.add_vectors(name, item)
-        yield from _add_properties(name, references_of(item))
-
-
-def _create_class(definition: JsonObject, say: Callable[[Note], None]) -> Flow[None]:
-    try:
-        yield from schema_calls.create_class(definition)
-    except UnexpectedStatusCodeException as error:
-        allowed = as_allowed(definition, error.json if is_object(error.json) else {})
-        if allowed != definition:
-            say(Note(f"{definition['class']}: the server allows no such vector index, and uses its default"))
-            yield from _create_class(allowed, say)
-        elif not is_name_taken(str(error)):  # another import was faster
-            raise
-
-
-def _add_properties(class_name: str, properties: Sequence[JsonObject]) -> Flow[None]:
-    """Add those properties that a class lacks. References come last, because their class may be missing."""
-    definition = (yield from find_class(class_name))[0] if properties else None
-    for item in sorted(properties, key=lambda item: item["dataType"][0] not in PRIMITIVE_TYPES):
-        if definition is not None and item["name"] not in properties_by_name(definition):
-            try:
-                yield from schema_calls.add_properties(definition["class"], [item])
-            except UnexpectedStatusCodeException:
-                if item["name"] not in properties_by_name((yield from find_class(class_name))[0] or {}):
-                    raise
+                expect(response, f"Add tenant {tenant} to class {item['class']}", 200)

@@ -13,6 +13,7 @@ import pytest
 import weaviate
 from tests import copied_library
 from tests.copied_library import UUIDS
+from tests.unit.migration.test_interruptions import Crash, OldServer
 from tests.unit.support import URL, Clock, ScriptedTransport, answer
 from weaviate.local import HashingVectorizer
 from weaviate.local.server import Server
@@ -157,6 +158,23 @@ def test_a_copy_outlasts_a_restart_of_the_target(command, library, monkeypatch, 
 
     assert (done.status, done.out) == (0, "Copy checked, 5 objects: all are equal at the target.\n"), done.err
     assert clock() >= ends[0]
+
+
+def test_a_class_that_an_interruption_left_without_an_index_is_created_again(command, library, monkeypatch):
+    target = OldServer()
+    target.name, target.close = "CopiedNote", lambda: None
+    clients = {
+        "target": lambda: weaviate.Client(":memory:", transport=target),
+        "library": lambda: weaviate.Client(path=library),
+    }
+    monkeypatch.setattr("weaviate._server.schema_calls._INDEX_PAUSES", [0])
+    monkeypatch.setattr("weaviate.cli.command_line.connect", lambda place, *_, **__: clients[place]())
+    arguments = "copy", "--from", "library", "--to", "target", "--class", "CopiedNote"
+    with pytest.raises(Crash):
+        command(*arguments)
+    target.has_crashed = True
+
+    assert command(*arguments).out == "Copy checked, 2 objects: all are equal at the target.\n"
 
 
 def test_a_class_with_objects_gets_no_reference_that_it_lacks(command: Command, library: Path, target: Path) -> None:

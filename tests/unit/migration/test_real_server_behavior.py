@@ -70,6 +70,8 @@ class Cluster(Remote):
             self.newer if name == "Article" else ()
         )
         found = [{"id": uuid} for uuid in sorted(uuids) if uuid.startswith(prefix)]
+        if self.client.schema.get_class_shards(name)[0]["status"] == "READONLY":
+            found = [{}] * len(found)
         return answer(200, {"results": {"matches": len(found), "objects": found}})
 
 
@@ -84,6 +86,18 @@ def test_a_write_that_only_other_replicas_have_is_kept(uuid, moment):
     scene.apply(after=once(moment, lambda: scene.newer.update({uuid: 7})))
 
     assert scene.objects() == CONVERTED | {uuid: ({"note": "new"}, [7.0])}
+
+
+def test_replicas_that_the_user_made_read_only_have_to_be_equal():
+    scene = Cluster(newer={FAR: 7})
+    scene.client.schema.update_class_shard("Article", "READONLY")
+
+    with pytest.raises(MigrationError, match="they agree on 2 of 3 objects"):
+        scene.apply()
+    scene.newer.clear()
+    scene.apply()
+
+    assert scene.objects() == CONVERTED
 
 
 def test_objects_are_written_to_all_replicas():
