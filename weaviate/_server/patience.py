@@ -199,7 +199,8 @@ class Patience:
             return (yield step)
         is_safe = step.repeatable if isinstance(step, Request) else is_repeatable(step)
         # Only the list of a class doubts status 404. For other requests, that is an ordinary answer.
-        attempts = Attempts(None if isinstance(step, Request) else step.query.get("class"))
+        name = None if isinstance(step, Request) else step.query.get("class")
+        attempts = Attempts(name if isinstance(name, str) else None)
         while True:
             try:
                 response = yield step

@@ -13,7 +13,7 @@ from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import shard_states
 from weaviate.migration.checkpoints import IncompleteError
 from weaviate.migration.evidence import Writes
-from weaviate.migration.object_access import ObjectAccess, fingerprint, read_pairs
+from weaviate.migration.object_access import ObjectAccess, fingerprint
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
 
 if TYPE_CHECKING:
@@ -99,12 +99,12 @@ class ClassMirror:
         self._converter = ObjectConverter(source, copy, order.kept_vectors, order.renames, order.drops)
 
     def _follow_objects(self, tenant: str | None, advance: Callable[[int], None]) -> Flow[int]:
-        source, copy = ObjectAccess(self._converter.old, tenant), ObjectAccess(self._converter.new, tenant)
         if tenant not in self._verified:
             self._verified[tenant], self._stopped_at[tenant] = {}, ""
         is_first, known, after = tenant in self._stopped_at, self._verified[tenant], self._stopped_at.get(tenant, "")
+        source, copy = ObjectAccess(self._converter.old, tenant, after), ObjectAccess(self._converter.new, tenant)
         changes = int(after != "")  # half a round proves nothing
-        while pairs := (yield from read_pairs(source, copy, after, vectors=is_first)):
+        while pairs := (yield from source.next_pairs(copy, vectors=is_first)):
             originals, copies = pairs.originals, pairs.copies
             changed = [
                 uuid
@@ -119,10 +119,10 @@ class ClassMirror:
                 yield from self._copy(originals, copies, tenant)
             if pairs.surplus:
                 yield from self._gate.delete_objects(copy, pairs.surplus)
-            changes, after = changes + len(changed) + len(pairs.surplus), pairs.last
+            changes += len(changed) + len(pairs.surplus)
             advance(len(pairs.originals))
             if is_first:
-                self._stopped_at[tenant] = after
+                self._stopped_at[tenant] = pairs.last
                 self._patience.saw_response()
             if pairs.is_end and not self._keeper.state.is_read_only:
                 break  # while a program adds ascending uuids, no page is empty
@@ -163,16 +163,17 @@ class ClassMirror:
     ) -> Flow[tuple[dict[str, JsonObject], dict[str, str]]]:
         """`write_verified`, with waits for a provider's rate limit. They start anew whenever an object gets through."""
         written, refused, attempts = dict[str, "JsonObject"](), dict[str, str](), Attempts()
+        waiting = list(objects)
         while True:
             yield from self._keeper.check()
-            stored, failed = yield from copy.write_verified(objects)
+            stored, failed = yield from copy.write_verified({uuid: objects[uuid] for uuid in waiting})
             if lost := {(copy.tenant, uuid): reason for uuid, reason in failed.items() if lacks_node(reason)}:
                 raise IncompleteError(f"{copy.name} can't be written: check that all nodes are up", lost)
-            written, refused = written | stored, omit(refused, *objects) | failed
-            if len(failed) < len(objects):
+            written, refused = written | stored, omit(refused, *waiting) | failed
+            if len(failed) < len(waiting):
                 attempts = Attempts()
-            objects = {uuid: objects[uuid] for uuid, reason in failed.items() if waits_for(reason)}
-            if not objects or not (yield from self._patience.wait_for(max(map(waits_for, failed.values())), attempts)):
+            waiting = [uuid for uuid, reason in failed.items() if waits_for(reason)]
+            if not waiting or not (yield from self._patience.wait_for(max(map(waits_for, failed.values())), attempts)):
                 return written, refused
 
 

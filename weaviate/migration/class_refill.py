@@ -18,7 +18,7 @@ from weaviate.migration import shard_states
 from weaviate.migration.checkpoints import REFILL_MARK, IncompleteError
 from weaviate.migration.class_mirror import activate_tenants
 from weaviate.migration.evidence import Writes, identify, identify_by, is_identified, unplanned_settings
-from weaviate.migration.object_access import ObjectAccess, fingerprint, read_pairs
+from weaviate.migration.object_access import ObjectAccess, fingerprint
 from weaviate.migration.replicas import ReplicaError
 
 if TYPE_CHECKING:
@@ -121,8 +121,8 @@ class ClassRefill:
         return found
 
     def _count_writes(self, target: ObjectAccess, writes: Writes) -> Flow[None]:
-        copy, after = ObjectAccess(self._copy, target.tenant), ""
-        while pairs := (yield from read_pairs(copy, target, after, vectors=True)):
+        copy = ObjectAccess(self._copy, target.tenant)
+        while pairs := (yield from copy.next_pairs(target, vectors=True)):
             contents = {uuid: copy.content(item) for uuid, item in pairs.originals.items()}
             for uuid in (yield from target.unequal(contents, pairs.copies)):
                 if uuid not in pairs.copies:
@@ -132,7 +132,6 @@ class ClassRefill:
             writes.added += len(pairs.surplus)
             if pairs.is_end and not pairs.originals:
                 break  # while a program adds ascending uuids, no page is empty
-            after = pairs.last
 
     def _fill_tenant(self, tenant: str, advance: Callable[[int], None]) -> Flow[None]:
         """Fill a tenant, which other programs may remove or deactivate at any time."""
@@ -149,12 +148,11 @@ class ClassRefill:
             yield from self._fill_tenant(tenant, advance)
 
     def _fill(self, tenant: str | None, advance: Callable[[int], None]) -> Flow[None]:
-        copy, target = ObjectAccess(self._copy, tenant), ObjectAccess(self._target, tenant)
         last_tenant, after = self._keeper.state.refilled_to
-        after = after if last_tenant == (tenant or "") else ""
-        while page := (yield from copy.page(after, vectors=True)):
+        copy = ObjectAccess(self._copy, tenant, after if last_tenant == (tenant or "") else "")
+        target = ObjectAccess(self._target, tenant)
+        while page := (yield from copy.next_page(vectors=True)):
             yield from self._fill_page({uuid: copy.content(item) for uuid, item in page.items()}, target)
-            after = max(page)
             yield from self._save_position(target, page)
             self._patience.saw_response()
             advance(len(page))

@@ -16,7 +16,7 @@ from weaviate._core.definitions import (
 from weaviate._server import schema_calls
 from weaviate.migration.checkpoints import has_shards
 from weaviate.migration.class_comparison import mismatches
-from weaviate.migration.object_access import ObjectAccess, read_pairs
+from weaviate.migration.object_access import ObjectAccess
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
 
 if TYPE_CHECKING:
@@ -177,10 +177,9 @@ def _is_contained(converter: ObjectConverter) -> Flow[bool]:
     if set(tenants.values()) - {"HOT"} or tenants.keys() - set((yield from schema_calls.active_tenants(converter.new))):
         return False
     for tenant in (yield from schema_calls.active_tenants(converter.old)):
-        old, new, after = ObjectAccess(converter.old, tenant), ObjectAccess(converter.new, tenant), ""
-        while pairs := (yield from read_pairs(old, new, after, vectors=True)):
+        old, new = ObjectAccess(converter.old, tenant), ObjectAccess(converter.new, tenant)
+        while pairs := (yield from old.next_pairs(new, vectors=True)):
             contents, failed = convert_all(converter, pairs.originals)
             if failed or (yield from new.unequal(contents, pairs.copies)):
                 return False
-            after = pairs.last
     return True

@@ -65,7 +65,7 @@ class Pairs(NamedTuple):
 class ObjectAccess:
     """The objects of a class, or of one of its tenants. Methods that write return the reason for each failed uuid."""
 
-    def __init__(self, definition: JsonObject, tenant: str | None) -> None:
+    def __init__(self, definition: JsonObject, tenant: str | None, after: str = "") -> None:
         self.name: str = definition["class"]
         self.tenant = tenant
         vectors = vectors_by_name(definition)
@@ -73,7 +73,7 @@ class ObjectAccess:
         self._definition = definition
         self._references = reference_targets(definition)
         self.level = "ALL" if replication_factor(definition) > 1 else None
-        self._pager = Pager(self.name, tenant, _PAGE)
+        self._pager = Pager(self.name, tenant, _PAGE, after)
 
     @property
     def limit(self) -> int:
@@ -87,6 +87,13 @@ class ObjectAccess:
     def next_page(self, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
         """Return the page after the one that the last call returned. It is empty at the end."""
         return {item["id"]: item for item in (yield from self._pager.next_page("vector" if vectors else None))}
+
+    def next_pairs(self, copy: ObjectAccess, *, vectors: bool) -> Flow[Pairs | None]:
+        """`next_page`, with the objects in the same range of another class of this server."""
+        originals = yield from self.page(self._pager.after, vectors=vectors)
+        if pairs := Pairs.of(originals, (yield from copy.page(self._pager.after, vectors=vectors)), self.limit):
+            self._pager.after = pairs.last
+        return pairs
 
     def read(self, uuids: Collection[str]) -> Flow[dict[str, JsonObject]]:
         """Return those of the objects of one page that exist, with their vectors."""
@@ -265,12 +272,6 @@ class ObjectAccess:
 
     def _unlinked(self, content: ObjectContent) -> ObjectContent:
         return ObjectContent(omit(content.properties, *self._references), content.vectors)
-
-
-def read_pairs(source: ObjectAccess, copy: ObjectAccess, after: str, *, vectors: bool) -> Flow[Pairs | None]:
-    """Return the next objects of two classes of one server."""
-    originals = yield from source.page(after, vectors=vectors)
-    return Pairs.of(originals, (yield from copy.page(after, vectors=vectors)), source.limit)
 
 
 def fingerprint(item: JsonObject | None) -> int | None:

@@ -238,7 +238,8 @@ class Schema:
 
         What the server can't change takes a copy of the class, whose name becomes an alias of the copy where that is
         possible. With `alias=False` the class is created again instead. The plan says what other programs will notice.
-        `confirm` gets it before any change, and returns True to go on. `progress` shows a bar, by default on terminals.
+        `confirm` gets it before any change, and returns True to go on. It also gets the new plan if the server refuses
+        a change in place; without it, the call then stops. `progress` shows a bar, by default on terminals.
 
         `switch=False` copies, checks and stops; the same call without it finishes. `keep_old=True` keeps the class that
         an alias led to, and `backup="old.jsonl"` saves the old classes in a file.
