@@ -90,6 +90,8 @@ def add_in_a_block(client, **settings):
     [
         add_in_a_block,
         lambda client: add_in_a_block(client, callback=None, raise_on_error=True),
+        lambda client: client.batch.import_objects([{"day": ROW}], "Day"),
+        lambda client: client.batch.update_objects("Day", [{"id": UUID, "day": ROW}]),
         lambda client: client.data_object.create({"day": ROW}, "Day"),
         lambda client: client.query.get("Day", ["day"]).do(),
     ],
