@@ -71,13 +71,13 @@ class Writer:
             count = COUNTS.get(call.__name__, 1)
             uuids = [self.new_uuid() for _ in range(count)] if call in creations else self.random.sample(live, count)
             before = [self.ledger.pop(uuid, None) for uuid in uuids]
-            node = self.random.choice(NODES)
-            for uuid in uuids:
-                self.history[uuid].append(f"{now()} {call.__name__} by node {node}")
+            node, start = self.random.choice(NODES), time.time()
             try:
                 after = call(self.clients[node], uuids, before[0])
             except WeaviateBaseError:
                 after = None
+            for uuid in uuids:
+                self.history[uuid].append(f"{shown(start)} to {shown(time.time())}: {call.__name__} by node {node}")
             self.calls[call.__name__ if after else "failed"] += 1
             self.ledger |= dict.fromkeys(uuids, Entry(*after, call.__name__)) if after else {}
 
@@ -130,24 +130,24 @@ class Writer:
         return self.delete_by_filter(client, uuids, entry, all=True)
 
 
-def now():
-    return f"{time.time() % 10_000:.2f}"
+def shown(seconds):
+    return f"{seconds % 10_000:.2f}"
 
 
 def disturb(cluster, random):
     """Restart each node in turn, and then freeze one."""
     time.sleep(5)
     for node in random.sample(NODES, len(NODES)):
-        print(now(), "node", node, "stops")
+        print(shown(time.time()), "node", node, "stops")
         cluster.processes[node].terminate()
         cluster.processes[node].wait()
         time.sleep(5)
         cluster.start(node)
         cluster.wait_until_healthy()
-        print(now(), "node", node, "is back")
+        print(shown(time.time()), "node", node, "is back")
         time.sleep(5)
     node = random.choice(NODES)
-    print(now(), "node", node, "freezes for 20 s")
+    print(shown(time.time()), "node", node, "freezes for 20 s")
     frozen = cluster.processes[node]
     frozen.send_signal(signal.SIGSTOP)
     time.sleep(20)
@@ -161,7 +161,7 @@ def disagreements(cluster, writer):
     with httpx.Client(trust_env=False, timeout=60) as http:
         for uuid, entry in writer.ledger.items():
             found = [on_replica(http, cluster.urls[node], node, uuid) for node in NODES]
-            if found != [entry[:2]] * len(NODES):
+            if any(each[:2] != entry[:2] for each in found):
                 wrong[entry.call] += 1
                 if wrong[entry.call] <= 2:
                     print(f"{entry}, but the replicas have {found}, after:", *writer.history[uuid], sep="\n  ")
@@ -172,8 +172,9 @@ def on_replica(http, url, node, uuid):
     response = http.get(f"{url}/v1/objects/{CLASS}/{uuid}", params={"node_name": f"weaviate-{node}"})
     if response.status_code == 404:
         return None, 0
-    properties = response.raise_for_status().json()["properties"]
-    return properties["number"], len(properties.get("cites") or ())
+    item = response.raise_for_status().json()
+    properties = item["properties"]
+    return properties["number"], len(properties.get("cites") or ()), f"at {shown(item['lastUpdateTimeUnix'] / 1000)}"
 
 
 def main():

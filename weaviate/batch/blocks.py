@@ -315,6 +315,8 @@ class Blocks(Generic[EngineT]):
             if block.levels:
                 return engine.queue.failures(after=last_failure), ()
             del self._open[block]
+            if not engine.queue.is_empty:
+                self._unowned.add(engine)
             self._keep(report := engine.queue.take_report())
             block.report += report
             own = Report(block.report.failures[block.earlier :], block.report.counts)
@@ -327,8 +329,7 @@ class Blocks(Generic[EngineT]):
             if block is self._first:
                 self._first = None
                 engine.switch_to(self._defaults())
-            self._unowned.add(engine)
-            return own.failures, self._collect()
+            return own.failures, self._collect() if self._unowned else ()
 
     def _collect(self) -> tuple[Failure, ...]:
         """Let go of engines that have sent everything. Return their failures that no block reports."""
