@@ -28,6 +28,7 @@ from weaviate.connect.transport import LARGE_BODY, Response, request_error, shor
 from weaviate.exceptions import SNIPPET_LENGTH, ResponseCannotBeDecodedException, WeaviateConnectionError
 
 if TYPE_CHECKING:
+    from socket import socket
     from ssl import SSLContext
 
     from weaviate.connect.async_http import AsyncBackend
@@ -331,6 +332,31 @@ def _pieces(buffers: list[bytes]) -> list[Any]:
     return [memoryview(buffer)[start : start + _SLICE] for buffer in buffers for start in range(0, len(buffer), _SLICE)]
 
 
+class _SocketIo(httpcore2.NetworkStream):
+    """Reads and writes like a stream of httpcore2, whose context manager for errors takes longer than the rest."""
+
+    def __init__(self, connected: socket) -> None:
+        self._socket = connected
+
+    def read(self, max_bytes: int, timeout: float | None = None) -> bytes:
+        try:
+            self._socket.settimeout(timeout)
+            return self._socket.recv(max_bytes)
+        except OSError as error:
+            raise (httpcore2.ReadTimeout if isinstance(error, TimeoutError) else httpcore2.ReadError)(error) from error
+
+    def write(self, buffer: bytes, timeout: float | None = None) -> None:
+        rest = memoryview(buffer)
+        try:
+            self._socket.settimeout(timeout)
+            while rest:  # `sendall` would have one timeout for all waits
+                rest = rest[self._socket.send(rest) :]
+        except OSError as error:
+            raise (httpcore2.WriteTimeout if isinstance(error, TimeoutError) else httpcore2.WriteError)(
+                error
+            ) from error
+
+
 class _Stream(httpcore2.NetworkStream):
     """A stream that stops every wait at the deadline.
 
@@ -340,6 +366,7 @@ class _Stream(httpcore2.NetworkStream):
     def __init__(self, stream: httpcore2.NetworkStream, exchange: Exchange) -> None:
         self._stream, self._exchange = stream, exchange
         exchange.socket = stream.get_extra_info("socket")
+        self._io: httpcore2.NetworkStream = _SocketIo(stream.get_extra_info("socket"))
 
     def write(self, buffer: bytes, *_: Any, **__: Any) -> None:
         self._exchange.unsent.append(buffer)  # deferred to `read`
@@ -350,7 +377,7 @@ class _Stream(httpcore2.NetworkStream):
             exchange.unsent = []
             with suppress(httpcore2.WriteError):  # the server may have answered before it closed the connection
                 for part in _pieces(unsent):
-                    self._stream.write(part, exchange.read_timeout())
+                    self._io.write(part, exchange.read_timeout())
         data = self._receive(_LARGE_READ if exchange.received > LARGE_BODY else max_bytes)
         exchange.is_answered |= bool(data)
         return data
@@ -360,19 +387,21 @@ class _Stream(httpcore2.NetworkStream):
         end = math.inf if left is None else time.monotonic() + left
         while left is None or left > 2 * _WAKE_SECONDS:
             try:
-                return self._stream.read(max_bytes, _WAKE_SECONDS)
+                return self._io.read(max_bytes, _WAKE_SECONDS)
             except (httpcore2.ReadTimeout, httpcore2.ReadError) as error:
                 if not _is_end_of_wait(error.__cause__):
                     raise
             left = max(end - time.monotonic(), 0.001)  # 0 would make the socket non-blocking
-        return self._stream.read(max_bytes, left)
+        return self._io.read(max_bytes, left)
 
     def close(self) -> None:
         self._stream.close()
 
     def start_tls(self, ssl_context: SSLContext, server_hostname: str | None = None, *_: Any, **__: Any) -> _Stream:
+        is_inside_tls = isinstance(self._exchange.socket, ssl.SSLSocket)  # of a proxy: then httpcore2 encrypts
         self._stream = self._stream.start_tls(ssl_context, server_hostname, self._exchange.connect_timeout())
         self._exchange.socket = self._stream.get_extra_info("socket")
+        self._io = self._stream if is_inside_tls else _SocketIo(self._stream.get_extra_info("socket"))
         return self
 
     def get_extra_info(self, info: str) -> Any:

@@ -17,17 +17,15 @@ if TYPE_CHECKING:
     Read: TypeAlias = Callable[[bytes, int], tuple[Any, int]]
     ReadMessage: TypeAlias = Callable[[bytes, int, int], Any]
 
-_SMALL = [bytes([number]) for number in range(128)]
 DOUBLE, FLOAT = struct.Struct("<d"), struct.Struct("<f")
 VARINT, FIXED_64, SIZED, FIXED_32 = 0, 1, 2, 5
 """The wire types: how the end of a field is found."""
 
 
+@lru_cache(8192, typed=True)  # most numbers are sizes, which come again
 def varint(number: int) -> bytes:
     """Encode a number with 7 bits in each byte."""
-    if 0 <= number < 128:
-        return _SMALL[number]
-    if 0 <= number < 16384:
+    if 128 <= number < 16384:
         return (number >> 7 << 8 | number & 127 | 128).to_bytes(2, "little")
     if number < 0:
         number += 1 << 64

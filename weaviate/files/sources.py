@@ -172,10 +172,10 @@ def size_of(value: Any) -> int:
 def _size_of(value: Any) -> int:
     if isinstance(value, (str, bytes)):
         return len(value)
-    if is_object(value):
-        return sum(map(_size_of, value.values()))
     if is_list_or_tuple(value):
         return 8 * len(value) if value and type(value[0]) is type(value[-1]) is float else sum(map(_size_of, value))
+    if is_object(value):
+        return sum(map(_size_of, value.values()))
     size = getattr(value, "nbytes", 8)
     return size if type(size) is int else 8
 

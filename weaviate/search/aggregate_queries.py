@@ -34,6 +34,7 @@ _KINDS = {
 
 _FIGURES = frozenset[str]().union(*_KINDS.values())
 _DEFAULT_OCCURRENCES = 5
+_UNREAD = (("AggregateReply.took", None),)
 
 
 class AggregateTranslation:
@@ -103,7 +104,7 @@ class AggregateTranslation:
 
     def answer_to(self, message: AnyDict) -> Flow[list[JsonObject]]:
         """Send `only_message` with other values, and return what `answer` does."""
-        reply = yield from call("Aggregate", message, tables=self._tables)
+        reply = yield from call("Aggregate", message, _UNREAD, self._tables)
         if reply.get("singleResult") is not None:
             return [self._read(reply["singleResult"])]
         return [self._read(group) for group in inner_list(inner(reply, "groupedResults"), "groups")]

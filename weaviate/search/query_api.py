@@ -217,11 +217,12 @@ class QueryApi:
     ) -> Translation | PlannedQuery | None:
         """Translate a query if messages are the first choice for it. With `text`, only if GraphQL can't answer it."""
         apis = self._apis
-        may_need_messages = apis.message_tables.additions or any(
-            word in (text or "") for word in ("boost", "mmr", "hybrid")
-        )
-        if text is not None and not (apis.allows_messages and may_need_messages):
-            return None
+        if text is not None:
+            may_need_messages = apis.message_tables.additions or any(
+                word in text for word in ("boost", "mmr", "hybrid")
+            )
+            if not (apis.allows_messages and may_need_messages):
+                return None
         try:
             document = query.ast()
             translation = planned(document, operation_name) or Translation(

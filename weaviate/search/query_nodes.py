@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(slots=True)  # a frozen one takes three times as long to create
 class ParsedQuery:
     """A query whose document is made only once. `roots` have no named fragments, variables or directives."""
 

@@ -102,7 +102,9 @@ def _is_suspicious_text(text: str, operators: frozenset[str]) -> bool:
 
 def _is_suspicious(root: FieldNode, node: FieldNode, operators: frozenset[str]) -> bool:
     """Return False if a builder's query for a class shows that no fault touches it. That saves reading its values."""
-    arguments = {each.name.value: each.value for each in node.arguments or ()}
+    if not node.arguments:
+        return False
+    arguments = {each.name.value: each.value for each in node.arguments}
     is_get = root.name.value == "Get"
     operators = operators if is_get else operators | NEGATIONS
     if "where" in arguments and ("offset" in arguments or _has_operator(arguments["where"], operators)):
