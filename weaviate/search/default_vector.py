@@ -55,9 +55,8 @@ def answer_with_default_vectors(
         parsed = ParsedQuery.of(query, operation_name)
         places = [
             place
-            for root in parsed.roots
+            for root, node in parsed.classes
             if root.name.value == "Get"
-            for node in fields_of(root)
             for place in _places(node, node.name.value, (key_of(root), key_of(node)))
         ]
     except (GraphQLError, RecursionError, WeaviateQueryError):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
@@ -66,6 +67,7 @@ def conditions(where: Any) -> Iterator[JsonObject]:
             yield from conditions(operand)
 
 
+@lru_cache(16)
 def repaired_operators(release: tuple[int, ...]) -> frozenset[str]:
     """Return the operators that a server gets wrong. A filter without them is right, except for a page or a count."""
     return _ALWAYS_REPAIRED | NEGATIONS if server_faults.OLD_VERSIONS.is_in(release) else _ALWAYS_REPAIRED

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from graphql import FieldNode, OperationDefinitionNode, OperationType
@@ -21,13 +20,13 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-@dataclass(slots=True)  # a frozen one takes three times as long to create
 class ParsedQuery:
     """A query whose document is made only once. `roots` have no named fragments, variables or directives."""
 
-    query: QueryLike
-    document: DocumentNode
-    roots: Sequence[FieldNode]
+    def __init__(self, query: QueryLike, document: DocumentNode, roots: Sequence[FieldNode]) -> None:
+        self.query, self.document, self.roots = query, document, roots
+        self.classes = [(root, node) for root in roots for node in selections(root) if isinstance(node, FieldNode)]
+        """The query for each class, after its root."""
 
     @classmethod
     def of(cls, query: QueryLike, operation_name: str | None) -> ParsedQuery:
@@ -43,7 +42,7 @@ class ParsedQuery:
     @property
     def is_paid(self) -> bool:
         """True if a module may call a model for the query: to embed a search, to rerank or to generate."""
-        queries = [node for root in self.roots for node in fields_of(root)]
+        queries = [node for _, node in self.classes]
         names = {each.name.value for node in queries for each in node.arguments or ()} - {"nearObject", "nearVector"}
         return any(name.startswith(("ask", "hybrid", "near")) for name in names) or any(map(calls_models, queries))
 

@@ -46,8 +46,7 @@ def answer_repaired(
         parsed = ParsedQuery.of(query, operation_name)
         repairs = [
             (root, _REPAIRS[root.name.value](node, send, connection))
-            for root in parsed.roots
-            for node in fields_of(root)
+            for root, node in parsed.classes
             if root.name.value in _REPAIRS and (text is not None or _is_suspicious(root, node, operators))
         ]
     except (GraphQLError, RecursionError, WeaviateQueryError):
