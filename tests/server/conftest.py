@@ -11,6 +11,7 @@ files with the settings of Weaviate Cloud. The real version for these, and for n
 
 from __future__ import annotations
 
+import time
 from contextlib import ExitStack
 from dataclasses import dataclass
 from functools import partial
@@ -24,12 +25,15 @@ from tests import local_mode
 from tests.blocking_facade import blocking_client
 from tests.conftest import versions_for
 from tests.servers import CLOUD, CLOUD_KEY, CLOUD_SETTINGS, NEWEST
+from weaviate.connect.http import HttpTransport
+from weaviate.connect.transport import Request
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
     from pathlib import Path
 
     from tests.conftest import ServerFactory
+    from weaviate.connect.transport import Deadline, Response
 
 
 class Connect(Protocol):
@@ -102,7 +106,10 @@ def back_ends_for(metafunc: pytest.Metafunc) -> Iterator[str]:
     if versions and versions[-1] >= "1.39":
         yield f"{versions[-1]}_without_graphql"
         yield from [f"{versions[-1]}_asyncio"] * has_client
-    if NEWEST in versions and has_client and test.path.name in CENTRAL and not is_long:
+    is_central = (
+        test.path.name in CENTRAL and has_client and "url_with" not in metafunc.fixturenames
+    )  # which has no key
+    if NEWEST in versions and is_central and not is_long:
         yield CLOUD
     if local_mode.VERSION in versions:
         yield from local_mode.BACK_ENDS
@@ -166,10 +173,34 @@ def connect(
         make = partial(weaviate.Client, url=request.getfixturevalue("weaviate_url"))
     if back_end.server == CLOUD:
         make = partial(make, auth_client_secret=weaviate.AuthApiKey(CLOUD_KEY))
+        monkeypatch.setattr(HttpTransport, "send", after_indexing(HttpTransport.send))
     if back_end.is_asyncio:
         make = partial(blocking_client, **make.keywords)
     with ExitStack() as made:
         yield lambda **arguments: made.enter_context(make(**arguments))
+
+
+def after_indexing(send: Any) -> Any:
+    """Return a method of a transport that lets searches wait until the server has indexed what was written."""
+
+    def send_later(transport: HttpTransport, request: Request, deadline: Deadline) -> Response:
+        key = (("authorization", f"Bearer {CLOUD_KEY}"),)
+        nodes = Request("GET", "/v1/nodes?output=verbose", key, None, "/nodes", True)
+        while request.target.endswith(("/Aggregate", "/Search")):
+            shards = send(transport, nodes, deadline).json()["nodes"][0]["shards"] or ()
+            if not any(each["vectorQueueLength"] or each["vectorIndexingStatus"] == "INDEXING" for each in shards):
+                break
+            time.sleep(0.02)
+        return send(transport, request, deadline)
+
+    return send_later
+
+
+def with_hfresh(settings: Any) -> Any:
+    """Return the settings of a class with the only type of index that Weaviate Cloud allows."""
+    if not isinstance(settings, dict):
+        return settings
+    return {key: "hfresh" if key == "vectorIndexType" else with_hfresh(value) for key, value in settings.items()}
 
 
 @pytest.fixture
@@ -178,13 +209,14 @@ def client(connect: Connect) -> weaviate.Client:
 
 
 @pytest.fixture
-def make_class(client: weaviate.Client) -> Iterator[ClassMaker]:
+def make_class(client: weaviate.Client, back_end: BackEnd) -> Iterator[ClassMaker]:
     """Makes a class with these properties and settings under a name that nobody else has, and returns the name."""
     made: list[str] = []
 
     def make(*properties: dict[str, Any], **definition: Any) -> str:
         name = f"Test{uuid4().hex}"
         made.append(name)
+        definition = with_hfresh(definition) if back_end.server == CLOUD else definition
         client.schema.create_class({"class": name, "properties": list(properties), **definition})
         return name
 

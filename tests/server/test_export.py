@@ -8,6 +8,7 @@ from uuid import UUID
 import pytest
 
 import weaviate
+from tests.servers import CLOUD
 from weaviate.schema import Tenant
 
 NAMED = {"vectorizer": {"none": {}}, "vectorIndexType": "flat"}
@@ -150,6 +151,7 @@ def test_a_class_without_objects(client, make_class, where):
 
 
 @pytest.mark.since("1.30")
+@pytest.mark.not_for(CLOUD, reason="hfresh takes multi-vectors only with muvera")
 def test_multi_vectors(client, make_class):
     multi = {
         "vectorizer": {"none": {}},

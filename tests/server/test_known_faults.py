@@ -257,13 +257,14 @@ def test_a_boost_with_a_distance(client, name, check, back_end):
 
 @pytest.mark.since("1.39")
 @pytest.mark.not_for("memory", reason="its clients send GraphQL")
-def test_a_boost_by_a_property_that_is_not_returned(client, name, check):
+def test_a_boost_by_a_property_that_is_not_returned(client, name, check, weaviate_url):
     boost = {"conditions": [{"propertyValue": {"property": "n"}}], "weight": 1}
     near = {"vectorBytes": struct.pack("<2f", 1, 0)}
     message = {"collection": name, "nearVector": near, "boost": boost, "properties": {}, "metadata": {"uuid": True}}
     query = client.query.get(name).with_additional("id").with_near_vector([1, 0]).with_boost(boost)
 
-    check(faults.BOOST_PROPERTY, lambda: client._connection.run(search(message))["results"][0].uuid, right=uid(3))
+    with weaviate.Client(weaviate_url) as plain:
+        check(faults.BOOST_PROPERTY, lambda: plain._connection.run(search(message))["results"][0].uuid, right=uid(3))
     assert query.do()["data"]["Get"][name][0]["_additional"]["id"] == uid(3)
 
 

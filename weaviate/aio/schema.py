@@ -159,7 +159,7 @@ class AsyncSchema:
         if has_only_default_vector(stored) and (
             index := {key: changes[key] for key in VECTOR_KEYS[1:] if key in changes}
         ):
-            changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit(changes, *index))
+            changes = merged({"vectorConfig": {DEFAULT_VECTOR: index}}, omit({**changes}, *index))
         definition = merged(stored, changes)
         if marks := marks_of(stored):
             definition = with_marks(definition, marks)

@@ -250,7 +250,7 @@ class AggregateRepair(ClassRepair):
 
     def _count_living_objects(self) -> None:
         """Without groups, a server counts the matches in its indexes, and does not look for the objects."""
-        where = self.arguments.get("where")
+        where: Any = self.arguments.get("where")
         is_counted = "groupBy" not in self.arguments and any(
             each.name.value == "meta" for each in fields_of(self.given)
         )

@@ -114,8 +114,9 @@ class _Query:
         answer = yield from self._send(QueryDocument(query_document(*roots)), None)
         for _, (*keys, last) in self._places:
             for owner in objects_at(inner(answer, "data"), keys):
-                if (vector := (owner.pop(_ALIAS + last, None) or {}).get(DEFAULT_VECTOR)) is not None:
-                    owner[last] = vector
+                vectors: JsonObject = owner.pop(_ALIAS + last, None) or {}
+                if vectors.get(DEFAULT_VECTOR) is not None:
+                    owner[last] = vectors[DEFAULT_VECTOR]
         return answer
 
     def _without_vectors(self, answer: JsonObject) -> set[str]:

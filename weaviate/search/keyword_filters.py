@@ -6,11 +6,11 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import properties_by_name, section
+from weaviate._core.hints import did_you_mean
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import QueryValueError, ServerTooOldError
-from weaviate.gql.argument_checker import did_you_mean
 from weaviate.search.filter_repairs import combined, condition, listed, no_object
 
 if TYPE_CHECKING:
