@@ -332,6 +332,19 @@ client.query.get("Nope", "x").do()  # weaviate: ignore
 # weaviate: ignore
 client.query.get("Article", "titel") \\
     .with_limit(0).do()
+## arguments from another kind of query
+def search(request, query):
+    client.query.get("Article", "title").with_bm25(request.query.get("q")).with_limit(query.get("limit", 10)).do()
+    client.query.get(query.get("class"), query.get("fields", ["title"])).do()
+## methods with the names of built-in functions
+def search(model):
+    client.query.get("Article", model.list()).with_where(model.dict(exclude_none=True)).do()
+## a method that the program asks for first
+query = client.query.get("Article", "title")
+if hasattr(query, "with_magic"):
+    query.with_magic()
+## a text that is too large
+client.query.get("Article", "title").with_bm25("%99999999999999999d" % 1).do()
 ## a value that contains itself
 fields = ["title"]
 fields.append(fields)
@@ -382,6 +395,9 @@ def test_calls_of_other_libraries_are_not_counted(command):
     request.query.get("page")
     request.query.get("tags", ["a"]).copy()
     User.query.get(1).with_parent(owner)
+    WeaviateSource.query.get(key).to_dict()
+    mock.query.get("Article").with_near_text().do.return_value = {}
+    chain = client.query.get().with_limit()
     db.query.raw("select 1")
     s3.delete_objects(Bucket="b", Delete={"Objects": []})
     """

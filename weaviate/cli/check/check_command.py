@@ -44,7 +44,7 @@ _MAY_BE_NEWER = re.compile(
     r"If a newer server has it|: use one of|Unknown argument|unknown field|is not defined|enum|on type '\w+Additional"
 )
 """Errors that don't hold for a client with the generated types of a newer server, or without validation."""
-_MISSING_NAME = re.compile(r"(?:Cannot query field '|has no property )(\w+)")
+_MISSING_NAME = re.compile(r"(?:Cannot query field '|has no (?:property|method) )(\w+)")
 _MOST_CALLERS = 5
 _MODULES = ("ner-any", "qna-any", "reranker-any", "sum-any", "text-spellcheck")
 _ANY_VECTORIZER = "multi2vec-bind"

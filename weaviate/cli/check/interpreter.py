@@ -7,6 +7,7 @@ if they are in `Way.followed`, so that a function with many branches costs only 
 from __future__ import annotations
 
 import ast
+import builtins
 from typing import TYPE_CHECKING, Any
 
 from weaviate.cli.check import known_values as values
@@ -341,7 +342,8 @@ class Interpreter:
         if result is NotImplemented and self._way.follows(node):
             callee = self._lookup.attribute(owner, name) if isinstance(function, ast.Attribute) else owner
             result, owner = self._enter(callee, args, keywords), [owner, callee]
-        if result is NotImplemented:
+        is_namesake = isinstance(function, ast.Attribute) and hasattr(builtins, name)  # such as `model.dict()`
+        if result is NotImplemented and not is_namesake:
             result = values.call_function(name, args, keywords)
         if result is NotImplemented:
             result = computed(owner, cause=node)
@@ -354,7 +356,7 @@ class Interpreter:
         if query_kind(step.place[1]):
             trace = Trace([step])
             for inner in values.leaves(args):
-                if isinstance(inner, Trace):  # multi_get sends it
+                if isinstance(inner, Trace) and step.name == "multi_get":
                     inner.steps.append(Step("do", [], {}))
         elif step.name == "copy":
             trace = snapshot(owner)

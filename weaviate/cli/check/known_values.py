@@ -146,7 +146,7 @@ def snapshot(value: Any) -> Any:
 
 def attempt(function: Callable[..., Any], *args: Any, **keywords: Any) -> Any:
     """Call a function of Python or of this package. The result is unknown if the call fails."""
-    with suppress(ArithmeticError, AttributeError, LookupError, TypeError, ValueError):
+    with suppress(ArithmeticError, AttributeError, LookupError, MemoryError, TypeError, ValueError):
         result = function(*args, **keywords)
         return computed(args, keywords, text=result) if type(result) is str and HOLE in result else result
     return computed(args, keywords)

@@ -21,6 +21,7 @@ SENDS = frozenset({"ast", "build", "do"})
 
 MAY_HAVE_QUERY = re.compile(r"query[\s\\)]*\.\s*(?:get|aggregate|multi_get|raw)\b|delete_objects")
 _DOCUMENT = re.compile(r"\{\s*(?:Get|Aggregate|Explore)\s*[({]")
+_OF_A_MOCK = re.compile(r"return_value|side_effect|assert_|call(?:ed|_args|_count)")
 
 
 def query_kind(call: ast.Call) -> str | None:
@@ -40,7 +41,9 @@ def query_kind(call: ast.Call) -> str | None:
 def is_ours(source: Source, call: ast.Call, traces: Sequence[Trace]) -> bool:
     """Return True if what is done with a call, its arguments or its receiver show that it is one of this client."""
     assert isinstance(call.func, ast.Attribute)
-    kind, receiver = call.func.attr, ast.unparse(call.func.value)
+    kind, receiver, chained = call.func.attr, ast.unparse(call.func.value), _chained(source, call)
+    if not (call.args or call.keywords) or any(map(_OF_A_MOCK.match, chained)):
+        return False
     arguments = [value for trace in traces for value in (*trace.steps[0].args, *trace.steps[0].keywords.values())]
     if kind == "delete_objects":
         if any(is_object(value) and {"operator", "path"} & value.keys() for value in arguments):
@@ -48,11 +51,18 @@ def is_ours(source: Source, call: ast.Call, traces: Sequence[Trace]) -> bool:
         return receiver.endswith(".batch") and _is_client(source, receiver.removesuffix(".batch"))
     if kind == "raw" and any(isinstance(value, str) and _DOCUMENT.search(value) for value in arguments):
         return True
-    methods = {step.name for trace in traces for step in trace.steps[1:]}
-    methods |= {node.attr for node in source.ancestors(call) if isinstance(node, ast.Attribute)}
+    methods = chained | {step.name for trace in traces for step in trace.steps[1:]}
     if kind != "raw" and any(name == "do" or is_clause(name) for name in methods):
         return True
     return receiver.endswith(".query") and _is_client(source, receiver.removesuffix(".query"))
+
+
+def _chained(source: Source, node: ast.AST) -> set[str]:
+    """Return the attributes that are read from the result of a call, and from their results."""
+    parent = source.parents[node]
+    if isinstance(parent, ast.Attribute):
+        return {parent.attr} | _chained(source, parent)
+    return _chained(source, parent) if isinstance(parent, ast.Call) and parent.func is node else set()
 
 
 def is_clause(name: str) -> bool:
@@ -61,9 +71,10 @@ def is_clause(name: str) -> bool:
 
 
 def _is_client(source: Source, expression: str) -> bool:
-    if "weaviate" in expression.lower():
-        return True
     name, text = expression.rpartition(".")[2], "\n".join(source.lines)
+    is_model = re.fullmatch(r"[A-Z][a-z]\w*", name)  # SQLAlchemy's `WeaviateSource.query`
+    if "weaviate" in expression.lower() and not is_model:
+        return True
     is_made = re.search(rf"\b{re.escape(name)}\s*[:=]\s*(?:weaviate\w*\.)?(?:Async)?(?:Typed)?Client\b", text)
     return "weaviate" in text.lower() and (name.strip("_") == "client" or is_made is not None)
 
