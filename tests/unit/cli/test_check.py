@@ -343,6 +343,13 @@ def search(model):
 query = client.query.get("Article", "title")
 if hasattr(query, "with_magic"):
     query.with_magic()
+## a second filter that includes the first
+def search(title, recent):
+    where = {"path": ["title"], "operator": "Equal", "valueText": title}
+    query = client.query.get("Article", "title").with_where(where)
+    if recent:
+        query = query.with_where({"operator": "And", "operands": [where, RECENT]})
+    return query.do()
 ## a text that is too large
 client.query.get("Article", "title").with_bm25("%99999999999999999d" % 1).do()
 ## a value that contains itself
