@@ -64,10 +64,10 @@ class RowGroups:
 
     def _plain_copy(self, item: JsonObject) -> JsonObject | None:
         """Return `_copy(item)` and count its bytes, in one pass."""
-        row = item.copy()
+        row, size = item.copy(), 0
         for name, value in item.items():
             if value.__class__ is str:
-                self._bytes += len(value)
+                size += len(value)
             elif value.__class__ not in _IMMUTABLE:
                 try:
                     row[name] = _copy(value)
@@ -75,7 +75,8 @@ class RowGroups:
                     return None
                 if row[name] is None:
                     return None
-                self._bytes += size_of(value)
+                size += size_of(value)
+        self._bytes += size
         return row
 
     def take(self) -> Part:

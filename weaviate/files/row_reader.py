@@ -106,12 +106,16 @@ class RowReader:
         if part.types and (by_column := self._read_columns(part.rows, part.types)):
             return by_column
         entries: list[Entry] = []
+        has_only_properties = self._is_plain and not (self.has_uuids or self._vectors)
         for row in part.rows:
             if row.__class__ is not dict:
                 entries.append((row, "", None))
                 continue
             try:
-                entries.append(self._entry(row, part, len(entries)))
+                if has_only_properties:  # this takes less time
+                    entries.append((self.values(row), self._without_key(), None))
+                else:
+                    entries.append(self._entry(row, part, len(entries)))
             except ROW_ERRORS as error:
                 entries.append((error, self.key_of(row), None))
         return entries

@@ -97,9 +97,10 @@ def expected_objects(rows, form, has_class):
 
 
 @seed(37)
-@given(rows=tables(), has_class=st.booleans())
+@given(rows=tables(), has_class=st.booleans(), updated=st.sampled_from([FORMS[start::3] for start in range(3)]))
 @settings(max_examples=30, suppress_health_check=list(HealthCheck), deadline=None)
-def test_a_random_table_gives_the_same_objects_from_every_source(books, rows, has_class):
+def test_a_random_table_gives_the_same_objects_from_every_source(books, rows, has_class, updated):
+    """Updates take a request for each row, so each table is upserted and updated from a third of the sources."""
     uuids = set()
     for form in FORMS:
         books.client.schema.delete_all()
@@ -114,7 +115,8 @@ def test_a_random_table_gives_the_same_objects_from_every_source(books, rows, ha
         assert (result.failed, result.read, result.stored, len(found)) == ([], len(rows), len(expected), len(expected))
         assert all(found.count(item) == expected.count(item) for item in expected), (form, found)
         uuids.add(frozenset(objects))
-        assert_that_updates_give(objects, books, rows, form, has_class)
+        if form in updated:
+            assert_that_updates_give(objects, books, rows, form, has_class)
     assert len(uuids) == 1
 
 
