@@ -85,6 +85,11 @@ class Warnings:
     unknown_query_keys = _Warning(
         UserWarning, 'Unknown keys are left out of the query. Config(validation="schema") makes them an error: {}'
     )
+    unknown_property = _Warning(
+        UserWarning,
+        "{} The server adds it to the class for good, unless auto-schema is off: correct the name, or leave the field "
+        'out. Config(validation="schema") makes this an error.',
+    )
     quotes_escaped = _Warning(
         UserWarning,
         '{} contains \\". This client escapes texts itself, so the filter finds only objects that have the backslash '

@@ -176,6 +176,32 @@ def test_completions(place, server, folder):
         assert OFFERED[place] <= labels
 
 
+HOVERED = {
+    'typed.query.get(Article).with_hybrid("a")': "weight of the vector search",
+    'typed.query.get(Article).with_near_text("a")': "Search by meaning",
+    'typed.query.get("Article").with_where(None)': "match a filter",
+    'typed.query.get("Article").with_bm25("a")': "Search by keywords",
+    'typed.query.get("Article").do()': "Send the query",
+    'typed.query.aggregate("Article").with_near_vector([1])': "Search by vector",
+    'typed.query.get("Article")': "Create a query",
+    'typed.data_object.create({}, "Article")': "Create an object",
+    "typed.data_object.iterate(Article)": "Iterate over",
+    'typed.batch.delete_objects(Article, Article.title == "a")': "Delete the objects",
+}
+
+
+def test_hover_shows_docstrings_on_a_typed_client(server, folder):
+    uri, lines = (folder / "hover.py").as_uri(), [*PROGRAM.splitlines()[:4], *(f"    {call}" for call in HOVERED)]
+    document = {"uri": uri, "languageId": "python", "version": 1, "text": "\n".join(lines)}
+    server.notify("textDocument/didOpen", {"textDocument": document})
+
+    def shown(number):
+        position = {"line": number, "character": lines[number].rindex("(") - 1}
+        return server.ask("textDocument/hover", {"textDocument": {"uri": uri}, "position": position})["contents"]
+
+    assert [call for n, (call, text) in enumerate(HOVERED.items(), 4) if text not in shown(n)["value"]] == []
+
+
 @pytest.mark.parametrize(
     ("resource", "offered"), [("query", {"get", "aggregate", "multi_get", "raw"}), ("data_object.reference", {"add"})]
 )

@@ -28,7 +28,8 @@ from weaviate.batch.task_engine import TaskEngine
 from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
 from weaviate.data.objects import class_and_properties, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.data.user_models import plain_object
+from weaviate.data.user_models import plain_object, row_names
+from weaviate.types import is_mapping
 from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
 
@@ -161,8 +162,9 @@ class AsyncBatch(BatchState[TaskEngine]):
         await engine.wait_for_room()
         given: Any = data_object
         kind: type = type(data_object)
-        if kind is not dict or self._connection.tenant is not None:
-            given, uuid = plain_object(data_object, class_name, uuid)
+
+        if kind is not dict or type(class_name) is not str or self._connection.tenant is not None:
+            given, uuid = await self._given(data_object, class_name, uuid)
             tenant = tenant_of(tenant, self._connection.tenant, data_object, class_name)
             if uuid is None:
                 warn_of_copy(data_object, tenant)
@@ -190,6 +192,15 @@ class AsyncBatch(BatchState[TaskEngine]):
             mark_stored(data_object, identity, tenant)
         engine.send_full()
         return identity
+
+    async def _given(
+        self, data_object: object, class_name: ClassName | None, uuid: UUID | None
+    ) -> tuple[Any, UUID | None]:
+        """Return a typed object, or the properties of any other by the server's names, and the uuid."""
+        given, uuid = plain_object(data_object, class_name, uuid)
+        if (names := row_names(class_name, self._connection)) and is_mapping(given):
+            given = await self._connection.run(names.look_up_and_fit(given))
+        return given, uuid
 
     async def add_reference(
         self,

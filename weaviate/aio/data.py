@@ -18,8 +18,8 @@ from weaviate.data.object_origin import tenant_of
 from weaviate.data.objects import change_references
 from weaviate.data.references.crud_references import _beacons, _source
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.data.user_models import plain_object, pop_references
-from weaviate.types import resource
+from weaviate.data.user_models import plain_object, pop_references, row_names
+from weaviate.types import is_mapping, resource
 
 if TYPE_CHECKING:
     from collections.abc import AsyncIterator, Sequence
@@ -141,9 +141,7 @@ class AsyncDataObject:
 
         Raises `ObjectAlreadyExistsException` if the class has an object with this uuid.
         """
-        given, uuid = plain_object(data_object, class_name, uuid)
-        if objects.is_source(given, class_name):
-            given = await json_object_async(given, "data_object")
+        given, uuid = await self._given(data_object, class_name, uuid)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
@@ -176,9 +174,7 @@ class AsyncDataObject:
         the properties that changed since it was read, and replaces the references of these properties. Raises
         `UnexpectedStatusCodeException` if the object does not exist.
         """
-        given, uuid = plain_object(data_object, class_name, uuid, only_given=True)
-        if objects.is_source(given, class_name):
-            given = await json_object_async(given, "data_object")
+        given, uuid = await self._given(data_object, class_name, uuid, only_given=True)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body, references = objects.update_body(given, class_name, uuid, vector, tenant)
         references |= pop_references(body["properties"], data_object, class_name)
@@ -210,9 +206,7 @@ class AsyncDataObject:
 
         An object of a typed class that was read keeps your own vectors. Vectorizers make theirs again.
         """
-        given, uuid = plain_object(data_object, class_name, uuid)
-        if objects.is_source(given, class_name):
-            given = await json_object_async(given, "data_object")
+        given, uuid = await self._given(data_object, class_name, uuid)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.replacement_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
@@ -471,9 +465,24 @@ class AsyncDataObject:
 
         Nothing is stored. Servers refuse an object without a uuid.
         """
-        given, uuid = plain_object(data_object, class_name, uuid)
-        if objects.is_source(given, class_name):
-            given = await json_object_async(given, "data_object")
+        given, uuid = await self._given(data_object, class_name, uuid, is_stored=False)
         tenant = object_origin.tenant_of(None, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         return cast("responses.Validation", await self._connection.run(objects.validate_object(body)))
+
+    async def _given(
+        self,
+        data_object: object,
+        class_name: ClassName | None,
+        uuid: UUID | None,
+        *,
+        only_given: bool = False,
+        is_stored: bool = True,
+    ) -> tuple[Any, UUID | None]:
+        """Return a typed object, or the properties of any other by the server's names, and the uuid."""
+        given, uuid = plain_object(data_object, class_name, uuid, only_given=only_given)
+        if objects.is_source(given, class_name):
+            given = await json_object_async(given, "data_object")
+        if (names := row_names(class_name, self._connection)) and is_mapping(given):
+            given = await self._connection.run(names.look_up_and_fit(given)) if is_stored else names.fit(given, None)
+        return given, uuid

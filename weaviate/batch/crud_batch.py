@@ -24,7 +24,8 @@ from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.data.object_origin import mark_stored, tenant_of, warn_of_copy
 from weaviate.data.objects import class_and_properties, optional_class, reference_name, uuid_and_class
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.data.user_models import plain_object
+from weaviate.data.user_models import plain_object, row_names
+from weaviate.types import is_mapping
 from weaviate.util import check_batch_result
 from weaviate.warnings import Warnings
 
@@ -176,8 +177,9 @@ class Batch(BatchState[ThreadEngine]):
         engine.wait_for_room()
         given: Any = data_object
         kind: type = type(data_object)
-        if kind is not dict or self._connection.tenant is not None:  # the usual call needs none of this
-            given, uuid = plain_object(data_object, class_name, uuid)
+        # The usual call needs none of this.
+        if kind is not dict or type(class_name) is not str or self._connection.tenant is not None:
+            given, uuid = self._given(data_object, class_name, uuid)
             tenant = tenant_of(tenant, self._connection.tenant, data_object, class_name)
             if uuid is None:
                 warn_of_copy(data_object, tenant)
@@ -205,6 +207,13 @@ class Batch(BatchState[ThreadEngine]):
             mark_stored(data_object, identity, tenant)
         engine.send_full()
         return identity
+
+    def _given(self, data_object: object, class_name: ClassName | None, uuid: UUID | None) -> tuple[Any, UUID | None]:
+        """Return a typed object, or the properties of any other by the server's names, and the uuid."""
+        given, uuid = plain_object(data_object, class_name, uuid)
+        if (names := row_names(class_name, self._connection)) and is_mapping(given):
+            given = self._connection.run(names.look_up_and_fit(given))
+        return given, uuid
 
     def add_reference(
         self,

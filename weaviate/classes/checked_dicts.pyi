@@ -30,7 +30,23 @@ Output: TypeAlias = Literal["minimal", "verbose"]
 ShardStatus: TypeAlias = Literal["READONLY", "READY"]
 Vectors: TypeAlias = Vector | Mapping[_Name, Vector]
 
-Selected: TypeAlias = LinkTo
+# No type tells GraphQL text from a misspelled name, so these are the usual spellings of the usual texts.
+_AdditionalText: TypeAlias = Literal[
+    "_additional{id}", "_additional {id}", "_additional { id }",
+    "_additional{certainty}", "_additional {certainty}", "_additional { certainty }",
+    "_additional{distance}", "_additional {distance}", "_additional { distance }",
+    "_additional{score}", "_additional {score}", "_additional { score }",
+    "_additional{vector}", "_additional {vector}", "_additional { vector }",
+    "_additional{id certainty}", "_additional {id certainty}", "_additional { id certainty }",
+    "_additional{certainty id}", "_additional {certainty id}", "_additional { certainty id }",
+    "_additional{id distance}", "_additional {id distance}", "_additional { id distance }",
+    "_additional{distance id}", "_additional {distance id}", "_additional { distance id }",
+    "_additional{certainty distance}", "_additional {certainty distance}", "_additional { certainty distance }",
+    "_additional{distance score}", "_additional {distance score}", "_additional { distance score }",
+    "_additional {id} ", "_additional {certainty} ", "_additional {distance} ",
+    "_additional {score} ", "_additional {vector} ",
+]  # fmt: skip
+Selected: TypeAlias = LinkTo | _AdditionalText
 """What every class can select beside its properties."""
 
 # Definitions

@@ -34,7 +34,7 @@ from weaviate.files.records import FileOptions
 from weaviate.files.sources import AsyncObjects, IfExists, Objects, UuidSource, VectorSource
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.argument_checker import Where
-from weaviate.gql.get import GetBuilder
+from weaviate.gql.get import GetBuilder, LinkTo
 from weaviate.gql.query import Query
 from weaviate.schema.crud_schema import Schema, Tenant
 from weaviate.schema.properties.crud_properties import Property
@@ -92,6 +92,7 @@ __all__ = [
     "IfExists",
     "ImportResult",
     "JsonObject",
+    "LinkTo",
     "Model",
     "Objects",
     "Property",

@@ -69,6 +69,8 @@ def _with_defaults(stored: State) -> State:
 class BaseConnection:
     """The rules for requests to one server, as steps without I/O. Blocking and asyncio connections share them."""
 
+    validation = "static"  # that of `Config`
+
     def __init__(
         self,
         transport: Transport | AsyncTransport,

@@ -11,8 +11,8 @@ from weaviate.data import object_origin, objects
 from weaviate.data.cursor import Cursor
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
-from weaviate.data.user_models import plain_object, pop_references
-from weaviate.types import resource
+from weaviate.data.user_models import plain_object, pop_references, row_names
+from weaviate.types import is_mapping, resource
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence
@@ -124,9 +124,7 @@ class DataObject:
         >>> client.data_object.create({"title": "Tides"}, "Article", uuid="6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")
         '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11'
         """
-        given, uuid = plain_object(data_object, class_name, uuid)
-        if objects.is_source(given, class_name):
-            given = json_object(given, "data_object")
+        given, uuid = self._given(data_object, class_name, uuid)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
@@ -166,9 +164,7 @@ class DataObject:
         >>> client.data_object.get_by_id(uuid, class_name="Article")["properties"]
         {'title': 'Currents', 'words': 3}
         """
-        given, uuid = plain_object(data_object, class_name, uuid, only_given=True)
-        if objects.is_source(given, class_name):
-            given = json_object(given, "data_object")
+        given, uuid = self._given(data_object, class_name, uuid, only_given=True)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body, references = objects.update_body(given, class_name, uuid, vector, tenant)
         references |= pop_references(body["properties"], data_object, class_name)
@@ -200,9 +196,7 @@ class DataObject:
 
         An object of a typed class that was read keeps your own vectors. Vectorizers make theirs again.
         """
-        given, uuid = plain_object(data_object, class_name, uuid)
-        if objects.is_source(given, class_name):
-            given = json_object(given, "data_object")
+        given, uuid = self._given(data_object, class_name, uuid)
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, data_object, class_name)
         body = objects.replacement_body(given, class_name, uuid, vector, tenant)
         level = consistency_value(consistency_level)
@@ -481,9 +475,24 @@ class DataObject:
 
         Nothing is stored. Servers refuse an object without a uuid.
         """
-        given, uuid = plain_object(data_object, class_name, uuid)
-        if objects.is_source(given, class_name):
-            given = json_object(given, "data_object")
+        given, uuid = self._given(data_object, class_name, uuid, is_stored=False)
         tenant = object_origin.tenant_of(None, self._connection.tenant, data_object, class_name)
         body = objects.object_body(given, class_name, uuid, vector, tenant)
         return cast("responses.Validation", self._connection.run(objects.validate_object(body)))
+
+    def _given(
+        self,
+        data_object: object,
+        class_name: ClassName | None,
+        uuid: UUID | None,
+        *,
+        only_given: bool = False,
+        is_stored: bool = True,
+    ) -> tuple[Any, UUID | None]:
+        """Return a typed object, or the properties of any other by the server's names, and the uuid."""
+        given, uuid = plain_object(data_object, class_name, uuid, only_given=only_given)
+        if objects.is_source(given, class_name):
+            given = json_object(given, "data_object")
+        if (names := row_names(class_name, self._connection)) and is_mapping(given):
+            given = self._connection.run(names.look_up_and_fit(given)) if is_stored else names.fit(given, None)
+        return given, uuid

@@ -7,11 +7,13 @@ import datetime
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate.types import is_mapping
+from weaviate.types import TypedClass, is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from weaviate.classes.row_names import RowNames
+    from weaviate.connect.base_connection import BaseConnection
     from weaviate.types import UUID, ClassName, JsonObject
 
 
@@ -33,6 +35,15 @@ def plain_object(
 
         own = None if find_property(cast("Any", class_name), "uuid") else properties.pop("uuid")
     return properties, own if uuid is None else uuid
+
+
+def row_names(class_name: object, connection: BaseConnection) -> RowNames | None:
+    """Return what maps and checks the names of rows, if the class is a typed one."""
+    if not (isinstance(class_name, type) and issubclass(class_name, TypedClass)):
+        return None
+    from weaviate.classes.row_names import RowNames
+
+    return RowNames(class_name, connection)
 
 
 def pop_references(properties: JsonObject, data_object: object, class_name: Any) -> dict[str, list[JsonObject]]:

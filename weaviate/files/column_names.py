@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
@@ -58,12 +58,14 @@ class ColumnRoles:
     """Options of the user for the columns of a source.
 
     `uuid`: the column with the uuids, None for `id`, or "" for none. `vectors`: the column of each vector, or None for
-    `vector` and `vectors.NAME`. `renamed`: the new names of columns.
+    `vector` and `vectors.NAME`. `renamed`: the new names of columns. `in_python`: the properties of a typed class by
+    their names in Python.
     """
 
     uuid: str | None
     vectors: Mapping[str, str] | None
     renamed: Mapping[str, str]
+    in_python: Mapping[str, str] = field(default_factory=dict[str, str])
 
     def resolved(self, names: Collection[str]) -> ColumnRoles:
         """Return the same with the names that the file has. Raises `FileError` for columns that it lacks."""
@@ -77,7 +79,7 @@ class ColumnRoles:
         vectors = self.vectors
         if vectors is not None:
             vectors = {name: _existing(names, column, "vector") for name, column in vectors.items()}
-        return ColumnRoles(uuid, vectors, renamed)
+        return ColumnRoles(uuid, vectors, renamed, self.in_python)
 
 
 def _existing(names: Collection[str], wanted: str, option: str) -> str:
@@ -145,7 +147,7 @@ class ColumnNames:
         if found in UUID_NAMES or (name == (self.uuid or self._id) and name.strip().lower() in UUID_NAMES):
             return KEPT_ID
         if found not in self.properties:
-            found = self._known.get(name_key(name), found)
+            found = self._roles.in_python.get(name) or self._known.get(name_key(name), found)
         return None if found in _RESERVED else found
 
     def resembling(self, name: str) -> str | None:

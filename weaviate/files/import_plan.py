@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from weaviate._core.arguments import get_valid_uuid
-from weaviate._core.definitions import ABOUT, NAMED_VECTOR, properties_by_name
+from weaviate._core.definitions import ABOUT, NAMED_VECTOR, omit, properties_by_name
 from weaviate._core.uuids import CANONICAL_UUID, CONTENT, is_uuid
 from weaviate.files.column_names import (
     UUID_COLUMN,
@@ -33,6 +33,7 @@ from weaviate.types import is_list_or_tuple, is_mapping
 if TYPE_CHECKING:
     from collections.abc import Collection
 
+    from weaviate.classes.row_names import RowNames
     from weaviate.files.sources import IfExists, Source, UuidSource, VectorSource
     from weaviate.types import ClassName, JsonObject
 
@@ -62,6 +63,9 @@ class ImportRequest:
     """True for the rows of an update."""
     creates: bool = True
     """False for those of an update without `upsert`."""
+
+    row_names: RowNames | None = None
+    """For a typed class, what maps and checks the names of rows."""
 
     def __post_init__(self) -> None:
         for name, source in dict[str, object](uuid=self.uuid, vector=self.vector).items():
@@ -99,7 +103,8 @@ class ImportRequest:
         uuid, vector = self.uuid, self.vector
         column = "" if uuid == CONTENT or callable(uuid) else uuid
         vectors = dict[str, str]() if callable(vector) else {"": vector} if isinstance(vector, str) else vector
-        return ColumnRoles(column, vectors, self.options.get("rename") or {})
+        in_python = self.row_names.in_python if self.row_names else {}
+        return ColumnRoles(column, vectors, self.options.get("rename") or {}, in_python)
 
 
 class Target(NamedTuple):
@@ -131,6 +136,8 @@ class ImportPlan:
         self.derives_uuids = self.drops_database_null = False
         self.merges_rows = False
         """True if rows with the same `id` are one object, because the class has them so."""
+        self.is_hidden = False
+        """True if the class may exist though the client can't read it."""
         self.detects = source.is_sheet or (source.has_cells and bool(request.options.get("detect_types")))
         renamed = request.roles.renamed
         self.classes = adapted(source.classes, request.class_name, request.tenant, renamed) if source.classes else []
@@ -224,6 +231,11 @@ class ImportPlan:
         """Return the columns whose property the class lacks."""
         existing = properties_by_name(self.definition or {})
         return {name: to for name, to in self.property_targets().items() if to.name and to.name not in existing}
+
+    def fitted(self, values: JsonObject) -> JsonObject:
+        """Return properties with the names of a typed class, and report those that it lacks."""
+        names = self.request.row_names
+        return values if names is None else names.fit(values, None if self.is_hidden else self.definition or {})
 
     def needs_definition(self, name: str) -> bool:
         """Return True if the property of a column can't be left to auto-schema."""
@@ -339,6 +351,7 @@ class ImportPlan:
         """Return what the user must know before the first row is stored."""
         kept = self.property_targets()
         others = {name: target.name for name, target in kept.items() if name != self.names.uuid}
+        others = omit(others, *self.request.roles.in_python)
         notes = [*self.source.notes, *renaming_notes(others), *self.notes_on_index()]
         if self.derives_uuids and (key := self.names.uuid) in kept:
             text = f"{key} has no uuids: they are derived from its values, which are stored as {kept[key].name}"

@@ -20,6 +20,7 @@ from weaviate._core.uuids import CONTENT
 from weaviate._server.catalog import read_class
 from weaviate.connect.encoding import encode_json
 from weaviate.data.objects import typed_object
+from weaviate.data.user_models import row_names
 from weaviate.files.class_setup import find_class, set_up
 from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, property_name
 from weaviate.files.existing_rows import ExistingRows, UuidLookUp
@@ -126,7 +127,8 @@ class RowImport:
             raise TypeError("objects must be a list or another iterable of objects, one dict was given: use [object]")
         check_options(request.options)
         self.objects: Any = objects
-        self.request, self.is_command = request, is_command
+        self.request = replace(request, row_names=row_names(request.given_class, connection))
+        self.is_command = is_command
         self.is_file = isinstance(objects, (str, os.PathLike))
         self.tally = Tally()
         self.ready: deque[ReadPart] = deque()
@@ -174,6 +176,8 @@ class RowImport:
         """Return False for whole numbers and the vectors that the user named. These are sent as they are."""
         request = self.request
         if request.uuid == CONTENT or request.options or request.patches or self.source.index or self._existing:
+            return True
+        if request.row_names:
             return True
         vectors = self.request.roles.vectors or {}
         return not all(
@@ -343,6 +347,9 @@ class RowImport:
             for note in plan.notes():
                 self.say(note)
             is_closed = self.request.patches and plan.definition and not isinstance(self.request.given_class, str)
+            plan.is_hidden = plan.definition is None and destination.may_have_objects
+            if not is_closed:
+                plan.fitted({to.name or "": plan.columns[name].first for name, to in plan.new_properties().items()})
             if not (self.is_dry or is_closed):  # an update refuses what a typed class lacks
                 yield from set_up(plan, self.say)
                 for note in plan.notes_on_index():

@@ -96,8 +96,11 @@ class RowReader:
         self.has_uuids = bool(request.uuid or plan.names.uuid)
         self._computes_uuids = self._has_content_uuids or plan.derives_uuids or ASSIGNED in plan.columns
         self._plain_vector = self.vector_columns.get("")
+        self._nested = request.row_names.nested & set(self.properties.values()) if request.row_names else set[str]()
         has_columns = all(name in plan.columns for _, name in self._required)
-        self._is_plain = has_columns and not (self._computes_uuids or self._compute or self.references or self._shared)
+        self._is_plain = has_columns and not (
+            self._computes_uuids or self._compute or self.references or self._shared or self._nested
+        )
         self.older: dict[int, list[str]] = {}
         self.wants_older = False
 
@@ -164,10 +167,14 @@ class RowReader:
         uuid = values.pop(UUID_COLUMN, uuid)
         if self._computes_uuids:
             uuid = self._uuid(row, values, uuid, position)
-        if self.references:
-            for name in self.references.keys() & values.keys():
-                values[name] = self._references(values[name], self.references[name])
+        if self.references or self._nested:
+            self._read_inner_values(values)
         return values, uuid or self._without_key(), vector
+
+    def _read_inner_values(self, values: JsonObject) -> None:
+        for name in self.references.keys() & values.keys():
+            values[name] = self._references(values[name], self.references[name])
+        values |= self._plan.fitted({name: values[name] for name in self._nested & values.keys()})
 
     def values(self, row: JsonObject) -> JsonObject:
         """Return the values of a row by their targets: properties, `id` and vectors."""

@@ -6,7 +6,10 @@ from weaviate._core.imports import lazy_names
 
 if TYPE_CHECKING:
     from weaviate.schema.crud_schema import Schema, Tenant, TenantActivityStatus
+    from weaviate.schema.types import CheckedDefinition
 else:
-    __getattr__, __dir__ = lazy_names(__name__, crud_schema=["Schema", "Tenant", "TenantActivityStatus"])
+    __getattr__, __dir__ = lazy_names(
+        __name__, crud_schema=["Schema", "Tenant", "TenantActivityStatus"], types=["CheckedDefinition"]
+    )
 
-__all__ = ["Schema", "Tenant", "TenantActivityStatus"]
+__all__ = ["CheckedDefinition", "Schema", "Tenant", "TenantActivityStatus"]

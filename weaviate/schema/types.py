@@ -12,6 +12,9 @@ PropertyDefinition: TypeAlias = definitions.PropertyDefinition
 ReplicationConfig: TypeAlias = definitions.ReplicationConfig
 VectorConfig: TypeAlias = definitions.VectorConfig
 
+CheckedDefinition: TypeAlias = settings.Class[settings.ClassName]
+"""A class definition that takes no unknown key or value. Its parameter is a `Literal` of the referenced classes."""
+
 ClassSettings: TypeAlias = settings.Class[Any]
 PropertySettings: TypeAlias = settings.Property[Any]
 

@@ -49,6 +49,7 @@ _IMPORTS = {
     "weaviate.async_client": ("AsyncClient", "AsyncRestT_co"),
     "weaviate.classes": ("COMPUTED", "BuiltDict", "BuiltNames", "Computed", "Selection", "WithVectorNames"),
     "weaviate.client": ("Client", "RestT_co"),
+    "weaviate.gql.get": ("LinkTo",),
     "weaviate.types": ("UUID", "PydanticModel", "SequenceNotStr"),
 }
 _RESOURCES = {

@@ -82,7 +82,8 @@ class Methods:
         if key in writers:
             by_name = definitions[-1].typed(declared[-1].returns)
             last = _last_resort(method, is_query=self._resource == "Query")
-            computed = list(_computed(by_name, "data_object", "vector", "where", "properties"))
+            dicts = ("data_object", "vector") if method.type_of("data_object") else ("where", "properties")
+            computed = list(_computed(by_name, *dicts))
             first = [
                 each for each in computed if each.type_of("class_name") == "_Computed_"
             ]  # `unchecked(name)` fits all
@@ -225,7 +226,7 @@ def _last_resort(method: Signature, *, is_query: bool) -> Signature:
         return replace(method, self_type=_ONLY_MYPY).typed(
             "queries.UnknownClassOrProperty",
             class_name=f"_KnownName | {_ROUGH_STRING}",
-            properties="_Sequence_[_KnownProperty | dicts.Selected] | None",
+            properties="_Sequence_[_KnownProperty | _LinkTo_] | None",
         )
     subject, *classes = (each.name for each in method.parameters if "class_name" in each.name)
     types = {name: f"{method.type_of(name)} | {_ROUGH_STRING}" for name in (*_ENUMS, *classes)}

@@ -19,7 +19,7 @@ def first_page(query: Query) -> Query:
 
 
 async def queries_are_values(client: TypedClient, other: AsyncTypedClient) -> tuple[GetBuilder, AsyncArticleGet]:
-    query = client.query.get("Article", ["title"])
+    query = client.query.get("Article", ["title", "_additional { id }"])
     query = first_page(short(query))
     assert_type(query.do()["data"]["Get"]["Article"][0], ArticleRow)
     return query, first_page(other.query.get("Article"))
@@ -36,6 +36,7 @@ def dicts_were_built(client: TypedClient, built: dict[str, Any], loose: Mapping[
     client.batch.add_data_object(data_object=data, class_name="Article", uuid=text, vector=[0.1])
     client.batch.delete_objects("Article", where)
     client.data_object.export("Article", where=built)
+    client.batch.update_objects("Article", data, where=where)
     client.schema.create(built)
     client.schema.update_config("Article", built)
     query.with_where({"operator": "And", "operands": [where, built]})  # mypy

@@ -5,7 +5,7 @@ import random
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, Final, assert_type
+from typing import Any, Final, Literal, assert_type
 from uuid import UUID
 
 import odd
@@ -31,6 +31,7 @@ from pydantic import BaseModel
 import weaviate
 from weaviate.classes import TypedGet, all_of, pick, require, unchecked
 from weaviate.gql.get import AdditionalProperties, GetBuilder, HybridFusion
+from weaviate.schema import CheckedDefinition
 
 
 def it_is_a_client(client: TypedClient, other: AsyncTypedClient) -> tuple[weaviate.Client, weaviate.AsyncClient]:
@@ -164,6 +165,23 @@ async def tenants(client: AsyncTypedClient, journal: Journal) -> None:
     await client.batch.import_objects([journal], Journal)  # mistake
 
 
+def jobs_take_filters_and_options(client: TypedClient, where: dict[str, Any]) -> None:
+    long = client.data_object.iterate(Article, where=Article.word_count > 1, consistency_level="ALL")
+    assert_type(next(long), Article)
+    stored = client.data_object.iterate("Author", where={"path": ["name"], "operator": "Equal", "valueText": "a"})
+    assert_type(next(stored)["properties"]["name"], str)
+    client.data_object.iterate(Article, where=where)
+    client.data_object.iterate("Article", where=where, consistency_level="QUORUM")
+    client.data_object.export(Article, consistency_level=weaviate.ConsistencyLevel.ALL)
+    client.query.aggregate(Article).with_bm25("a", [Article.title]).and_where(Article.word_count > 1).do()
+    client.query.aggregate("Article").with_bm25("a", ["title"]).with_meta_count().do()
+    client.batch.import_objects("a.csv", Article, uuid="doi", if_exists="skip")
+    client.batch.update_objects(Article, "a.csv", uuid="doi", vector="embedding", upsert=True, rename={"a": "title"})
+    client.batch.update_objects("Article", [{"a": [1]}], vector={"body_vector": "a"})
+    client.data_object.iterate(Article, where=Author.name == "a")  # mistake
+    client.query.aggregate("Article").with_bm25("a", ["titel"])  # mistake
+
+
 def administration_and_ranking(client: TypedClient) -> None:
     query = client.query.get("Article", ["title"]).with_near_text("a").with_argument("autocut", 1)
     query = query.with_boost({"conditions": [{"filter": {"path": ["title"], "operator": "Equal", "valueText": "a"}}]})
@@ -214,6 +232,15 @@ def annotated_queries_keep_their_results(client: weaviate.Client, query: TypedGe
     other = client.query.get(Article)
     other = query
     query = other
+
+
+def definitions_are_checked_without_a_generated_module(client: weaviate.Client) -> None:
+    note: CheckedDefinition[Literal["Author"]] = {
+        "class": "Note",
+        "properties": [{"name": "a", "dataType": ["Author"]}],
+    }
+    client.schema.create_class(note)
+    note = {"class": "Note", "properties": [{"name": "a", "dataType": ["txt"]}]}  # mistake
 
 
 def a_property_called_uuid_keeps_its_name(item: own_uuid.Ticket) -> None:

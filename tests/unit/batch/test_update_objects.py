@@ -164,7 +164,7 @@ def test_rows_for_one_object_apply_in_their_order_also_if_a_generator_reuses_the
         ({}, {"all_objects": True}, "empty"),
         ({"title": "new"}, {"all_objects": True, "dryrun": True}, "no argument 'dryrun', did you mean 'dry_run'"),
         ({"wordCount": "many"}, {"all_objects": True}, "wordCount is 'many', expected int"),
-        ({"word_count": 1}, {"all_objects": True}, "no property 'word_count'"),
+        ({"word_cont": 1}, {"all_objects": True}, "no property 'word_cont'"),
         ({"wordCount": float("nan")}, {"all_objects": True}, "wordCount"),
     ],
 )

@@ -1,0 +1,129 @@
+"""The names in rows that are written to a typed class. Auto-schema would add any other name to the class for good."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from weaviate._core.arguments import property_name_of
+from weaviate._core.hints import did_you_mean
+from weaviate._server.catalog import Catalog, find_class, is_hidden
+from weaviate.classes.record import find_property, properties_of
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
+from weaviate.types import is_list_or_tuple, is_mapping
+from weaviate.warnings import Warnings
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from weaviate.classes.record import Model, Record
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+
+class _Unknown(NamedTuple):
+    """A field that a typed class lacks: the properties that lead to it, then its name. `kind` would have it."""
+
+    path: tuple[str, ...]
+    kind: type[Record]
+
+
+class RowNames:
+    """Gives the fields of rows the server's names, and reports those that neither the module nor the server has."""
+
+    def __init__(self, model: Any, connection: BaseConnection) -> None:
+        self._model: type[Model] = model
+        self._connection = connection
+
+    @cached_property
+    def in_python(self) -> dict[str, str]:
+        """The names on the server by those in Python, where they differ."""
+        names = {
+            item.attribute: _server_name(self._model, item.attribute) for item in properties_of(self._model).values()
+        }
+        return {attribute: name for attribute, name in names.items() if attribute != name}
+
+    @cached_property
+    def nested(self) -> set[str]:
+        """The properties with nested objects."""
+        return {name for name, item in properties_of(self._model).items() if hasattr(item, "kind")}
+
+    def fit(self, row: Mapping[Any, Any], definition: JsonObject | None) -> JsonObject:
+        """Return a row with the server's names. `definition` is the server's class, or None if that is hidden."""
+        unknown: list[_Unknown] = []
+        values = _mapped(row, self._model, (), unknown)
+        self._report(unknown, definition)
+        return values
+
+    def look_up_and_fit(self, row: Mapping[Any, Any]) -> Flow[JsonObject]:
+        """`fit`, which asks the server only if the module lacks a field."""
+        unknown: list[_Unknown] = []
+        values = _mapped(row, self._model, (), unknown)
+        if unknown and self._connection.validation != "off":
+            catalog, key = Catalog.of(self._connection), ("written", self._model.__collection__)
+            known = catalog.recall(key)
+            # A batch may warn for each of its rows, and must not ask each time. An error needs a fresh answer.
+            is_usable = known.is_current and not (self._is_strict and _missing(unknown, known.value[0]))
+            (definition,) = known.value if is_usable else (yield from catalog.learn(key, self._definition()))
+            self._report(unknown, definition)
+        return values
+
+    @property
+    def _is_strict(self) -> bool:
+        return self._connection.validation == "schema"
+
+    def _definition(self) -> Flow[tuple[JsonObject | None]]:
+        try:
+            return ((yield from find_class(self._model.__collection__)) or {},)
+        except WeaviateBaseError as error:
+            if isinstance(error, UnexpectedStatusCodeException) and is_hidden(error):
+                return (None,)  # such a role can't add properties either
+            if self._is_strict:
+                raise
+            return ({},)  # a batch outlasts a restart, so the look-up for a warning must not end it
+
+    def _report(self, unknown: Sequence[_Unknown], definition: JsonObject | None) -> None:
+        for path, kind in () if self._connection.validation == "off" else _missing(unknown, definition):
+            hint = did_you_mean(path[-1], [item.attribute for item in properties_of(kind).values()]) or "."
+            problem = f"{self._model.__collection__} has no property {'.'.join(path)!r}{hint}"
+            if self._is_strict:
+                raise ValueError(f"{problem} Correct the name, leave the field out, or add the property to the class")
+            Warnings.unknown_property(problem)
+
+
+def _server_name(kind: type[Record], name: str) -> str:
+    found = properties_of(kind).get(name) or find_property(kind, name)
+    return name if found is None else found.name
+
+
+def _mapped(row: Mapping[Any, Any], kind: type[Record], path: tuple[str, ...], unknown: list[_Unknown]) -> JsonObject:
+    known = properties_of(kind)
+    values: JsonObject = {}
+    for key, value in row.items():
+        name = _server_name(kind, key)
+        if name in values:
+            raise ValueError(f"two fields of the row are the property {'.'.join((*path, name))}: leave one out")
+        stored = name if path or not isinstance(key, str) else property_name_of(name)
+        if stored not in known and value is not None:  # auto-schema adds nothing for None
+            unknown.append(_Unknown((*path, str(stored)), kind))
+        inner = getattr(known.get(stored), "kind", None)
+        values[name] = value if inner is None else _nested(value, inner, (*path, stored), unknown)
+    return values
+
+
+def _nested(value: Any, kind: type[Record], path: tuple[str, ...], unknown: list[_Unknown]) -> Any:
+    if is_list_or_tuple(value):
+        return [_nested(item, kind, path, unknown) for item in value]
+    return _mapped(value, kind, path, unknown) if is_mapping(value) else value
+
+
+def _missing(unknown: Sequence[_Unknown], definition: JsonObject | None) -> list[_Unknown]:
+    if definition is None:
+        return []
+    return [item for item in dict.fromkeys(unknown) if not _has(definition.get("properties"), item.path)]
+
+
+def _has(properties: list[JsonObject] | None, path: Sequence[str]) -> bool:
+    found = next((item for item in properties or () if item.get("name") == path[0]), None)
+    return found is not None and (len(path) == 1 or _has(found.get("nestedProperties"), path[1:]))
