@@ -183,9 +183,14 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
             if tenant is not None and not check_type(tenant, str, "tenant"):
                 raise ValueError("tenant is empty: give the name of a tenant")
             fork._connection.tenant = tenant
-        if "batch" in vars(self):
-            cast("Any", fork).batch._inherit_settings(vars(self)["batch"])
+        settings_for_copy = getattr(vars(self).get("batch"), "_settings_for_copy", None)
+        fork._configure_batch = settings_for_copy() if settings_for_copy else self._configure_batch
         return fork
+
+    @cached_property
+    def _configure_batch(self) -> Callable[[Any], None]:
+        """Set by `with_options`. As a cached property, it is not pickled, and neither is a callback."""
+        return lambda _: None
 
     @cached_property
     def _query_settings(self) -> QuerySettings:
@@ -270,7 +275,9 @@ class Client(BaseClient[Connection, "BlockingTransport", GeneratedApi[RestT_co],
         """Import, update and delete many objects and references."""
         from weaviate.batch.crud_batch import Batch
 
-        return Batch(self._connection)
+        batch = Batch(self._connection)
+        self._configure_batch(batch)
+        return batch
 
     @resource
     def backup(self) -> Backup:

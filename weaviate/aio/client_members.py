@@ -56,7 +56,9 @@ class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, AsyncGeneratedA
         """Import, update and delete many objects and references."""
         from weaviate.aio.batch import AsyncBatch
 
-        return AsyncBatch(self._connection)
+        batch = AsyncBatch(self._connection)
+        self._configure_batch(batch)
+        return batch
 
     @resource
     def backup(self) -> AsyncBackup:

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Generic, TypeVar, cast
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from weaviate._core.arguments import consistency_value
 from weaviate.batch.blocks import Blocks
 
 if TYPE_CHECKING:
+    from collections.abc import Callable
+
     from weaviate.batch.blocks import Block
     from weaviate.batch.results import BatchSnapshot, FailedItem
     from weaviate.batch.settings import BatchSettings
@@ -32,15 +34,17 @@ class BatchState(Generic[EngineT]):
     def _engine(self) -> EngineT:
         return self._blocks.engine(self._block)
 
-    def _inherit_settings(self, other: object) -> None:
-        """Start with what `configure` set for another batch, and share its limit of `objects_per_minute`."""
-        if not isinstance(other, BatchState):  # a program has replaced `client.batch`
-            return
-        inherited, connection = cast("BatchState[Any]", other), self._engine.connection
-        settings, engine = inherited._blocks.configured, inherited._engine
-        if settings.creation_time == default_creation_time(engine.connection):
-            settings = replace(settings, creation_time=default_creation_time(connection))
-        self._blocks = Blocks(engine.with_settings(settings, connection))
+    def _settings_for_copy(self) -> Callable[[BatchState[Any]], None]:
+        """Return a function that gives a new batch what `configure` has set, and the same limit of objects."""
+        settings, engine = self._blocks.configured, self._engine
+        is_default = settings.creation_time == default_creation_time(engine.connection)
+
+        def apply(batch: BatchState[Any]) -> None:
+            connection = batch._engine.connection
+            own = replace(settings, creation_time=default_creation_time(connection)) if is_default else settings
+            batch._blocks = Blocks(engine.with_settings(own, connection))
+
+        return apply
 
     @property
     def failed_objects(self) -> list[FailedItem]:
