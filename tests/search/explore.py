@@ -133,7 +133,7 @@ def compare_with_python(version: str, seconds: float, number: int, *, has_messag
             while time.monotonic() < end:
                 with weaviate.Client(started.url, additional_config=weaviate.Config(query_api=next(apis))) as client:
                     shop = Shop(client, "Shop", draw)
-                    for query, outcome in (shop.ask() for _ in range(400)):
+                    for query, outcome in (ask_twice_if_wrong(shop) for _ in range(400)):
                         counts[outcome.partition(": ")[0]] += 1
                         if outcome.startswith("wrong"):
                             print(query, f"    {outcome}", sep="\n", flush=True)
@@ -141,6 +141,18 @@ def compare_with_python(version: str, seconds: float, number: int, *, has_messag
         finally:
             started.database.stop()
     return counts
+
+
+def ask_twice_if_wrong(shop: Shop) -> tuple[str, str]:
+    """Tell a lasting fault from one that passes, as while a server writes its files."""
+    state = shop.draw.getstate()
+    query, outcome = shop.ask()
+    if outcome.startswith("wrong"):
+        time.sleep(3)
+        shop.draw.setstate(state)
+        if shop.ask()[1] == "right":
+            return query, outcome.replace("wrong", "wrong for a moment", 1)
+    return query, outcome
 
 
 def compare_apis(version: str, seconds: float, number: int) -> Counter[str]:

@@ -1,7 +1,9 @@
 """Warnings for what servers are known to answer wrongly. In these tests, any other warning is an error."""
 
+import json
 from datetime import UTC, datetime
 
+import httpx
 import pytest
 
 import weaviate
@@ -58,3 +60,23 @@ def test_a_filter_in_a_hybrid_aggregate():
         query.raw(filtered.with_hybrid("sea").build())
 
     assert len(warned) == 3
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        lambda query: query.with_where({"path": ["n"], "operator": "GreaterThan", "valueInt": 1}).with_limit(5),
+        lambda query: query.with_bm25("sort by offset").with_offset(5),
+        lambda query: query.with_sort({"path": ["n"], "order": "desc"}).with_limit(1),
+        lambda query: query.with_additional("vector"),
+    ],
+)
+def test_a_query_that_no_fault_touches_is_sent_as_it_is(change):
+    rows = [{"n": 1, "_additional": {"vector": [1]}}]
+    client, server = client_of(httpx.Response(200, json={"data": {"Get": {"Event": rows}}}))
+    query = change(client.query.get("Event", ["n"]))
+
+    query.do()
+    client.query.raw(query.build())
+
+    assert [json.loads(request.content) for request in server.requests] == [{"query": query.build()}] * 2
