@@ -254,8 +254,9 @@ class Delivery:
         ]
         following = self._mark_stored([item for item, _, reason in answers if reason is None])
         _doubt([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
-        halved = dict.fromkeys(self._refused_together(answers))
-        again = self._rejected_again(chunk, [answer for answer in answers if answer[0] not in halved])
+        rejected = _rejected(answers)
+        halved = {item: rejected.pop(item) for item in self._refused_together(rejected)}
+        again = self._rejected_again(chunk, rejected)
         final = [answer for answer in answers if answer[0] not in again and answer[0] not in halved]
         if halved:
             following += replace(chunk, items=[*halved], rejections=chunk.rejections + 1).parts((len(halved) + 1) // 2)
@@ -277,11 +278,11 @@ class Delivery:
             following += yield from self._retry(replace(chunk, items=unclear), error)
         return following
 
-    def _rejected_again(self, chunk: Chunk, answers: Sequence[Answer]) -> dict[Item, int]:
+    def _rejected_again(self, chunk: Chunk, rejected: Mapping[Item, str]) -> dict[Item, int]:
         """Return the rejected items to send again, each with the number of waits that its error is worth."""
         conf = self._settings.weaviate_error_retries
         again: dict[Item, int] = {}
-        for item, reason in _rejected(answers).items():
+        for item, reason in rejected.items():
             is_excluded = _is_excluded(reason, conf)
             waits = 0 if is_excluded or self._retries.settings is None else waits_for(reason)
             if waits and self._waits >= waits:
@@ -292,10 +293,9 @@ class Delivery:
                 again[item] = 0
         return again
 
-    def _refused_together(self, answers: Sequence[Answer]) -> list[Item]:
+    def _refused_together(self, rejected: Mapping[Item, str]) -> list[Item]:
         """Return the objects to send again in halves. Servers fail a whole group if a provider refuses one text."""
         conf, in_vain = self._settings.weaviate_error_retries, self._sizer.splits_in_vain
-        rejected = _rejected(answers)
         shared = {reason for reason, count in Counter(rejected.values()).items() if count > 1}
         reasons = {reason for reason in shared if is_refused_for_content(reason) and not _is_excluded(reason, conf)}
         items = [item for item, reason in rejected.items() if reason in reasons]
@@ -504,8 +504,9 @@ class Delivery:
 
 def _rejected(answers: Sequence[Answer]) -> dict[Item, str]:
     """Return the rejected items with their reasons, except those that a later item with their uuid has replaced."""
-    stored = {item.key: item.sequence for item, _, reason in answers if reason is None}
-    return {it: reason for it, _, reason in answers if reason is not None and stored.get(it.key, 0) <= it.sequence}
+    rejected = {item: reason for item, _, reason in answers if reason is not None}
+    stored = {item.key: item.sequence for item, _, reason in answers if reason is None} if rejected else {}
+    return {item: reason for item, reason in rejected.items() if stored.get(item.key, 0) <= item.sequence}
 
 
 def _is_excluded(reason: str, conf: WeaviateErrorRetryConf | None) -> bool:
