@@ -139,6 +139,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         self._connection.has_user_transport = transport is not None
         # Tests with a transport of their own expect queries at /v1/graphql, and local mode gains nothing by messages.
         self._connection.apis.prefers_messages = transport is None and not self._connection.is_in_process
+        self._connection.validation = self._config.validation
         self._connection.returns_arrays = self._config.vectors == "numpy"
 
     @abstractmethod

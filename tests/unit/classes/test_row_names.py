@@ -1,0 +1,128 @@
+"""Writes to a typed class take Python's names in all kinds of rows, and add no other field in silence."""
+
+import asyncio
+import dataclasses
+import json
+from pathlib import Path
+
+import pydantic
+import pytest
+
+import weaviate
+from tests.typing.typed_library import Article, verify
+from tests.unit.support import UUID
+
+SCHEMA = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
+
+
+def model_of(row):
+    return pydantic.create_model("Row", **dict.fromkeys(row, (object, ...)))(**row)
+
+
+def in_a_batch(client, row, _):
+    with client.batch as batch:
+        batch.add_data_object(row, Article, UUID)
+
+
+def from_a_file(client, row, folder):
+    folder.joinpath("rows.jsonl").write_text(json.dumps(row | {"id": UUID}))
+    return client.batch.import_objects(folder / "rows.jsonl", Article)
+
+
+def imported(client, item):
+    return client.batch.import_objects(iter([item]), Article, uuid=lambda _: UUID)
+
+
+def created(client, item):
+    client.data_object.delete(UUID, Article)
+    client.data_object.create(item, Article, UUID)
+
+
+WRITES = {
+    "create": lambda client, row, _: created(client, row),
+    "create a pydantic model": lambda client, row, _: created(client, model_of(row)),
+    "update": lambda client, row, _: client.data_object.update(row, Article, UUID),
+    "replace": lambda client, row, _: client.data_object.replace(row, Article, UUID),
+    "batch": in_a_batch,
+    "import a dict": lambda client, row, _: client.batch.import_objects([row | {"id": UUID}], Article),
+    "import a pydantic model": lambda client, row, _: imported(client, model_of(row)),
+    "import a dataclass": lambda client, row, _: imported(client, dataclasses.make_dataclass("Row", row)(**row)),
+    "import a file": from_a_file,
+}
+UPDATES = {
+    "update rows": lambda client, row, _: client.batch.update_objects(Article, [row | {"id": UUID}]),
+    "update all": lambda client, row, _: client.batch.update_objects(Article, row, all_objects=True),
+}
+UNKNOWN = [
+    ({"word_cont": 3}, "Article has no property 'word_cont', did you mean 'word_count'"),
+    ({"details": {"isbm": "9"}}, "Article has no property 'details.isbm', did you mean 'isbn'"),
+]
+
+
+def client_with(validation="static"):
+    client = weaviate.Client(":memory:", additional_config=weaviate.Config(validation=validation))
+    client.schema.create(SCHEMA)
+    client.data_object.create(Article(), uuid=UUID)
+    return client
+
+
+@pytest.mark.parametrize("write", WRITES | UPDATES)
+def test_the_names_of_python_are_written_as_those_of_the_server(write, tmp_path, caplog):
+    with client_with() as client:
+        (WRITES | UPDATES)[write](client, {"word_count": 3, "chapters": [{"first_page": 7}]}, tmp_path)
+
+        stored = client.data_object.get_by_id(UUID, class_name="Article")["properties"]
+        assert stored == {"wordCount": 3, "chapters": [{"firstPage": 7}]}
+        assert verify(client) == []
+        assert caplog.messages == []
+
+
+@pytest.mark.parametrize(("row", "message"), UNKNOWN, ids=["own", "nested"])
+@pytest.mark.parametrize("write", WRITES)
+def test_an_unknown_field_warns_and_is_stored(write, row, message, tmp_path):
+    with client_with() as client:
+        with pytest.warns(UserWarning, match=message):
+            WRITES[write](client, row, tmp_path)
+
+        assert client.data_object.get_by_id(UUID, class_name="Article")["properties"] == row
+
+
+@pytest.mark.parametrize(("row", "message"), UNKNOWN, ids=["own", "nested"])
+@pytest.mark.parametrize("write", WRITES)
+def test_with_validation_an_unknown_field_is_an_error_and_the_class_stays(write, row, message, tmp_path):
+    with client_with("schema") as client:
+        client.batch.configure(raise_on_error=True)
+        with pytest.raises((ValueError, weaviate.exceptions.BatchError), match=message):
+            WRITES[write](client, row, tmp_path)
+
+        assert verify(client) == []
+
+
+@pytest.mark.parametrize("write", WRITES | UPDATES)
+def test_a_field_that_only_the_server_has_is_written(write, tmp_path):
+    with client_with("schema") as client:
+        with pytest.raises(ValueError, match="no property 'note'"):
+            client.data_object.create({"note": "a"}, Article)
+        client.data_object.create({"note": "a"}, "Article")  # auto-schema adds it
+
+        (WRITES | UPDATES)[write](client, {"note": "b"}, tmp_path)
+
+        assert client.data_object.get_by_id(UUID, class_name="Article")["properties"] == {"note": "b"}
+
+
+def test_two_names_of_one_property_are_refused():
+    with client_with() as client, pytest.raises(ValueError, match="two fields of the row are the property wordCount"):
+        client.data_object.create({"word_count": 1, "wordCount": 2}, Article)
+
+
+def test_the_asyncio_client_maps_and_checks_too():
+    async def write():
+        async with weaviate.AsyncClient(":memory:") as client:
+            await client.schema.create(SCHEMA)
+            with pytest.warns(UserWarning, match="no property 'note'"):
+                await client.data_object.create({"word_count": 1, "note": "a"}, Article)
+            async with client.batch as batch:
+                await batch.add_data_object({"word_count": 2}, Article)
+            return sorted(each.word_count for each in await client.query.get(Article).do())
+
+    assert asyncio.run(write()) == [1, 2]
