@@ -263,10 +263,10 @@ def test_a_filter_is_negated(client, library):
 
 def test_filters_add_up_and_an_empty_list_matches_nothing(client, library):
     category = library.Category
-    for rank, name in enumerate("aab"):
+    for rank, name in enumerate(["sea", "sea", "sky"]):
         client.data_object.create(category(name=name, rank=rank))
     no_id, no_rank = category.additional.id.contains_any([]), category.rank.contains_any([])
-    named = {"path": ["name"], "operator": "Equal", "valueText": "a"}
+    named = {"path": ["name"], "operator": "Equal", "valueText": "sea"}
 
     def ranks(first, second=None):
         return [each.rank for each in client.query.get(category).with_where(first).and_where(second).do()]
@@ -275,7 +275,7 @@ def test_filters_add_up_and_an_empty_list_matches_nothing(client, library):
     assert ranks(category.rank > 0, named) == [1]
     assert counted.do()[0].count == 1
     assert ranks(no_id) == ranks(named, no_rank) == []
-    assert ranks(no_rank | (category.name == "b")) == [2]
+    assert ranks(no_rank | (category.name == "sky")) == [2]
     assert client.data_object.export(category, where=no_id).to_dicts() == []
     assert client.batch.delete_objects(category, no_id)["results"]["matches"] == 0
     for everything in ~no_id, category.rank.contains_none([]), category.name.contains_all([]):
