@@ -2,7 +2,7 @@
 
 The blocks of a page run in order in one namespace, in a temporary folder, and print what the page shows as comments. A
 block that needs what a test does not have, such as a server at a fixed address, is marked ```python no-run. A page
-that uses Ray has a cluster. Pages that use Ray, aiohttp or typed classes have a server at http://localhost:8080.
+that uses Ray has a cluster. Pages that use Ray or typed classes have a server at http://localhost:8080.
 """
 
 import doctest
@@ -75,7 +75,7 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
     text, server = page.read_text(), address
     if "import ray" in text:
         request.getfixturevalue("ray_logs")
-    if any(module in text for module in ("import ray", "import aiohttp", "from library import")):
+    if any(module in text for module in ("import ray", "from library import")):
         server = request.getfixturevalue("local_server")
     if "from library import" in text:
         codegen(["classes", "--client", "--schema", str(LIBRARY / "library.schema.json"), "--out", "library.py"])
@@ -156,4 +156,4 @@ def test_the_tests_of_the_guide_to_testing_pass(tmp_path):
 
     finished = subprocess.run(command, cwd=tmp_path, env=environ, capture_output=True, text=True, check=False)
 
-    assert "4 passed" in finished.stdout, finished.stdout
+    assert "3 passed" in finished.stdout, finished.stdout

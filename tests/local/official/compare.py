@@ -5,6 +5,9 @@
 Each line of the files is a text. The server is on this machine, and loses all its classes and aliases. It needs
 ENABLE_MODULES=generative-dummy,reranker-dummy, OBJECTS_TTL_DELETE_SCHEDULE=@yearly and QUERY_DEFAULTS_LIMIT=10.
 
+It sends listings, keyword, vector and hybrid searches, aggregates, generation, reranking, writes, references,
+definitions, tenants and aliases. Every 200 draws it makes new collections with random settings and up to 130 objects.
+
 Results are equal if they have the same values in the same order, numbers to 0.1 %, or the same exception and status.
 Durations are left out. Properties, tenants and the groups of an aggregate can come in any order.
 """
