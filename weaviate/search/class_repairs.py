@@ -215,13 +215,16 @@ class GetRepair(ClassRepair):
 
     def _fill(self, rows: list[JsonObject]) -> Flow[None]:
         """Add the objects without a value to a page that is not full."""
-        if not self._may_end_early or (missing := self.arguments["limit"] - len(rows)) < 1:
+        if not self._may_end_early or len(rows) >= self.arguments["limit"]:
             return
         keys = listed(self.arguments["sort"])
         shown = [key_of(each) for each in fields_of(self.field()) if each.name.value == property_of(keys[0])]
-        if not rows or not shown or _may_be_from_index(rows[-1].get(shown[0])):
-            rest = {"offset": self.arguments.get("offset", 0) + len(rows), "limit": missing, "sort": keys * 2}
-            rows += yield from self._rows("Get", self.arguments | rest)
+        kept = len(rows)
+        while kept and shown and rows[kept - 1].get(shown[0]) is None:  # some shards may have sorted their objects
+            kept -= 1
+        if not kept or not shown or _may_be_from_index(rows[kept - 1][shown[0]]):
+            rest = {"offset": self.arguments.get("offset", 0) + kept, "limit": self.arguments["limit"] - kept}
+            rows[kept:] = yield from self._rows("Get", self.arguments | rest | {"sort": keys * 2})
 
 
 class AggregateRepair(ClassRepair):
@@ -303,5 +306,5 @@ class AggregateRepair(ClassRepair):
 
 
 def _may_be_from_index(value: Any) -> bool:
-    """Return True for a number or a date. GraphQL returns null for an integer beyond 32 bits."""
-    return value is None or type(value) in {float, int} or bool(isinstance(value, str) and re.match(r"\d{4}-", value))
+    """Return True for a number or a date."""
+    return type(value) in {float, int} or bool(isinstance(value, str) and re.match(r"\d{4}-", value))

@@ -80,3 +80,24 @@ def test_a_query_that_no_fault_touches_is_sent_as_it_is(change):
     client.query.raw(query.build())
 
     assert [json.loads(request.content) for request in server.requests] == [{"query": query.build()}] * 2
+
+
+def test_a_short_descending_page_gets_the_objects_without_a_value_of_all_shards():
+    first, rest = [{"n": 2, "k": "a"}, {"n": None, "k": "c"}], [{"n": None, "k": "b"}, {"n": None, "k": "c"}]
+    client, server = client_of(
+        *(httpx.Response(200, json={"data": {"Get": {"Event": rows}}}) for rows in (first, rest))
+    )
+
+    answer = client.query.get("Event", ["n", "k"]).with_sort({"path": ["n"], "order": "desc"}).with_limit(5).do()
+
+    assert [row["k"] for row in answer["data"]["Get"]["Event"]] == ["a", "b", "c"]
+    assert all(part in server.requests[1].content for part in (b"limit:4", b"offset:1"))
+
+
+def test_a_short_page_that_is_sorted_by_a_text_is_complete():
+    rows = [{"k": "a"}, {"k": None}]
+    client, server = client_of(httpx.Response(200, json={"data": {"Get": {"Event": rows}}}))
+
+    answer = client.query.get("Event", ["k"]).with_sort({"path": ["k"], "order": "desc"}).with_limit(5).do()
+
+    assert (answer["data"]["Get"]["Event"], len(server.requests)) == (rows, 1)
