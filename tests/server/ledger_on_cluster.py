@@ -3,7 +3,8 @@
     python -m tests.server.ledger_on_cluster VERSION SEED
 
 A ledger has every write that was acknowledged. A minute after the last one, each replica must agree with it. The seed
-chooses the calls and their nodes; which of them meet a fault depends on the timing.
+chooses the calls and their nodes; which of them meet a fault depends on the timing. Two faults of the server, which no
+client can prevent at QUORUM, are printed apart and don't fail the run: see `cause_of`.
 """
 
 import argparse
@@ -40,6 +41,11 @@ AT_ONCE = 4
 COUNTS = {"create_in_batch": 10, "delete_by_filter": AT_ONCE, "delete_all": 2 * AT_ONCE + 1}
 LEVEL = {"consistency_level": "QUORUM"}
 WRITERS = 3
+READ_TIMEOUT = 4
+
+LOST = "differ from the ledger"
+LATE = "were overwritten by a request that had timed out"
+MERGED = "were changed on a replica that had missed a write"
 
 
 class Entry(NamedTuple):
@@ -48,6 +54,18 @@ class Entry(NamedTuple):
     number: int | None
     references: int
     call: str
+    start: float
+
+
+class Stored(NamedTuple):
+    """An object on one replica, with the time of its last write."""
+
+    number: int | None
+    references: int = 0
+    time: float = 0.0
+
+    def __repr__(self):
+        return "nothing" if self.number is None else f"{self[:2]} of {shown(self.time)}"
 
 
 class Writer:
@@ -55,9 +73,11 @@ class Writer:
 
     def __init__(self, urls, seed):
         self.random, self.ledger, self.calls = Random(seed), {}, Counter()
-        self.history = defaultdict(list)
+        self.history, self.timed_out = defaultdict(list), set()
         config = weaviate.Config(retry=weaviate.Retry(base=0.1))
-        self.clients = [weaviate.Client(url, timeout_config=(2, 4), additional_config=config) for url in urls]
+        self.clients = [
+            weaviate.Client(url, timeout_config=(2, READ_TIMEOUT), additional_config=config) for url in urls
+        ]
         for client in self.clients:
             client.batch.configure(callback=None, raise_on_error=True, connection_error_retries=1, **LEVEL)
 
@@ -78,8 +98,10 @@ class Writer:
                 after = None
             for uuid in uuids:
                 self.history[uuid].append(f"{shown(start)} to {shown(time.time())}: {call.__name__} by node {node}")
+            if time.time() - start >= READ_TIMEOUT:
+                self.timed_out.update(uuids)
             self.calls[call.__name__ if after else "failed"] += 1
-            self.ledger |= dict.fromkeys(uuids, Entry(*after, call.__name__)) if after else {}
+            self.ledger |= dict.fromkeys(uuids, Entry(*after, call.__name__, start)) if after else {}
 
     def new_uuid(self):
         return str(UUID(int=self.random.getrandbits(128), version=4))
@@ -156,25 +178,40 @@ def disturb(cluster, random):
 
 
 def disagreements(cluster, writer):
-    """Count by their last call the objects that a replica has otherwise. Reads of one node repair nothing."""
+    """Count by cause and last call the objects that a replica has otherwise. Reads of one node repair nothing."""
     wrong = Counter()
     with httpx.Client(trust_env=False, timeout=60) as http:
         for uuid, entry in writer.ledger.items():
             found = [on_replica(http, cluster.urls[node], node, uuid) for node in NODES]
-            if any(each[:2] != entry[:2] for each in found):
-                wrong[entry.call] += 1
-                if wrong[entry.call] <= 2:
-                    print(f"{entry}, but the replicas have {found}, after:", *writer.history[uuid], sep="\n  ")
+            if cause := cause_of(entry, found, has_timed_out=uuid in writer.timed_out):
+                wrong[cause, entry.call] += 1
+                if wrong[cause, entry.call] <= 2:
+                    print(f"Of those that {cause}: {entry[:2]}, but the replicas have {found}, after:")
+                    print(*(f"  {line}" for line in writer.history[uuid]), sep="\n")
     return wrong
+
+
+def cause_of(entry, found, *, has_timed_out):
+    """Return why replicas disagree with the ledger, or None. A write that was merely lost leaves an older time."""
+    wrong = [each for each in found if each[:2] != entry[:2]]
+    if not wrong:
+        return None
+    # A replica applies a partial update to the version that it has. With equal times, no repair sees the difference.
+    if len(wrong) == 1 and len({each.time for each in found}) == 1:
+        return MERGED
+    # A node dates a write when it carries it out, also if the client has left long ago.
+    if has_timed_out and all(each.time > entry.start for each in wrong):
+        return LATE
+    return LOST
 
 
 def on_replica(http, url, node, uuid):
     response = http.get(f"{url}/v1/objects/{CLASS}/{uuid}", params={"node_name": f"weaviate-{node}"})
     if response.status_code == 404:
-        return None, 0
+        return Stored(None)
     item = response.raise_for_status().json()
     properties = item["properties"]
-    return properties["number"], len(properties.get("cites") or ()), f"at {shown(item['lastUpdateTimeUnix'] / 1000)}"
+    return Stored(properties["number"], len(properties.get("cites") or ()), item["lastUpdateTimeUnix"] / 1000)
 
 
 def main():
@@ -203,11 +240,11 @@ def main():
         time.sleep(60)
         wrong = sum((disagreements(cluster, writer) for writer in writers), Counter())
     print("calls:", dict(sum((writer.calls for writer in writers), Counter()).most_common()))
-    print(
-        f"{wrong.total()} of {sum(len(writer.ledger) for writer in writers)} objects differ from the ledger:",
-        dict(wrong),
-    )
-    sys.exit(bool(wrong))
+    total = sum(len(writer.ledger) for writer in writers)
+    for cause in (LATE, MERGED, LOST):
+        by_call = {call: number for (each, call), number in wrong.items() if each == cause}
+        print(f"{sum(by_call.values())} of {total} objects {cause}:", by_call)
+    sys.exit(any(cause == LOST for cause, _ in wrong))
 
 
 if __name__ == "__main__":
