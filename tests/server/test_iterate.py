@@ -56,6 +56,18 @@ def test_the_errors_for_pages_of_a_filter_name_it(connect, make_class):
 
 
 @pytest.mark.since("1.39")
+def test_objects_have_their_class_also_by_an_alias(client, make_class):
+    name = fill(client, make_class(*PROPERTIES), 6)
+    client.alias.create(f"{name}Alias", name)
+
+    matches = list(client.data_object.iterate(f"{name}Alias", where=EVEN))
+    batches = list(client.data_object.export(f"{name}Alias", vectors=True, batch_size=2))
+
+    client.alias.delete(f"{name}Alias")
+    assert [each["class"] for objects in (matches, *batches) for each in objects] == [name] * 9
+
+
+@pytest.mark.since("1.39")
 def test_contains_knows_an_alias_as_exists_does(client, make_class):
     name = make_class(*PROPERTIES)
     client.alias.create(f"{name}Alias", name)

@@ -86,7 +86,7 @@ class ObjectReader:
         check_count(check_type(batch_size, int, "batch_size"), "batch_size", 1)
         self.columns: ArrowColumns | None = None
         self.class_name = class_name
-        self.name = class_name_of(class_name)
+        self.name = self._stored_name = class_name_of(class_name)
         self.returns_arrays = connection.returns_arrays
         self._connection = connection
         self._where = None if where is None else _checked(where)
@@ -177,6 +177,7 @@ class ObjectReader:
     def _read_columns(self) -> Flow[ArrowColumns]:
         """Read the definition of the class. Raises `ValueError` for unknown properties and vectors."""
         definition = yield from read_class(self.name)
+        self._stored_name = definition["class"]  # objects have that of their class, also behind an alias
         properties = properties_by_name(definition)
         vectors: list[str] = [UNNAMED] if definition.get("vectorIndexType") else []
         vectors += definition.get("vectorConfig") or ()
@@ -280,7 +281,7 @@ class ObjectReader:
                 raise
             self._failed_message = error
             return None
-        return None if _has_large_integers(results) else [_rest_object(self.name, found) for found in results]
+        return None if _has_large_integers(results) else [_rest_object(self._stored_name, found) for found in results]
 
     def _include(self, columns: ArrowColumns) -> str | None:
         """Return what the REST API has to include. Messages have vectors in less time."""
