@@ -6,9 +6,9 @@ import math
 import sys
 import threading
 from collections import Counter
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING
 
-from weaviate.connect import operations
+from weaviate._server.catalog import read_nodes
 
 if TYPE_CHECKING:
     from weaviate.batch.results import Kind
@@ -125,12 +125,9 @@ class Sizer:
 
 def queue_seconds() -> Flow[float | None]:
     """Return for how many seconds the busiest node has batches in its queue, or None if the server does not say."""
-    response = yield operations.nodes_get.build()
-    if response.status_code != 200:
-        return None
+    nodes = yield from read_nodes()
     try:
-        answer: Any = response.json()
-        statistics = [cast("dict[str, Any]", node["batchStats"]) for node in answer["nodes"]]
+        statistics = [node["batchStats"] for node in nodes or ()]
         return max(_seconds(float(node["queueLength"]), float(node["ratePerSecond"])) for node in statistics)
     except (ValueError, TypeError, LookupError):
         return None

@@ -13,7 +13,7 @@ from weaviate._server.error_texts import lower_limit
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Sequence
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -29,16 +29,17 @@ def reconcile(
     """
     if level not in {"QUORUM", "ALL"}:
         return
+    from weaviate.search.filter_repairs import conditions
+
     if (definition := (yield from unless_hidden(read_class(name)))) is None:
         raise replicas.ReplicasUnknownError(f"comparing the replicas of {name} needs the permission read_collections")
-    conditions = list(_conditions(where))
-    others = sorted({step for each in conditions for step in each["path"][1::2]})
+    others = sorted({step for each in conditions(where) for step in each["path"][1::2]})
     for other in others:
         yield from reconcile(connection, other, tenant, None, level)
     if replication_factor(definition) == 1:
         return
     # A dry run finds nothing by a geo filter, and follows references on the replica that it runs on.
-    is_exact = not others and all(each["operator"] != "WithinGeoRange" for each in conditions)
+    is_exact = not others and all(each["operator"] != "WithinGeoRange" for each in conditions(where))
     tenant = tenant if has_tenants(definition) else None
     if failed := (yield from repair_replicas(connection, definition, tenant, where if is_exact else None)):
         raise replicas.ReplicasUnknownError(
@@ -82,11 +83,3 @@ def consistent_uuids(connection: BaseConnection, name: str, tenant: str | None, 
         first = yield from consistent_uuids(connection, name, tenant, uuids[:size])
         return first | (yield from consistent_uuids(connection, name, tenant, uuids[size:]))
     raise replicas.ReplicasUnknownError(f"the replicas of {name} can't be compared: {answer['errors'][0]['message']}")
-
-
-def _conditions(where: JsonObject | None) -> Iterator[JsonObject]:
-    """Yield the parts of a filter that have a path."""
-    if where is not None and "path" in where:
-        yield where
-    for operand in (where or {}).get("operands", ()):
-        yield from _conditions(operand)

@@ -25,6 +25,7 @@ from weaviate.files.kept_vectors import KeptVectors
 from weaviate.files.object_source import ObjectSource, detached
 from weaviate.files.records import JsonSource
 from weaviate.files.sources import ROW_ERRORS
+from weaviate.search.filter_repairs import conditions
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
@@ -243,7 +244,7 @@ class Matches:
         )
         self.reader.read_only_uuids()
         # Through a reference, the change of one object can decide whether another one matches.
-        self._reads_ahead = where is not None and _follows_references(where)
+        self._reads_ahead = any(len(each["path"]) > 1 for each in conditions(where))
         self._pages = deque[str]()
 
     def next_uuids(self) -> Flow[list[str]]:
@@ -251,7 +252,3 @@ class Matches:
         while (self._reads_ahead or not self._pages) and (page := (yield from self.reader.next_page())):
             self._pages.append(" ".join(item["id"] for item in page))
         return self._pages.popleft().split() if self._pages else []
-
-
-def _follows_references(where: JsonObject) -> bool:
-    return len(where.get("path", ())) > 1 or any(map(_follows_references, where.get("operands", ())))

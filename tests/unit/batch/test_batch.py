@@ -211,7 +211,7 @@ def test_a_server_that_does_not_say_how_busy_it_is_is_asked_once(server):
         add(batch, batch.recommended_num_objects)
         clock.sleep(3)
 
-    assert server.lines.count("GET /v1/nodes") == 1
+    assert server.lines.count("GET /v1/nodes?output=minimal") == 1
 
 
 # Failures
