@@ -72,6 +72,27 @@ def test_errors_of_objects_classes_and_tenants(server, weaviate_server):
     assert not error_texts.is_unknown_class(ours(errors[0][1]))
 
 
+def test_a_class_without_an_index(weaviate_server):
+    with api(weaviate_server) as http:
+        assert matching(http.get("/schema/Missing/shards")) == {"has_no_index", "waits_for"}
+
+
+@pytest.mark.only("1.39")  # newer servers check the form of a vector first
+def test_an_object_that_is_stored_before_an_index_refuses_it(weaviate_server):
+    index = {"multivector": {"enabled": True}}
+    tokens = {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw", "vectorIndexConfig": index}
+    with api(weaviate_server) as http:
+        name = create_class(http, vectorConfig={"tokens": tokens})
+        item = {"class": name, "id": ID, "vectors": {"tokens": [1, 2]}}
+        response = http.post("/batch/objects", json={"objects": [item]})
+        stored = http.head(f"/objects/{name}/{ID}")
+        http.delete(f"/schema/{name}")
+
+    (result,) = response.json()
+    assert error_texts.is_after_storing(result["result"]["errors"]["error"][0]["message"])
+    assert (matching(response) - {"is_after_storing"}, stored.status_code) == (set(), 204)
+
+
 @pytest.mark.since("1.30")
 def test_writes_that_lose_the_race_for_a_class(weaviate_server):
     lost = []
