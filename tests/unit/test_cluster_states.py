@@ -82,6 +82,18 @@ def test_a_job_waits_for_a_node_that_has_not_loaded_the_class(job):
     assert JOBS[job](node.client, None) == 8
 
 
+def test_a_closed_export_waits_no_longer():
+    node = Node()
+    node.loading_until = node.clock() + 1000
+    export = node.client.data_object.export("Note")
+    node.client._connection._sleep = lambda seconds: (node.clock.sleep(seconds), export.close())
+
+    with pytest.raises(UnexpectedStatusCodeException):
+        node.client._connection.run(export._reader.next_page())
+
+    assert len(node.clock.slept) == 1
+
+
 @pytest.mark.filterwarnings("ignore:.*were not updated")
 def test_what_is_really_missing_takes_no_wait():
     node = Node(1)

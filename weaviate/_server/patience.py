@@ -81,11 +81,16 @@ class Patience:
         self._deadline = -math.inf if needs_response else math.inf
         self._waits_in_vain = 0  # for a provider or a node, since the last success
         self._successes = 0
+        self._is_over = False
 
     def saw_response(self) -> None:
         """Report that a request succeeded."""
         self._deadline, self._waits_in_vain = math.inf, 0
         self._successes += 1
+
+    def give_up(self) -> None:
+        """End the waits of all workers, because nobody needs their results any more."""
+        self._is_over = True
 
     def repeat(self, attempt: Callable[[], Flow[T]], class_name: str | None = None) -> Flow[T]:
         """Run a flow that is safe to repeat, again after each error that passes."""
@@ -135,7 +140,7 @@ class Patience:
 
     def wait_after(self, error: WeaviateBaseError, attempts: Attempts) -> Flow[bool]:
         """Wait after the failure of a request that is safe to repeat. Return False if waiting does not help."""
-        if self._policy.settings is None:
+        if self._policy.settings is None or self._is_over:
             return False
         if waits := _waits_for(error):
             return (yield from self.wait_for(waits, attempts))
@@ -180,7 +185,8 @@ class Patience:
 
     @property
     def _has_time(self) -> bool:
-        return self._policy.settings == _DEFAULT_RETRY and not self._is_in_process and self._clock() < self._deadline
+        is_patient = self._policy.settings == _DEFAULT_RETRY and not (self._is_in_process or self._is_over)
+        return is_patient and self._clock() < self._deadline
 
     def _wait_until_ready(self, rounds: int, *, is_outage: bool) -> Flow[bool]:
         """Return True if the server was down and is back, or if it is ready and the error was one of an outage."""

@@ -159,6 +159,7 @@ class BaseExport(Generic[T, B]):
 
     def _stop(self) -> None:
         self._is_closed = True
+        self._reader.patience.give_up()
         self._background.cancel()
         self._bar.close()
 

@@ -98,7 +98,7 @@ class ObjectReader:
         self._failed_message: Outcome | None = None
         self._batch_size = min(batch_size, _MOST_OBJECTS)
         self._pager = Pager(self.name, tenant, self._batch_size)
-        self._patience = patience or Patience(connection, "the export", needs_response=True)
+        self.patience = patience or Patience(connection, "the export", needs_response=True)
         self._unreconciled = consistency_level
         self.rest = UuidRange()
 
@@ -113,7 +113,7 @@ class ObjectReader:
 
     def read(self, part: UuidRange) -> Flow[Page]:
         """Return the first objects of a range, ordered by uuid. Waits for a restart."""
-        return self._patience.repeat(partial(self._read, part), self.name)
+        return self.patience.repeat(partial(self._read, part), self.name)
 
     def next_page(self) -> Flow[list[JsonObject]]:
         """Return the first objects of `rest`, which then begins behind them. There are none at the end."""
@@ -127,7 +127,7 @@ class ObjectReader:
     def _read(self, part: UuidRange) -> Flow[Page]:
         if self.columns is None:
             self.columns = yield from self._read_columns()
-            self._patience.saw_response()
+            self.patience.saw_response()
         yield from reconcile(self._connection, self.name, self.tenant, self._where, self._unreconciled)
         self._unreconciled = None
         columns, size = self.columns, self._batch_size

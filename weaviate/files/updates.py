@@ -402,6 +402,7 @@ class _Update:
     def stop(self, error: BaseException) -> None:
         """Send nothing more. `report` raises the error."""
         self.is_stopped, self.error = True, error
+        self._patience.give_up()
 
     def report(self) -> UpdateResult:
         """Return the result, and warn of objects that failed. Raises what stopped the update, with its `result`."""
