@@ -105,8 +105,9 @@ def test_the_examples_of_its_documentation_run(release, tmp_path_factory, monkey
 def failures_of(page, url, capsys):
     namespace = {"__name__": "__main__"}
     for line, code in blocks(page):
+        source = "\n" * line + "\n".join(code).replace("http://localhost:8080", url)
         try:
-            exec(compile("\n" * line + "\n".join(code).replace("http://localhost:8080", url), page, "exec"), namespace)
+            exec(compile(source, page, "exec", dont_inherit=True), namespace)  # without this file's __future__ import
         except Exception as error:
             yield f"{page.name}:{line}", described(error)
             continue
