@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from weaviate.classes.additional import Additional
+    from weaviate.classes.expressions import UuidExpression
     from weaviate.types import UUID, JsonObject
 
 K = TypeVar("K", bound="Record")
@@ -244,16 +245,16 @@ class _Uuid:
     """The attribute `uuid`. The third overload lets mypy accept a class whose constructor shows such a property."""
 
     @overload
-    def __get__(self, instance: None, owner: object) -> Self: ...
+    def __get__(self, instance: None, owner: type[A]) -> UuidExpression[A]: ...
     @overload
     def __get__(self, instance: Model, owner: _TakesAnyKeyword) -> uuid_lib.UUID: ...
     @overload
     def __get__(self, instance: Model, owner: _HasUuidProperty) -> Any: ...
     @overload
     def __get__(self, instance: Model, owner: object) -> uuid_lib.UUID: ...
-    def __get__(self, instance: Any, owner: object) -> Any:
+    def __get__(self, instance: Any, owner: Any) -> Any:
         if instance is None:
-            return self
+            return self if owner is Model else owner.additional.id
         try:
             return uuid_lib.UUID(uuid_of(instance))
         except ValueError as error:  # so that `hasattr` and `getattr` with a default work
@@ -272,7 +273,10 @@ class Model(Record, TypedClass):
     __settings__: ClassVar[str] = "{}"
 
     uuid = _Uuid()
-    """The uuid of an object that was read or written. A property with this name comes first."""
+    """The uuid of an object that was read or written, and in queries `additional.id`.
+
+    A property with this name comes first.
+    """
 
     if TYPE_CHECKING:  # each generated class has its own, with the names of its vectors
         additional = Additional[Any]()

@@ -85,6 +85,14 @@ def test_a_result_has_its_uuid_and_shows_only_what_was_selected(client):
         print(Article().uuid)
 
 
+def test_the_uuid_of_a_class_selects_and_filters(client):
+    client.data_object.create(Category(name="land"))
+
+    (found,) = client.query.get(Category, [Category.name, Category.uuid]).with_where(Category.uuid == UUID).do()
+
+    assert found.to_dict() == {"name": "sea", "_additional": {"id": UUID}}
+
+
 def test_a_class_in_a_selection_stands_for_its_properties(client):
     client.data_object.create(Article(title="Tides", in_category=[Category.ref(UUID)]))
 
