@@ -42,6 +42,19 @@ def test_queries_return_it_as_vector(client, name, make_class):
     assert client.query.raw(both.build()) == both.do()
 
 
+@pytest.mark.parametrize(
+    "text",
+    [
+        "{Get{a: NAME{_additional{vector}} ...More}} fragment More on GetObjectsObj{b: NAME{_additional{vector}}}",
+        '{Get{... on GetObjectsObj{a: NAME{_additional{vector}} b: NAME(sort:{path:["n"]}){_additional{vector}}}}}',
+    ],
+)
+def test_classes_in_fragments_get_it_too(client, name, text):
+    found = [{"_additional": {"vector": VECTOR}}]
+
+    assert client.query.raw(text.replace("NAME", name)) == {"data": {"Get": {"a": found, "b": found}}}
+
+
 def test_reads_of_objects_have_it_in_both_places(client, name):
     objects = client.data_object
     found = [

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from typing import TYPE_CHECKING
 
 from graphql import FieldNode, OperationDefinitionNode, OperationType
@@ -9,7 +10,7 @@ from graphql import FieldNode, OperationDefinitionNode, OperationType
 from weaviate.connect.repeatable import PAID_FIELDS
 from weaviate.gql.document import argument_node, field_node
 from weaviate.gql.execute import QueryDocument, QueryText
-from weaviate.search.fields import document_of, selected_fields, value_node
+from weaviate.search.fields import Field, Selection, document_of, selected_fields, value_node
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -19,9 +20,15 @@ if TYPE_CHECKING:
     from weaviate.gql.execute import QueryLike
     from weaviate.types import JsonObject
 
+_LEVELS = 3
+"""The operation, its roots and their classes have one type each, so a fragment there only lists more fields."""
+
 
 class ParsedQuery:
-    """A query whose document is made only once. `roots` have no named fragments, variables or directives."""
+    """A query whose document is made only once.
+
+    `roots` have no variables, directives or named fragments, and inline ones only below the fields of a class.
+    """
 
     def __init__(self, query: QueryLike, document: DocumentNode, roots: Sequence[FieldNode]) -> None:
         self.query, self.document, self.roots = query, document, roots
@@ -37,7 +44,8 @@ class ParsedQuery:
         text = written_text(query)
         if text is None or (not operation_name and _is_plain(document, text)):
             return cls(query, document, _roots(document))
-        return cls(query, document, _roots(document_of(selected_fields(document, {}, operation_name).of_any().fields)))
+        whole = Field("", "", {}, selected_fields(document, {}, operation_name))
+        return cls(query, document, _roots(document_of(_without_fragments(whole, _LEVELS).fields)))
 
     @property
     def is_paid(self) -> bool:
@@ -64,8 +72,19 @@ def _is_plain(document: DocumentNode, text: str) -> bool:
     operation, *others = document.definitions
     if others or "@" in text or "$" in text or not isinstance(operation, OperationDefinitionNode):
         return False
-    nodes = [*operation.selection_set.selections, *(each for root in _roots(document) for each in selections(root))]
-    return operation.operation is OperationType.QUERY and all(isinstance(each, FieldNode) for each in nodes)
+    return operation.operation is OperationType.QUERY and _has_only_fields(operation, _LEVELS)
+
+
+def _has_only_fields(node: FieldNode | OperationDefinitionNode, levels: int) -> bool:
+    return not levels or all(
+        isinstance(each, FieldNode) and _has_only_fields(each, levels - 1) for each in selections(node)
+    )
+
+
+def _without_fragments(item: Field, levels: int) -> Field:
+    if item.selection is None or not levels:
+        return item
+    return replace(item, selection=Selection(tuple(_without_fragments(each, levels - 1) for each in item.fields)))
 
 
 def _roots(document: DocumentNode) -> list[FieldNode]:
