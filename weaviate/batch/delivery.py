@@ -11,20 +11,12 @@ from collections import Counter
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
-from weaviate._server.error_texts import (
-    LONG_WAITS,
-    RACES,
-    SHORT_WAITS,
-    is_after_storing,
-    is_name_taken,
-    is_refused_for_content,
-    waits_for,
-)
+from weaviate._server.error_texts import LONG_WAITS, is_after_storing
 from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, seconds_before
 from weaviate.batch.item_encoding import batch_request, fit_single_rows, is_message, with_single_rows
 from weaviate.batch.look_ups import LOOKUPS_AT_ONCE, count_references, has_object, reference_of
 from weaviate.batch.queue import SENT, in_rounds
-from weaviate.batch.responses import all_stored, item_results
+from weaviate.batch.responses import Rejections, all_stored, item_results, rejected_items
 from weaviate.batch.settings import DefaultRetries
 from weaviate.connect.flow import Pause, Together, respond
 from weaviate.connect.message_api import may_have_stored, needs_rest
@@ -45,7 +37,7 @@ if TYPE_CHECKING:
     from typing import TypeAlias
 
     from weaviate.batch.queue import Item, ItemQueue
-    from weaviate.batch.settings import BatchSettings, WeaviateErrorRetryConf
+    from weaviate.batch.settings import BatchSettings
     from weaviate.batch.sizing import Sizer
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Steps
@@ -53,7 +45,6 @@ if TYPE_CHECKING:
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
-    Answer: TypeAlias = tuple[Item, JsonObject, str | None]
     SendError: TypeAlias = WeaviateConnectionError | UnexpectedStatusCodeException | ResponseCannotBeDecodedException
 
 NO_RETRIES = RetryPolicy(None)
@@ -62,9 +53,6 @@ _LOG = logging.getLogger("weaviate")
 
 
 _RETRIED_STATUSES = TRANSIENT_STATUSES | frozenset(range(500, 600))
-
-_MOST_SPLITS_IN_VAIN = 32
-"""After this many, the provider refuses everything, as for the wrong name of a model."""
 
 _SLOW_SECONDS = 10.0
 """A connection that is lost after this time counts as a timeout, because the server may have stored the items."""
@@ -146,7 +134,7 @@ class Delivery:
         self._read_all = keep_results or settings.has_own_callback
         self._result = Result()
         self._items: list[Item] = []
-        self._waits = 0  # for rejected items, since the last one was stored
+        self._rejections = Rejections(sizer, settings.weaviate_error_retries, may_wait=retries.settings is not None)
 
     def run(self, items: list[Item]) -> Steps[Result]:
         """Send items, in one request if possible."""
@@ -220,7 +208,8 @@ class Delivery:
             if chunk.failed_message is not None:
                 self._connection.apis.saw_fallback_work(chunk.failed_message)
             following = yield from self._read(chunk, response)
-            if not (self._waits or chunk.rejections):  # rejections are fast, and must not make requests larger
+            # Rejections are fast, and must not make requests larger.
+            if not (self._rejections.waits or chunk.rejections):
                 self._sizer.succeeded(chunk.items[0].kind, len(chunk.items), seconds)
             return following
         rejection = unexpected_status(response, chunk.context)
@@ -254,9 +243,9 @@ class Delivery:
         ]
         following = self._mark_stored([item for item, _, reason in answers if reason is None])
         _doubt([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
-        rejected = _rejected(answers)
-        halved = {item: rejected.pop(item) for item in self._refused_together(rejected)}
-        again = self._rejected_again(chunk, rejected)
+        rejected = rejected_items(answers)
+        halved = {item: rejected.pop(item) for item in self._rejections.refused_together(rejected)}
+        again = self._rejections.worth_repeating(rejected, chunk.rejections)
         final = [answer for answer in answers if answer[0] not in again and answer[0] not in halved]
         if halved:
             following += replace(chunk, items=[*halved], rejections=chunk.rejections + 1).parts((len(halved) + 1) // 2)
@@ -278,38 +267,14 @@ class Delivery:
             following += yield from self._retry(replace(chunk, items=unclear), error)
         return following
 
-    def _rejected_again(self, chunk: Chunk, rejected: Mapping[Item, str]) -> dict[Item, int]:
-        """Return the rejected items to send again, each with the number of waits that its error is worth."""
-        conf = self._settings.weaviate_error_retries
-        again: dict[Item, int] = {}
-        for item, reason in rejected.items():
-            is_excluded = _is_excluded(reason, conf)
-            waits = 0 if is_excluded or self._retries.settings is None else waits_for(reason)
-            if waits and self._waits >= waits:
-                self._sizer.hopeless.add((item.class_name, waits))
-            if waits and (item.class_name, waits) not in self._sizer.hopeless:
-                again[item] = waits
-            elif chunk.rejections < _retries_for(reason, conf) and not is_excluded:
-                again[item] = 0
-        return again
-
-    def _refused_together(self, rejected: Mapping[Item, str]) -> list[Item]:
-        """Return the objects to send again in halves. Servers fail a whole group if a provider refuses one text."""
-        conf, in_vain = self._settings.weaviate_error_retries, self._sizer.splits_in_vain
-        shared = {reason for reason, count in Counter(rejected.values()).items() if count > 1}
-        reasons = {reason for reason in shared if is_refused_for_content(reason) and not _is_excluded(reason, conf)}
-        items = [item for item, reason in rejected.items() if reason in reasons]
-        in_vain.update({item.class_name for item in items})
-        return [item for item in items if in_vain[item.class_name] <= _MOST_SPLITS_IN_VAIN]
-
     def _send_again(self, chunk: Chunk, again: Mapping[Item, int]) -> Steps[list[Chunk]]:
         """Wait if the cause of a rejection needs time to pass, and return the chunks for the rejected items."""
         chunk = replace(chunk, items=list(again), rejections=chunk.rejections + 1)
         retry, waits = self._connection.retry_policy.settings, max(again.values())
         if retry is None or not waits:
             return [chunk]
-        self._waits += 1
-        seconds = seconds_before(self._waits, retry)
+        self._rejections.waits += 1
+        seconds = seconds_before(self._rejections.waits, retry)
         _LOG.info("%d item(s) of a batch were rejected for now: sending them again in %.1f s", len(again), seconds)
         if not (yield from self._pause(seconds)):
             return []
@@ -322,12 +287,7 @@ class Delivery:
         """End items that the server has accepted. Returns a chunk of those that have to be checked later."""
         threatened = self._queue.late.threatened(items, self._connection.clock())
         self._queue.mark_stored([item for item in items if item not in threatened] if threatened else items)
-        if items:
-            self._waits = 0
-        for name in {item.class_name for item in items} if self._sizer.splits_in_vain else ():
-            self._sizer.splits_in_vain.pop(name, None)
-        if hopeless := self._sizer.hopeless:
-            hopeless -= {(item.class_name, waits) for item in items for waits in (SHORT_WAITS, LONG_WAITS)}
+        self._rejections.saw_stored(items)
         _doubt(threatened)
         return [Chunk(list(threatened), check_at=max(threatened.values()))] if threatened else []
 
@@ -500,24 +460,6 @@ class Delivery:
             total = left if timeouts.total is None else min(left, timeouts.total)
             timeouts = Timeouts(min(timeouts.connect, left), min(timeouts.read, left), total)
         return self._connection.with_options(timeouts=timeouts, retry=NO_RETRIES)
-
-
-def _rejected(answers: Sequence[Answer]) -> dict[Item, str]:
-    """Return the rejected items with their reasons, except those that a later item with their uuid has replaced."""
-    rejected = {item: reason for item, _, reason in answers if reason is not None}
-    stored = {item.key: item.sequence for item, _, reason in answers if reason is None} if rejected else {}
-    return {item: reason for item, reason in rejected.items() if stored.get(item.key, 0) <= item.sequence}
-
-
-def _is_excluded(reason: str, conf: WeaviateErrorRetryConf | None) -> bool:
-    return conf is not None and conf.errors_to_exclude is not None and not conf.admits(reason)
-
-
-def _retries_for(reason: str, conf: WeaviateErrorRetryConf | None) -> int:
-    """Return how often to send a rejected item again without a wait."""
-    if conf is not None and conf.admits(reason):
-        return conf.number_retries
-    return RACES if is_name_taken(reason) else 0
 
 
 def _still_sent(items: Sequence[Item]) -> list[Item]:
