@@ -7,9 +7,11 @@ import re
 from abc import abstractmethod
 from collections.abc import Sized
 from datetime import date
+from functools import partial
 from importlib.util import find_spec
 from itertools import chain, groupby, islice, repeat
-from typing import TYPE_CHECKING, Any
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, NamedTuple
 from uuid import UUID
 
 from weaviate._core.definitions import ABOUT, properties_by_name
@@ -29,7 +31,7 @@ from weaviate.files.tables import (
 )
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterable, Iterator, Sequence
+    from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 
     from weaviate.files.sources import Columns
     from weaviate.types import JsonObject
@@ -212,13 +214,9 @@ class ParquetSource(TableSource):
     is_file = True
 
     def __init__(self, path: str) -> None:
-        dataset = arrow_module("pyarrow.dataset").dataset(path, format="parquet", partitioning="hive")
-        if not dataset.files:
-            raise FileNotFoundError(f"the folder {path!r} has no .parquet files")
-        self._files: list[Any] = list(dataset.get_fragments())
-        schemas = [dataset.schema, *(file.physical_schema for file in self._files)]
+        whole, self.count, self._files = _one_file(path) or _dataset(path)
+        schemas = [whole, *(file.schema for file in self._files)]
         self.names = list(dict.fromkeys(chain.from_iterable(_unique(schema.names) for schema in schemas)))
-        self.count = dataset.count_rows()
         metadata: dict[bytes, bytes] = schemas[1].metadata or {}
         if METADATA_KEY in metadata:
             classes = read_classes(metadata[METADATA_KEY], path)  # pyarrow keeps them when a table is edited
@@ -237,25 +235,53 @@ class ParquetSource(TableSource):
 
     def survey(self, columns: Columns) -> None:
         for file in self._files:
-            for name, value in _folders(file).items():
+            for name, value in file.folders.items():
                 columns(name).add([plain_value(value)])
-            for name in file.physical_schema.names:  # one by one, because most are decided after a few rows
+            for name in file.schema.names:  # one by one, because most are decided after a few rows
                 if columns(name).is_open:
                     _survey_batches(_file_batches(file, [name]), [name], columns)
 
     def slices(self, vectors: Collection[str]) -> Iterator[tuple[dict[str, list[Any]], int]]:
         for file in self._files:
-            folders = _folders(file)
             for columns, count in _arrow_slices(map(_without_nan, _file_batches(file, None)), vectors):
-                yield columns | {name: [plain_value(value)] * count for name, value in folders.items()}, count
+                yield columns | {name: [plain_value(value)] * count for name, value in file.folders.items()}, count
 
 
-def _folders(file: Any) -> JsonObject:
-    """Return the columns that are in the path of a file, such as year=2026."""
-    return dict(arrow_module("pyarrow.dataset").get_partition_keys(file.partition_expression))
+class _File(NamedTuple):
+    """A Parquet file. `folders`: the columns that are in its path, such as year=2026."""
+
+    open: Callable[[], Any]
+    schema: Any
+    folders: JsonObject
 
 
-def _file_batches(file: Any, names: list[str] | None) -> Iterator[Any]:
+def _dataset(path: str) -> tuple[Any, int, list[_File]]:
+    """Return the schema, the number of rows and the files of a path or URL."""
+    module = arrow_module("pyarrow.dataset")
+    dataset = module.dataset(path, format="parquet", partitioning="hive")
+    if not dataset.files:
+        raise FileNotFoundError(f"the folder {path!r} has no .parquet files")
+    files = [
+        _File(each.open, each.physical_schema, module.get_partition_keys(each.partition_expression))
+        for each in dataset.get_fragments()
+    ]
+    return dataset.schema, dataset.count_rows(), files
+
+
+def _one_file(path: str) -> tuple[Any, int, list[_File]] | None:
+    """Return the same for a plain local file, without `pyarrow.dataset`, which loads pandas and takes 40 MB."""
+    if "=" in path or "://" in path or not Path(path).is_file():
+        return None
+    try:
+        reader = arrow_module("pyarrow.parquet").ParquetFile(path)
+    except (ValueError, OSError):
+        return None  # the error of a dataset names the file
+    with reader:
+        file = _File(partial(arrow_module("pyarrow").OSFile, path), reader.schema_arrow, {})
+        return file.schema, reader.metadata.num_rows, [file]
+
+
+def _file_batches(file: _File, names: list[str] | None) -> Iterator[Any]:
     """Read a file in small parts. `Dataset.to_batches` would read whole row groups into memory."""
     with file.open() as source:
         reader = arrow_module("pyarrow.parquet").ParquetFile(source, buffer_size=_BUFFER_BYTES, pre_buffer=False)
@@ -274,9 +300,9 @@ def _rows_at_once(size: int, rows: int) -> int:
 
 
 def _without_nan(batch: Any) -> Any:
-    compute = arrow_module("pyarrow.compute")
     for number, field in enumerate(batch.schema):
         if str(field.type) in {"halffloat", "float", "double"}:
+            compute = arrow_module("pyarrow.compute")
             column = batch.column(number).cast("double")
             if (missing := compute.is_nan(column)).true_count:
                 batch = batch.set_column(number, field.name, compute.if_else(missing, None, column))
