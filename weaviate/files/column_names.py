@@ -117,6 +117,11 @@ class ColumnNames:
         """Return True for columns with keys, whose values stay as they are written."""
         return name == self.uuid or self._is_called(name, UUID_NAMES)
 
+    def is_spare_id(self, name: str) -> bool:
+        """Return True for a column `id` that is not the key, and goes to `sourceId` though the user did not say so."""
+        is_id = name != self.uuid and name.strip().lower() in UUID_NAMES
+        return is_id and not self.is_renamed(name) and self.property_of(name) == KEPT_ID
+
     def named_columns(self) -> list[tuple[str, str]]:
         """Return the columns that the user has named, each after its argument."""
         vectors = [("vector", column) for column in (self._roles.vectors or {}).values()]

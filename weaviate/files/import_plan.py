@@ -11,6 +11,7 @@ from weaviate._core.arguments import get_valid_uuid
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR, omit, properties_by_name
 from weaviate._core.uuids import CANONICAL_UUID, CONTENT, is_uuid
 from weaviate.files.column_names import (
+    KEPT_ID,
     UUID_COLUMN,
     UUID_NAMES,
     ColumnNames,
@@ -265,11 +266,19 @@ class ImportPlan:
         found = [Target(UUID_COLUMN, "uuid")] if name == names.uuid else []
         if name.partition(".")[0] == ABOUT or name in self.refused_index or self._is_left_out(name):
             return found
-        if column.is_key and not (self.request.creates or names.property_of(name) in self.properties):
+        if self.request.patches and self._is_unused_key(name):
             return found
         if not found or self.derives_uuids or names.is_renamed(name) or self._holds_uuids(name):
             found.append(self._property(name))
         return found
+
+    def _is_unused_key(self, name: str) -> bool:
+        """Return True for a key that an update stores nowhere. An `id` that `sourceId` can't take fails no row."""
+        column, known = self.columns[name], self.properties.get(self.names.property_of(name) or "")
+        if not self.names.is_spare_id(name):
+            return column.is_key and not (self.request.creates or known)
+        is_misfit = known is not None and known["dataType"][0] not in TEXT_TYPES and is_uuid(column.first)
+        return not self.request.creates or KEPT_ID in self.columns or is_misfit
 
     def _holds_uuids(self, name: str) -> bool:
         """Return True if the class has a property for the column with the uuids. `sourceId` is for other keys."""

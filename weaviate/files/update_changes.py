@@ -2,7 +2,7 @@
 
 * None removes a property, and an empty cell of a table leaves it as it is;
 * so does a field of a pydantic model that was not set, and one of a typed object that was not changed;
-* a key is written to an object that exists only if the class has it as a property.
+* a key is written to an object that exists only if the class has it as a property, and an `id` beside it never.
 """
 
 from __future__ import annotations
@@ -123,10 +123,10 @@ class Changes:
             unset = row.keys() - model_properties(item, self._request.given_class, only_given=True).keys()
         places = {name: place for name, place in reader.properties.items() if place and name in row}
         removed = {place: None for name, place in places.items() if row[name] is None and self._removes_none}
-        keys = {name for name in places if read.destination.plan.columns[name].is_key}
-        skipped = [
-            place for name, place in places.items() if name in unset or (name in keys and place not in self._known)
-        ]
+        plan = read.destination.plan
+        keys = (name for name in places if plan.columns[name].is_key)
+        only_created = {name for name in keys if places[name] not in self._known or plan.names.is_spare_id(name)}
+        skipped = [place for name, place in places.items() if name in unset or name in only_created]
         properties = omit(removed | creation["properties"], *skipped)
         # The result of a query has the vector that the vectorizer made of the old text.
         echoed = self.vectors.computed if ABOUT in row else ()

@@ -1,6 +1,8 @@
 """What an import holds at once is bounded in bytes, and its time is linear in the number of keys."""
 
 import json
+import subprocess
+import sys
 import time
 import tracemalloc
 
@@ -66,6 +68,16 @@ def test_only_a_few_large_rows_are_in_memory(client, tmp_path, kind):
 
     assert result.stored == ROWS
     assert peak < 45 * MEGABYTE
+
+
+def test_a_parquet_file_does_not_load_pandas(tmp_path):
+    pq.write_table(pa.table({"title": ["Tides"], "pages": [12], "price": [9.5]}), tmp_path / "a.parquet")
+    program = (
+        "import sys, weaviate\n"
+        "print(weaviate.Client(':memory:').batch.import_objects(sys.argv[1], 'Book').stored, 'pandas' in sys.modules)"
+    )
+
+    assert subprocess.check_output([sys.executable, "-c", program, tmp_path / "a.parquet"]).split() == [b"1", b"False"]
 
 
 def test_each_row_of_a_generator_may_bring_a_new_key(client):

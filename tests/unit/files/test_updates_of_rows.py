@@ -140,3 +140,14 @@ def test_files_and_exports_with_asyncio(tmp_path):
             return [item["properties"] async for item in client.data_object.iterate("Copy")]
 
     assert asyncio.run(run()) == [{"sku": "A-1", "price": 2}]
+
+
+@pytest.mark.parametrize("upsert", [False, True])
+@pytest.mark.parametrize(("key", "given"), [(7, {}), ("A-7", {}), ("A-7", {"sourceId": "A-8"})])
+def test_the_id_of_a_row_does_not_replace_the_one_that_was_imported(books, upsert, key, given):
+    books.load([{"id": key, "title": "old"}])
+    (uuid,) = books.contents()
+
+    update(books, [{"id": uuid, "title": "new", **given}], uuid=lambda row: row["id"], upsert=upsert)
+
+    assert (books.column("title"), books.column("sourceId")) == (["new"], [given.get("sourceId", key)])
