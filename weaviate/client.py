@@ -15,11 +15,11 @@ from weaviate._core.pickles import State, former_names, upgrade_pickles
 from weaviate.config import Config
 from weaviate.connect import startup
 from weaviate.connect.authentication import ClientAuth
-from weaviate.connect.connection import Connection, check_startup_period
+from weaviate.connect.connection import Connection, RestTransport, check_startup_period
 from weaviate.connect.encoding import ServerUrl, check_headers
 from weaviate.connect.generated_api import GeneratedApi, GeneratedParts
 from weaviate.connect.message_tables import message_tables
-from weaviate.connect.operations import RestTransport, decode_object, expect
+from weaviate.connect.operations import decode_object, expect
 from weaviate.connect.retry import RetryPolicy
 from weaviate.connect.transport import Timeouts, Transport
 from weaviate.exceptions import WeaviateConnectionError

@@ -14,7 +14,7 @@ from weaviate.batch import maintenance
 from weaviate.batch.blocks import Blocks, calling_frame, only_for_block
 from weaviate.batch.crud_batch import _NOT_ADDED, _SEE_FAILED, BatchResponse
 from weaviate.batch.failures import report_failures
-from weaviate.batch.item_encoding import beacon_uuids, content_keys, encode_object, encode_reference, without_uuid
+from weaviate.batch.items import beacon_uuids, content_keys, encode_object, encode_reference, without_uuid
 from weaviate.batch.maintenance import Shard
 from weaviate.batch.settings import (
     DEFAULT_BATCH_SIZE,
@@ -38,7 +38,8 @@ if TYPE_CHECKING:
     from types import TracebackType
 
     from weaviate import responses
-    from weaviate.batch.results import ImportResult, Kind, UpdateResult
+    from weaviate.batch.items import Kind
+    from weaviate.batch.results import ImportResult, UpdateResult
     from weaviate.batch.settings import Callback
     from weaviate.classes.expressions import Condition
     from weaviate.classes.record import A, Model

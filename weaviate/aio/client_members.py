@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate.client import BaseClient, RestT_co, TransportT
 from weaviate.connect import startup
-from weaviate.connect.connection import AsyncConnection
+from weaviate.connect.connection import AsyncConnection, AsyncRestTransport
 from weaviate.connect.generated_api import AsyncGeneratedApi
-from weaviate.connect.operations import AsyncRestTransport, decode_object, expect
+from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import WeaviateConnectionError
 from weaviate.types import resource
 

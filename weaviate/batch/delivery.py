@@ -13,9 +13,8 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._server.error_texts import LONG_WAITS, is_after_storing
 from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, seconds_before
-from weaviate.batch.item_encoding import batch_request, fit_single_rows, is_message, with_single_rows
+from weaviate.batch.items import SENT, batch_request, fit_single_rows, in_rounds, is_message, with_single_rows
 from weaviate.batch.look_ups import LOOKUPS_AT_ONCE, count_references, has_object, reference_of
-from weaviate.batch.queue import SENT, in_rounds
 from weaviate.batch.responses import Rejections, all_stored, item_results, rejected_items
 from weaviate.batch.settings import DefaultRetries
 from weaviate.connect.flow import Pause, Together, respond
@@ -36,7 +35,8 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
     from typing import TypeAlias
 
-    from weaviate.batch.queue import Item, ItemQueue
+    from weaviate.batch.items import Item
+    from weaviate.batch.queue import ItemQueue
     from weaviate.batch.settings import BatchSettings
     from weaviate.batch.sizing import Sizer
     from weaviate.connect.connection import BaseConnection

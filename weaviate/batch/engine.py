@@ -18,7 +18,8 @@ from typing import TYPE_CHECKING, Any, Self
 
 from weaviate._server.patience import Patience
 from weaviate.batch.delivery import NO_RETRIES, Delivery, Result
-from weaviate.batch.queue import Item, ItemQueue, State
+from weaviate.batch.items import Item, State
+from weaviate.batch.queue import ItemQueue
 from weaviate.batch.settings import DefaultRetries
 from weaviate.batch.sizing import POLL_SECONDS, Pacer, Sizer, queue_seconds
 from weaviate.connect.transport import Timeouts, extend_message

@@ -15,8 +15,9 @@ from weaviate.exceptions import BatchError
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
+    from weaviate.batch.items import Kind
     from weaviate.batch.queue import ItemQueue
-    from weaviate.batch.results import FailedItem, Kind
+    from weaviate.batch.results import FailedItem
     from weaviate.batch.settings import BatchSettings
 
 MAX_UNREAD = 10_000

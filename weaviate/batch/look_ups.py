@@ -16,7 +16,7 @@ from weaviate.types import is_list
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from weaviate.batch.queue import Item
+    from weaviate.batch.items import Item
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
     from weaviate.types import JsonObject

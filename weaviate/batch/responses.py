@@ -19,7 +19,7 @@ from weaviate.types import is_list, is_object
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from weaviate.batch.queue import Item
+    from weaviate.batch.items import Item
     from weaviate.batch.settings import WeaviateErrorRetryConf
     from weaviate.batch.sizing import Sizer
     from weaviate.connect.transport import Response

@@ -3,17 +3,16 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import count_text
 from weaviate._core.pickles import upgrade_pickles
-from weaviate.batch.item_encoding import item_of
+from weaviate.batch.items import item_of
 from weaviate.display.html_tables import MOST_ROWS, rows_html
 
 if TYPE_CHECKING:
+    from weaviate.batch.items import Kind
     from weaviate.types import JsonObject
-
-Kind: TypeAlias = Literal["object", "reference"]
 
 
 @upgrade_pickles()

@@ -13,8 +13,7 @@ from weaviate.batch.engine import Engine, results_of
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from weaviate.batch.queue import Item
-    from weaviate.batch.results import Kind
+    from weaviate.batch.items import Item, Kind
     from weaviate.connect.connection import AsyncConnection
     from weaviate.types import JsonObject
 

@@ -14,8 +14,7 @@ from weaviate.batch.engine import JOIN_SECONDS, Engine, results_of
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from weaviate.batch.queue import Item
-    from weaviate.batch.results import Kind
+    from weaviate.batch.items import Item, Kind
     from weaviate.connect.connection import Connection
     from weaviate.types import JsonObject
 

@@ -9,7 +9,7 @@ from weaviate._core.arguments import check_type
 from weaviate.connect.base_connection import BaseConnection, encode_body
 from weaviate.connect.encoding import ServerUrl, check_call_path, encode_query
 from weaviate.connect.flow import drive, drive_async, respond
-from weaviate.connect.operations import decode_object
+from weaviate.connect.operations import decode_object, typed_result
 from weaviate.connect.repeatable import is_repeatable
 from weaviate.connect.startup import META, wait_until_ready
 from weaviate.connect.transport import Request, Timeouts
@@ -208,3 +208,25 @@ def check_startup_period(period: int | None) -> int | None:
     if period is not None and period <= 0:
         raise ValueError(f"startup_period must be greater than 0 seconds, {period} was given")
     return period
+
+
+class RestTransport:
+    """Sends the operations of `client.rest` over a connection."""
+
+    def __init__(self, connection: Connection) -> None:
+        self._connection = connection
+
+    def execute(self, operation: Operation[T]) -> T:
+        """Send an operation and return its typed result. Raises for every status other than its successes."""
+        return self._connection.run(typed_result(operation))
+
+
+class AsyncRestTransport:
+    """`RestTransport` for asyncio."""
+
+    def __init__(self, connection: AsyncConnection) -> None:
+        self._connection = connection
+
+    async def execute(self, operation: Operation[T]) -> T:
+        """Send an operation and return its typed result. Raises for every status other than its successes."""
+        return await self._connection.run(typed_result(operation))

@@ -23,7 +23,8 @@ from weaviate.connect.background import BackgroundTasks, BackgroundThreads, run_
 if TYPE_CHECKING:
     from collections.abc import Awaitable, Callable, Generator, Sequence
 
-    from weaviate.connect.operations import Operation
+    from weaviate_rest.operation import Operation
+
     from weaviate.connect.transport import AsyncTransport, Deadline, Request, Response, Transport
 
 T = TypeVar("T")

@@ -30,7 +30,6 @@ if TYPE_CHECKING:
     from weaviate_rest.operation import QueryValue
     from weaviate_rest.operations import *  # noqa: F403
 
-    from weaviate.connect.connection import AsyncConnection, Connection
     from weaviate.connect.flow import Flow
     from weaviate.connect.transport import Response
 else:  # hidden from type checkers, which would accept every misspelled operation
@@ -45,28 +44,6 @@ else:  # hidden from type checkers, which would accept every misspelled operatio
 
 
 T = TypeVar("T")
-
-
-class RestTransport:
-    """Sends the operations of `client.rest` over a connection."""
-
-    def __init__(self, connection: Connection) -> None:
-        self._connection = connection
-
-    def execute(self, operation: Operation[T]) -> T:
-        """Send an operation and return its typed result. Raises for every status other than its successes."""
-        return self._connection.run(typed_result(operation))
-
-
-class AsyncRestTransport:
-    """`RestTransport` for asyncio."""
-
-    def __init__(self, connection: AsyncConnection) -> None:
-        self._connection = connection
-
-    async def execute(self, operation: Operation[T]) -> T:
-        """Send an operation and return its typed result. Raises for every status other than its successes."""
-        return await self._connection.run(typed_result(operation))
 
 
 def typed_result(operation: Operation[T], context: str = "") -> Flow[T]:

@@ -23,7 +23,7 @@ if TYPE_CHECKING:
 
     from weaviate.auth import OidcAuth
     from weaviate.connect.authentication import ClientAuth
-    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Steps
     from weaviate.connect.identity_provider import TransportFactory
     from weaviate.connect.retry import Outcome

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import beacon_of, target_of
 from weaviate._core.definitions import ABOUT, omit
-from weaviate.batch.item_encoding import encode_object, encode_reference, item_of
+from weaviate.batch.items import encode_object, encode_reference, item_of
 from weaviate.batch.results import FailedItem
 from weaviate.data.object_origin import mark_stored, warn_of_copy
 from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS

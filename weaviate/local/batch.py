@@ -8,11 +8,12 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
+from weaviate._core.definitions import is_reference
 from weaviate.local.errors import DepthRefusal, Refusal, invalid
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.objects import autoschema
-from weaviate.local.objects.beacons import BeaconTarget, check_uri, classed, is_reference, parse, parse_source
+from weaviate.local.objects.beacons import BeaconTarget, check_uri, classed, parse, parse_source
 from weaviate.local.objects.object_handlers import show_given_vectors, show_vectors
 from weaviate.local.objects.preparation import check_id, class_of, create_tenants, prepare
 from weaviate.local.schema.properties import uncapitalised

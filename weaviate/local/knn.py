@@ -11,11 +11,12 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import is_reference
 from weaviate.local.batch import show_filter
 from weaviate.local.errors import Refusal, lacking, or_404
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import excerpt, mapping, sequence
-from weaviate.local.objects.beacons import is_reference, parse
+from weaviate.local.objects.beacons import parse
 from weaviate.local.search.filter_evaluation import Evaluation
 from weaviate.local.search.filtering import parse_filter
 from weaviate.local.search.vectors import nearest

@@ -10,7 +10,7 @@ from tests.unit.batch.fault_server import TRANSIENT, FaultServer, batch_on
 from tests.unit.support import Clock, ScriptedTransport, answer, connection_over
 from weaviate import WeaviateErrorRetryConf
 from weaviate.batch.delivery import Delivery
-from weaviate.batch.item_encoding import encode_object
+from weaviate.batch.items import encode_object
 from weaviate.batch.queue import ItemQueue
 from weaviate.batch.settings import BatchSettings
 from weaviate.batch.sizing import Sizer

@@ -13,8 +13,8 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, pr
 from tests.unit.batch.fault_server import FAULTS, FaultServer
 from tests.unit.support import Clock, connection_over
 from weaviate.batch.delivery import Delivery
-from weaviate.batch.item_encoding import encode_object, encode_reference
-from weaviate.batch.queue import ItemQueue, State
+from weaviate.batch.items import State, encode_object, encode_reference
+from weaviate.batch.queue import ItemQueue
 from weaviate.batch.settings import BatchSettings
 from weaviate.batch.sizing import Sizer
 from weaviate.config import Retry

@@ -16,7 +16,8 @@ from weaviate_rest.models import Meta, Object, Schema
 
 from tests.unit.support import UUID, ScriptedTransport, answer, client_of, connection_over
 from weaviate.connect import operations
-from weaviate.connect.operations import RestTransport, decode, decode_list, decode_object, expect, expect_success
+from weaviate.connect.connection import RestTransport
+from weaviate.connect.operations import decode, decode_list, decode_object, expect, expect_success
 from weaviate.exceptions import ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateConnectionError
 
 

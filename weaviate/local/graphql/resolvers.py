@@ -7,9 +7,10 @@ from typing import TYPE_CHECKING, Any, cast
 
 from graphql import FieldNode, FragmentSpreadNode, GraphQLInt, InlineFragmentNode, get_named_type
 
+from weaviate._core.definitions import is_reference
 from weaviate.connect.floats import shortest_float
 from weaviate.gql.server_schema import object_name
-from weaviate.local.objects.beacons import is_reference, parse
+from weaviate.local.objects.beacons import parse
 from weaviate.local.search.result_rows import DISTANCES, SCORES, STORED_FIELDS, Row
 from weaviate.local.storage.columns import float32s, shortest
 from weaviate.types import is_list, is_object

@@ -5,10 +5,10 @@ from __future__ import annotations
 from math import nan
 from typing import TYPE_CHECKING
 
+from weaviate._core.definitions import is_reference
 from weaviate.local.errors import Refusal
 from weaviate.local.messages.packed_numbers import int64
 from weaviate.local.messages.search_arguments import SEARCHES, search_arguments
-from weaviate.local.objects.beacons import is_reference
 from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.search.aggregation import NUMBERS, aggregate
 from weaviate.local.search.near import Near

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import is_reference
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt
-from weaviate.local.objects.beacons import is_reference
 from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.search.filtering import BRANCHES, TIMES, definition_at, measured_property, parse_path, value_key
 from weaviate.types import is_list

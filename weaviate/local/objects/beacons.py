@@ -119,8 +119,3 @@ def holds(collection: Collection, id: str, tenant: str) -> bool:
     """Return True if a class has an object with this id."""
     partition = collection.partitions.get(tenant if collection.multi_tenant else "")
     return partition is not None and id in partition.objects
-
-
-def is_reference(definition: Mapping[str, Any]) -> bool:
-    """Return True if a property is a reference."""
-    return str(definition["dataType"][0])[0].isupper()

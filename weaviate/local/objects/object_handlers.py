@@ -7,10 +7,11 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
+from weaviate._core.definitions import is_reference
 from weaviate.local.errors import Refusal, ServerError, empty, or_404
 from weaviate.local.exchange import LocalResponse
 from weaviate.local.jsonvalues import mapping, objects, parse_uuid
-from weaviate.local.objects.beacons import check_uri, classed, is_reference, parse, require_target
+from weaviate.local.objects.beacons import check_uri, classed, parse, require_target
 from weaviate.local.objects.preparation import check_id, class_of, convert_properties, convert_vectors, prepare
 from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.storage.columns import shortest

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import is_reference
 from weaviate.local.errors import Refusal, depth_refused, invalid
 from weaviate.local.jsonvalues import UUID, excerpt, mapping
 from weaviate.local.objects import autoschema
-from weaviate.local.objects.beacons import is_reference, require_target
+from weaviate.local.objects.beacons import require_target
 from weaviate.local.objects.property_values import convert_value
 from weaviate.local.schema.classes import check_tenant
 from weaviate.local.schema.properties import capitalised, uncapitalised

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
+from weaviate._core.definitions import is_reference
 from weaviate.local.errors import Refusal
-from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import date_text, nanoseconds
 from weaviate.local.search import bm25
 from weaviate.local.search.filter_evaluation import Evaluation

@@ -9,10 +9,10 @@ from math import asin, cos, radians, sin, sqrt
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
+from weaviate._core.definitions import is_reference
 from weaviate._core.tokenization import Analyzer
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, parse_uuid
-from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.schema.properties import FLAGS
 from weaviate.local.search.filtering import CONTAINS, IDS, TIMES, WhereClause, measured_property

@@ -6,9 +6,9 @@ import re
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import is_reference
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, objects, sequence
-from weaviate.local.objects.beacons import is_reference
 from weaviate.local.schema.properties import CLASS, NESTED, PROPERTY
 
 if TYPE_CHECKING:

@@ -7,9 +7,9 @@ from dataclasses import replace
 from math import isfinite
 from typing import TYPE_CHECKING, Any, TypeVar
 
+from weaviate._core.definitions import is_reference
 from weaviate.local.errors import Refusal
 from weaviate.local.modules import require_function
-from weaviate.local.objects.beacons import is_reference
 from weaviate.local.search.grouping import RowGroup, first_row
 from weaviate.local.search.result_rows import Generated, Row
 from weaviate.local.value_texts import json_text, value_text

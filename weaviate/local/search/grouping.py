@@ -6,9 +6,9 @@ from dataclasses import dataclass, replace
 from math import sqrt
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import is_reference
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import sequence
-from weaviate.local.objects.beacons import is_reference
 from weaviate.local.storage.columns import float32s
 from weaviate.local.storage.partition import StoredObject
 from weaviate.local.value_texts import json_text, value_text

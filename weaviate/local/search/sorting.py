@@ -6,10 +6,10 @@ from itertools import islice
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import is_reference
 from weaviate._core.tokenization import lower_case
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import excerpt, parse_uuid
-from weaviate.local.objects.beacons import is_reference
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.search.sort_scans import scan_for
 from weaviate.local.storage.sort_order import SortKey, sort

@@ -8,12 +8,11 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import has_tenants
+from weaviate._core.definitions import has_tenants, is_reference
 from weaviate._core.tokenization import Analyzer, stopwords_of
 from weaviate.local.errors import Refusal
 from weaviate.local.jsonvalues import mapping, objects
 from weaviate.local.modules import TEXT_VECTORIZERS
-from weaviate.local.objects.beacons import is_reference
 from weaviate.local.storage.columns import MultiVector, float32s
 from weaviate.local.storage.text_index import tokens_of
 from weaviate.types import is_list

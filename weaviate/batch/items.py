@@ -7,8 +7,10 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from dataclasses import dataclass
+from enum import Enum
 from functools import lru_cache
-from typing import TYPE_CHECKING, Any, cast
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias, cast
 
 import orjson
 
@@ -35,8 +37,6 @@ if TYPE_CHECKING:
 
     from typing_extensions import TypeIs
 
-    from weaviate.batch.queue import Item
-    from weaviate.batch.results import Kind
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
     from weaviate.types import JsonObject, Vector, VectorInput
@@ -282,3 +282,83 @@ def _flat_vector(vector: Any) -> bytes | None:
 def _json_vector(vector: Vector) -> bytes:
     """Return the JSON of any vector or multi-vector. Raises for what is not a vector."""
     return _flat_vector(vector) or encode_json(get_vector(vector), "vector")
+
+
+Kind: TypeAlias = Literal["object", "reference"]
+
+
+# An item on its way through the queue.
+
+
+class State(Enum):
+    """The state of an item in the queue."""
+
+    PENDING = "pending"
+    """Waits to be sent, or to be sent again."""
+
+    SENT = "sent"
+    """Part of a request that has no response yet."""
+
+    STORED = "stored"
+    """The server stored it."""
+
+    FAILED = "failed"
+    """The server rejected it, or never got it."""
+
+    UNKNOWN = "unknown"
+    """It was sent, but no response says whether it was stored."""
+
+
+# Python 3.11 takes several times as long to find a member in its enum, and each item needs these often.
+SENT, STORED = State.SENT, State.STORED
+
+
+@dataclass(slots=True, eq=False)
+class Item:
+    """An object or reference in the queue. Only the queue, and the delivery that the item is part of, change it.
+
+    `payload` is its JSON for the REST API or the message API, encoded when it was added. `target` is what a reference
+    points to: a class, if it was given, and a uuid. `plain` is False if the item contains something that looks like the
+    result of a batch. `doubtful` is True after a request whose response did not say whether the item was stored.
+    `refers_to` has the uuids in the beacons of an object.
+    """
+
+    sequence: int
+    kind: Kind
+    class_name: str
+    uuid: str
+    tenant: str | None
+    payload: bytes
+    target: tuple[str | None, str] | None = None
+    plain: bool = True
+    refers_to: Sequence[str] = ()
+    attempts: int = 0
+    state: State = State.PENDING
+    doubtful: bool = False
+    reason: str = ""
+
+    @property
+    def json(self) -> JsonObject:
+        """The item as the REST API takes it."""
+        return item_of(self.payload, self.kind)
+
+    @property
+    def key(self) -> tuple[str, str | None, str, tuple[str | None, str] | None]:
+        """Of two items with the same key, the last one wins."""
+        return self.class_name, self.tenant, self.uuid, self.target
+
+
+def in_rounds(items: list[Item]) -> list[list[Item]]:
+    """Divide objects into as few requests as possible, so that each comes after the earlier ones that it refers to.
+
+    Servers check the references of all objects of a request before they store the first.
+    """
+    if not any(item.refers_to for item in items):
+        return [items]
+    rounds: dict[int, list[Item]] = {}
+    round_of: dict[str, int] = {}
+    for item in items:
+        after_targets = (round_of[uuid] + 1 for uuid in item.refers_to if uuid in round_of)
+        round_of[item.uuid] = max([round_of.get(item.uuid, 0), *after_targets])
+        rounds.setdefault(round_of[item.uuid], []).append(item)
+    return list(rounds.values())
