@@ -34,7 +34,7 @@ if TYPE_CHECKING:
     from weaviate import util as util
     from weaviate import version as version
     from weaviate import warnings as warnings
-    from weaviate._core.import_name import install_as_weaviate
+    from weaviate._core.imports import install_as_weaviate
     from weaviate.async_client import AsyncClient
     from weaviate.auth import AuthApiKey, AuthBearerToken, AuthClientCredentials, AuthClientPassword
     from weaviate.batch.crud_batch import Shard, WeaviateErrorRetryConf

@@ -5,7 +5,9 @@ from __future__ import annotations
 import datetime
 import re
 from array import array
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
+
+import orjson
 
 from weaviate._core.arguments import DEFAULT_VECTOR, PRIMITIVE_TYPES, get_valid_uuid, target_of
 from weaviate._core.definitions import (
@@ -23,6 +25,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from weaviate.types import JsonObject
+
 
 _DATE = re.compile(r"(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d:\d\d)(\.\d{1,9})?(Z|[+-]\d\d:\d\d))?", re.ASCII)
 
@@ -156,3 +159,62 @@ _STORED_FORMS: Mapping[str, Callable[[Any], object]] = {
     "uuid": get_valid_uuid,
 }
 """For each data type whose values servers change: what two values have in common that are stored alike."""
+
+
+# Vectors as arrays of numpy, for `Config(vectors="numpy")`, and as parts of a table.
+
+
+def as_array(vector: Any) -> Any:
+    """Return numbers or packed 32-bit floats as a float32 array that can be changed. None stays None.
+
+    A multi-vector, which is a list of either, gets two dimensions.
+    """
+    import numpy as np
+
+    if isinstance(vector, bytes):
+        return np.frombuffer(vector, "<f4").astype(np.float32)
+    if is_list(vector) and vector and isinstance(vector[0], bytes):
+        return as_array(b"".join(vector)).reshape(len(vector), -1)
+    return None if vector is None else np.asarray(vector, np.float32)
+
+
+def with_arrays(item: JsonObject) -> JsonObject:
+    """Return an object of the REST API with its vectors as arrays."""
+    arrays: JsonObject = {}
+    if "vector" in item:
+        arrays["vector"] = as_array(item["vector"])
+    if named := item.get("vectors"):
+        arrays["vectors"] = {name: as_array(vector) for name, vector in named.items()}
+    return item | arrays
+
+
+def with_lists(value: Any) -> Any:
+    """Return JSON that may contain arrays with lists in their place, which can be compared and encoded."""
+    if is_object(value):
+        return {key: with_lists(item) for key, item in value.items()}
+    if is_list(value):
+        return value if value and isinstance(value[0], float) else [with_lists(item) for item in value]
+    return value.tolist() if hasattr(value, "tolist") else value
+
+
+class ColumnVector:
+    """A vector of a table: 32-bit floats, all finite."""
+
+    __slots__ = ("_floats",)
+
+    def __init__(self, floats: memoryview) -> None:
+        self._floats = floats
+
+    def packed(self) -> bytes:
+        """Return the vector as messages have it."""
+        return self._floats.tobytes()
+
+    def json(self) -> bytes:
+        """Return the vector as the REST API has it."""
+        import numpy as np
+
+        return orjson.dumps(np.frombuffer(self._floats, "<f4"), option=orjson.OPT_SERIALIZE_NUMPY)
+
+    def tolist(self) -> list[float]:
+        """Return the numbers."""
+        return cast("list[float]", self._floats.tolist())

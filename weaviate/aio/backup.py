@@ -9,9 +9,19 @@ from functools import partial
 from typing import TYPE_CHECKING, Unpack, cast
 
 from weaviate._core.arguments import check_type
-from weaviate.backup.backup import BackupInfo, _check_place, _chosen_classes, _chosen_users, _info, _run, _status
+from weaviate.backup.backup import (
+    BackupInfo,
+    _check_place,
+    _chosen_classes,
+    _chosen_users,
+    _info,
+    _run,
+    _status,
+    names_in_backup,
+    names_on_server,
+    send_with_stored_names,
+)
 from weaviate.backup.backup_options import BackupLocation, BackupOptions, RestoreOptions, location_of, options_body
-from weaviate.backup.stored_names import names_in_backup, names_on_server, send_with_stored_names
 from weaviate.connect import operations
 from weaviate.connect.operations import require_server, typed_result
 

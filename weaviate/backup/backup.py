@@ -7,8 +7,9 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, Unpack, cast
 
 from weaviate._core.arguments import check_type, class_name_of
+from weaviate._core.marks import is_later_version
+from weaviate._server.aliases import resolve, resolve_all
 from weaviate.backup.backup_options import BackupLocation, BackupOptions, RestoreOptions, location_of, options_body
-from weaviate.backup.stored_names import names_in_backup, names_on_server, send_with_stored_names
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import (
@@ -20,10 +21,10 @@ from weaviate.connect.operations import (
     typed_result,
 )
 from weaviate.exceptions import BackupFailedException, EmptyResponseException
-from weaviate.types import is_list_or_tuple
+from weaviate.types import is_list, is_list_or_tuple
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
     from datetime import datetime
 
     from weaviate import responses
@@ -32,6 +33,7 @@ if TYPE_CHECKING:
     from weaviate.connect.operations import Operation
     from weaviate.connect.transport import Response
     from weaviate.types import ClassName, JsonObject
+
 
 STORAGE_NAMES = ("filesystem", "s3", "gcs", "azure")
 POLL_SECONDS = 1.0
@@ -226,3 +228,43 @@ def _chosen_users(users: Sequence[str] | str, server_version: str) -> list[str]:
 def _class_names(names: Any, argument: str) -> list[str]:
     listed = names if is_list_or_tuple(names) else [] if names is None else [names]
     return [class_name_of(name, argument) for name in listed]
+
+
+# The names under which backups know classes. Servers refuse to include an alias, and ignore one that is excluded.
+
+
+def send_with_stored_names(
+    build: Callable[..., Operation[Any]], body: JsonObject, stored_names: Callable[[list[str]], Flow[list[str]]]
+) -> Flow[Response]:
+    """Start a backup or a restore whose body may name aliases."""
+    if body["exclude"]:
+        body = body | {"exclude": (yield from stored_names(body["exclude"]))}
+    response = yield build(body=body)
+    if response.status_code != 422 or not body["include"]:
+        return response
+    include = yield from stored_names(body["include"])
+    return response if include == body["include"] else (yield build(body=body | {"include": include}))
+
+
+def names_on_server(names: list[str]) -> Flow[list[str]]:
+    """Return the classes that these names stand for now. Patterns with wildcards stay."""
+    classes = yield from resolve_all(name for name in names if name.isidentifier())
+    return [classes.get(name, name) for name in names]
+
+
+def names_in_backup(storage: str, backup_id: str, names: list[str]) -> Flow[list[str]]:
+    """Return the classes of a backup that these names stand for. Their aliases may have been deleted or moved since."""
+    response = yield operations.backups_list.build(storage)
+    if response.status_code in {403, 404, 405, 422, 501}:  # not for this role, or not in this version
+        return names
+    backups = decode(response, "List backups")
+    found = [item for item in backups if item.get("id") == backup_id] if is_list(backups) else []
+    classes: list[str] = [name for item in found for name in item.get("classes") or ()]
+    stored: list[str] = []
+    for name in names:
+        versions = [each for each in classes if is_later_version(each, name)]
+        if name in classes or not versions:
+            stored.append(name)
+        else:
+            stored.append(versions[0] if len(versions) == 1 else (yield from resolve(name)))
+    return stored

@@ -14,8 +14,16 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._server.error_texts import LONG_WAITS, is_after_storing
 from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, seconds_before
 from weaviate.batch.items import SENT, batch_request, fit_single_rows, in_rounds, is_message, with_single_rows
-from weaviate.batch.look_ups import LOOKUPS_AT_ONCE, count_references, has_object, reference_of
-from weaviate.batch.responses import Rejections, all_stored, item_results, rejected_items
+from weaviate.batch.outcomes import (
+    LOOKUPS_AT_ONCE,
+    Rejections,
+    all_stored,
+    count_references,
+    has_object,
+    item_results,
+    reference_of,
+    rejected_items,
+)
 from weaviate.batch.settings import DefaultRetries
 from weaviate.connect.flow import Pause, Together, respond
 from weaviate.connect.message_api import may_have_stored, needs_rest

@@ -24,7 +24,7 @@ from weaviate._core.arguments import (
     type_name,
     without_twin,
 )
-from weaviate._core.vector_arrays import ColumnVector
+from weaviate._core.objects import ColumnVector
 from weaviate._server.catalog import find_class, multi_vector_names, unless_hidden, with_rows
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties

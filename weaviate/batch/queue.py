@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from weaviate.batch.failures import Failure, Report
 from weaviate.batch.items import SENT, STORED, Item, State
-from weaviate.batch.look_ups import LateWrites
+from weaviate.batch.outcomes import LateWrites
 from weaviate.batch.results import BatchSnapshot, FailedItem
 
 if TYPE_CHECKING:

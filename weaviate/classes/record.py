@@ -22,7 +22,7 @@ from typing import (
 )
 
 from weaviate._core.arguments import get_valid_uuid, property_name_of
-from weaviate._core.vector_arrays import with_lists
+from weaviate._core.objects import with_lists
 from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.web_json import core_schema, json_schema, to_json
 from weaviate.types import TypedClass, is_list

@@ -13,7 +13,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any, TypeVar, cast
 
 from weaviate._core.definitions import omit, section
-from weaviate._core.vector_arrays import with_lists
+from weaviate._core.objects import with_lists
 from weaviate.classes.additional import AdditionalField
 from weaviate.classes.expressions import Selectable, field
 from weaviate.classes.property import PhoneNumber

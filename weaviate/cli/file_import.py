@@ -7,7 +7,7 @@ from contextlib import nullcontext
 from functools import partial
 from typing import TYPE_CHECKING
 
-from weaviate._core.vector_arrays import ColumnVector
+from weaviate._core.objects import ColumnVector
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.cli.object_rows import NewObject, failed_row, new_object, row_of
 from weaviate.cli.run_report import json_line

@@ -17,8 +17,14 @@ from weaviate._core.arguments import release_numbers
 from weaviate._core.pickles import State, upgrade_pickles
 from weaviate.connect.encoding import ServerUrl, check_headers, encode_json, encode_query, render_path
 from weaviate.connect.flow import Blocking, Concurrent, OneDeadline, Pause, Send, Together
-from weaviate.connect.grpc_web import framed, unframed
-from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_HEADERS, is_from_message_api, with_rest_status
+from weaviate.connect.message_api import (
+    FIRST_WITH_MESSAGES,
+    MESSAGE_HEADERS,
+    framed,
+    is_from_message_api,
+    unframed,
+    with_rest_status,
+)
 from weaviate.connect.protobuf import encode
 from weaviate.connect.repeatable import is_paid, is_repeatable, may_be_timeout, may_have_run, timeout_error
 from weaviate.connect.retry import will_pass

@@ -21,7 +21,7 @@ from urllib.parse import quote, unquote, urlsplit
 import orjson
 
 from weaviate._core.arguments import CLASS_NAME, PROPERTY_NAME, check_type, rfc3339, type_name
-from weaviate._core.far_dates import warn_of_far_properties
+from weaviate._core.server_faults import warn_of_far_properties
 from weaviate.connect.floats import json_number
 from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 from weaviate.warnings import Warnings

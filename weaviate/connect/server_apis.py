@@ -8,8 +8,7 @@ from math import inf
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from weaviate._core.pickles import State, upgrade_pickles
-from weaviate.connect.grpc_web import is_framing_refused
-from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_PATH, is_from_message_api
+from weaviate.connect.message_api import FIRST_WITH_MESSAGES, MESSAGE_PATH, is_framing_refused, is_from_message_api
 from weaviate.connect.message_tables import INSTALLED
 from weaviate.connect.retry import backoff
 from weaviate.exceptions import WeaviateConnectionError, WeaviateTimeoutError

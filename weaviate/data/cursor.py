@@ -6,7 +6,7 @@ from functools import partial
 from typing import TYPE_CHECKING, Any, Literal
 
 from weaviate._server.catalog import is_hidden
-from weaviate._server.pages import Pager
+from weaviate._server.objects import Pager
 from weaviate._server.patience import Patience
 from weaviate.data.object_origin import with_twins
 from weaviate.data.reconciliation import reconcile

@@ -8,10 +8,9 @@ from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast
 
 from weaviate._core.arguments import check_count, check_type, count_text
 from weaviate._core.imports import optional_package
-from weaviate._core.objects import with_twin
+from weaviate._core.objects import with_arrays, with_twin
 from weaviate._core.terminal import is_shown, progress_bar
-from weaviate._core.vector_arrays import with_arrays
-from weaviate.connect.background import BackgroundTasks, BackgroundThreads
+from weaviate.connect.flow import BackgroundTasks, BackgroundThreads
 from weaviate.data.arrow_columns import unpacked
 from weaviate.data.object_origin import typed_page
 from weaviate.data.uuid_ranges import UuidRanges

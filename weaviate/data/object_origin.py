@@ -6,8 +6,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, section
-from weaviate._core.objects import with_twin
-from weaviate._core.vector_arrays import with_arrays
+from weaviate._core.objects import with_arrays, with_twin
 from weaviate._server.catalog import Catalog, find_class, unless_hidden
 from weaviate.types import TypedClass, is_object
 from weaviate.warnings import Warnings

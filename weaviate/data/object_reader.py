@@ -12,7 +12,7 @@ from weaviate._core.arguments import PRIMITIVE_TYPES, check_count, check_type, c
 from weaviate._core.definitions import UNNAMED, has_only_default_vector, properties_by_name
 from weaviate._server.catalog import read_class
 from weaviate._server.error_texts import lower_limit
-from weaviate._server.pages import Pager
+from weaviate._server.objects import Pager
 from weaviate._server.patience import Patience
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns

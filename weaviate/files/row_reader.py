@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate._core.arguments import PRIMITIVE_TYPES, PROPERTY_NAME, get_valid_uuid
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR
+from weaviate._core.objects import ColumnVector
 from weaviate._core.uuids import (
     CANONICAL_UUID,
     CONTENT,
@@ -20,7 +21,6 @@ from weaviate._core.uuids import (
     random_uuid_stream,
     read_uuid,
 )
-from weaviate._core.vector_arrays import ColumnVector
 from weaviate.connect.encoding import encode_json
 from weaviate.files.column_names import UUID_COLUMN, is_pandas_index, property_name
 from weaviate.files.column_survey import unclear_marks

@@ -13,7 +13,7 @@ from uuid import UUID
 from weaviate._core.arguments import PRIMITIVE_TYPES
 from weaviate._core.definitions import properties_by_name
 from weaviate._core.imports import optional_package
-from weaviate._core.vector_arrays import ColumnVector
+from weaviate._core.objects import ColumnVector
 from weaviate.version import install_command
 
 if TYPE_CHECKING:

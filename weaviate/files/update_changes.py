@@ -11,8 +11,7 @@ from collections import deque
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import ABOUT, omit, properties_by_name, section
-from weaviate._core.objects import vector_fields, vectors_of
-from weaviate._core.vector_arrays import ColumnVector
+from weaviate._core.objects import ColumnVector, vector_fields, vectors_of
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json

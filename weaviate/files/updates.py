@@ -21,9 +21,8 @@ from weaviate._core.uuids import random_uuid
 from weaviate._server.patience import Attempts, Patience, outage_of
 from weaviate.batch.results import FailedItem, UpdateResult
 from weaviate.batch.sizing import Pacer
-from weaviate.connect.background import BackgroundTasks, BackgroundThreads
 from weaviate.connect.encoding import encode_json
-from weaviate.connect.flow import Pause
+from weaviate.connect.flow import BackgroundTasks, BackgroundThreads, Pause
 from weaviate.data.object_origin import tenant_of
 from weaviate.data.objects import class_and_properties, typed_object
 from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseError, WeaviateConnectionError

@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import hashlib
 import logging
 import re
 import string
+import threading
 import time
-from dataclasses import dataclass, replace
+from collections import OrderedDict
+from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, unquote
 
@@ -18,7 +21,7 @@ from weaviate.connect.connection import BaseConnection
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.flow import drive, respond
 from weaviate.connect.retry import RetryPolicy
-from weaviate.connect.server_apis import ServerApis
+from weaviate.connect.server_apis import ServerApis, credential_in
 from weaviate.connect.transport import Request, Response, Timeouts
 from weaviate.exceptions import (
     GraphQLRequiredError,
@@ -28,19 +31,20 @@ from weaviate.exceptions import (
     WeaviateConnectionError,
     WeaviateTimeoutError,
 )
-from weaviate.gateway.callers import Caller, Callers
 from weaviate.gateway.limits import Limits, has_more_tokens
 from weaviate.gql.execute import QueryText
 from weaviate.local.http_server import BodyLimit
-from weaviate.search.query_api import answer_by_messages
+from weaviate.search.query_api import answer_by_messages, known_names
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Mapping
 
     from weaviate.connect.flow import Steps
     from weaviate.connect.transport import AsyncTransport, Transport
+    from weaviate.search.known_names import KnownNames
     from weaviate.types import JsonObject
+
 
 _QUERIES = frozenset({"/v1/graphql", "/v1/graphql/batch"})
 _INTROSPECTION = re.compile(rb"__(?:schema|type)\b|\\u00[5-7]")  # JSON may escape their letters
@@ -298,3 +302,62 @@ def _error(status: int, message: str) -> Response:
 
 def _json(status: int, body: Any) -> Response:
     return Response(status, {"content-type": "application/json"}, orjson.dumps(body))
+
+
+# The memory of the gateway. It is separate for each credential, and expires.
+
+
+_LIFETIME = 10.0
+"""Seconds until the server is asked again whether it accepts a caller."""
+
+_MAX_CALLERS = 1000
+
+
+@dataclass
+class Caller:
+    """A credential that the server accepted, and what the server showed to it."""
+
+    expires: float
+    is_graphql_off: bool = False
+    cors_headers: Mapping[str, str] = field(default_factory=dict[str, str])
+    names: KnownNames = field(default_factory=known_names)
+
+
+class Callers:
+    """The callers of the last seconds, by a hash of their credentials. Safe for use by several threads."""
+
+    def __init__(self, clock: Callable[[], float], apis: ServerApis) -> None:
+        self._apis = apis
+        self._clock = clock
+        self._lock = threading.Lock()
+        self._callers: OrderedDict[bytes, Caller] = OrderedDict()
+
+    def find(self, request: Request) -> Caller | None:
+        """Return the caller of a request, None if the server has not accepted it lately."""
+        with self._lock:
+            self._drop_oldest()
+            return self._callers.get(_key(request))
+
+    def accept(self, request: Request) -> Caller:
+        """Return the caller of a request whose credentials the server has just accepted."""
+        with self._lock:
+            self._drop_oldest()
+            return self._callers.setdefault(
+                _key(request), Caller(self._clock() + _LIFETIME, names=known_names(self._apis))
+            )
+
+    def forget(self, request: Request) -> None:
+        """Forget the caller of a request."""
+        with self._lock:
+            self._callers.pop(_key(request), None)
+
+    def _drop_oldest(self) -> None:
+        callers, now = self._callers, self._clock()
+        while callers and (len(callers) > _MAX_CALLERS or next(iter(callers.values())).expires <= now):
+            callers.popitem(last=False)
+
+
+def _key(request: Request) -> bytes:
+    headers = credential_in(request.headers)
+    parameters = request.target.partition("?")[2]  # servers take a key as `access_token` too
+    return hashlib.sha256(ascii((headers, parameters)).encode()).digest()

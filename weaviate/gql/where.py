@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from graphql import ListValueNode, value_from_ast_untyped
 
-from weaviate._core.far_dates import DATE_KEYS, warn_of_far_dates
+from weaviate._core.server_faults import DATE_KEYS, warn_of_far_dates
 from weaviate.exceptions import QueryKeyError, QueryValueError
 from weaviate.gql.argument_checker import (
     checked_mapping,

@@ -19,7 +19,7 @@ from weaviate._core.definitions import (
 from weaviate._core.objects import ObjectContent, differences, vector_fields
 from weaviate._server.catalog import send_when_loaded
 from weaviate._server.error_texts import is_target_missing, is_tenant_missing, is_uuid_taken, takes_no_tenant
-from weaviate._server.pages import Pager
+from weaviate._server.objects import Pager
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object, expect
 from weaviate.data.uuid_ranges import uuid_number, uuid_text

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate._core.vector_arrays import as_array
+from weaviate._core.objects import as_array
 from weaviate.connect.floats import read_all_floats
 from weaviate.types import is_list, is_object
 

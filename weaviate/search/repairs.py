@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from graphql import EnumValueNode, GraphQLError, ListValueNode, ObjectValueNode
 
-from weaviate._core.far_dates import DATE_KEYS, may_have_far_date, warn_of_far_dates
+from weaviate._core.server_faults import DATE_KEYS, may_have_far_date, warn_of_far_dates
 from weaviate.exceptions import WeaviateGraphQLError, WeaviateQueryError
 from weaviate.gql.document import query_document
 from weaviate.gql.execute import QueryDocument

@@ -10,7 +10,7 @@ import weaviate
 from tests.unit.search.proxy import FAULTS, first_times, is_message
 from tests.unit.support import URL, answer, client_by, client_of
 from weaviate._server.error_texts import lower_limit
-from weaviate.connect.grpc_web import unframed
+from weaviate.connect.message_api import unframed
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 
 RERANK = 'rerank(property: "title", query: "PAID") { score }'
