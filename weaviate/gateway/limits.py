@@ -8,7 +8,7 @@ from itertools import chain, islice
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import check_type
-from weaviate.gql.parsing import STRING_COMMENT_OR_VECTOR
+from weaviate.gql.document import STRING_COMMENT_OR_VECTOR
 from weaviate.local.http_server import MAX_BODY_BYTES
 from weaviate.types import is_list, is_object
 

@@ -9,29 +9,41 @@ from abc import ABC, abstractmethod
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, ClassVar, Generic, NoReturn, Self, TypeVar, Unpack, cast
 
+from graphql import ListValueNode, ObjectValueNode, value_from_ast_untyped
+
 from weaviate._core.arguments import class_name_of
 from weaviate._core.pickles import upgrade_pickles
+from weaviate._server.catalog import Catalog, multi_vector_names
 from weaviate.connect.flow import OneDeadline
 from weaviate.exceptions import QueryAttributeError, QueryValueError, WeaviateQueryError
 from weaviate.gql import searches
-from weaviate.gql.document import argument_node, checked_name, print_node, print_short
+from weaviate.gql.document import (
+    VectorValueNode,
+    argument_node,
+    checked_name,
+    list_node,
+    object_node,
+    print_node,
+    print_short,
+)
 from weaviate.gql.execute import default_settings, run_query, with_renewed_settings
 from weaviate.gql.selection import AdditionalSelection
-from weaviate.gql.single_rows import fitted_searches
 from weaviate.gql.where import both_filters, where_node
 from weaviate.types import is_list, is_list_or_tuple
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Collection, Mapping, Sequence
 
     from graphql.language import ArgumentNode, DocumentNode, ValueNode
 
+    from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.gql.argument_checker import NearObject, NearText, NearVector, Where
     from weaviate.gql.execute import QuerySettings
     from weaviate.gql.searches import Media, SearchOptions
     from weaviate.types import UUID, AnyDict, JsonObject, Vector
+
 
 Answer = TypeVar("Answer")
 
@@ -320,3 +332,50 @@ def _checked_class_name(class_name: str) -> str:
 
 
 _cached_class_name = lru_cache(maxsize=1024)(_checked_class_name)
+
+
+# Searches by an array of shape (1, n), which is a multi-vector if its target is one.
+#
+# Servers don't refuse a plain vector for such a target in GraphQL and in hybrid searches: they rank the objects
+# wrongly.
+
+
+_FIRST_WITH_MULTI_VECTORS = (1, 29)
+
+
+def fitted_searches(
+    arguments: Mapping[str, ValueNode], class_name: str, connection: BaseConnection
+) -> Flow[dict[str, ValueNode]]:
+    """Return the arguments of a query that have to change, because their class has multi-vectors."""
+    searches = [name for name in ("nearVector", "hybrid") if name in arguments and _has_single_row(arguments[name])]
+    if not searches or connection.apis.release < _FIRST_WITH_MULTI_VECTORS:
+        return {}
+    if not (names := multi_vector_names((yield from Catalog.of(connection).recent_class(class_name)))):
+        return {}
+    return {search: _with_rows(arguments[search], names, [""]) for search in searches}
+
+
+def _has_single_row(node: ValueNode) -> bool:
+    if isinstance(node, VectorValueNode):
+        return node.is_single_row
+    if isinstance(node, ObjectValueNode):
+        return any(_has_single_row(field.value) for field in node.fields)
+    return isinstance(node, ListValueNode) and any(map(_has_single_row, node.values))
+
+
+def _with_rows(node: ValueNode, names: Collection[str], targets: Collection[str]) -> ValueNode:
+    if isinstance(node, VectorValueNode):
+        is_multi_vector = node.is_single_row and all(target in names for target in targets)
+        return VectorValueNode(vector=[node.vector]) if is_multi_vector else node
+    if isinstance(node, ListValueNode):
+        return list_node(_with_rows(each, names, targets) for each in node.values)
+    if not isinstance(node, ObjectValueNode):
+        return node
+    fields = {field.name.value: field.value for field in node.fields}
+    given: Any = {key: value_from_ast_untyped(fields[key]) for key in fields.keys() & {"targets", "targetVectors"}}
+    targets = given.get("targets", given).get("targetVectors") or targets
+    changed = {key: _with_rows(value, names, targets) for key, value in fields.items()}
+    if isinstance(by_target := fields.get("vectorPerTarget"), ObjectValueNode):
+        pairs = ((field.name.value, field.value) for field in by_target.fields)
+        changed["vectorPerTarget"] = object_node((name, _with_rows(value, names, [name])) for name, value in pairs)
+    return object_node(changed.items())

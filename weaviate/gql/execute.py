@@ -20,8 +20,7 @@ from weaviate.exceptions import (
     WeaviateGraphQLError,
 )
 from weaviate.gql.argument_checker import ArgumentChecker, default_checker
-from weaviate.gql.document import print_node
-from weaviate.gql.parsing import parse_document
+from weaviate.gql.document import parse_document, print_node
 from weaviate.types import printable
 
 if TYPE_CHECKING:

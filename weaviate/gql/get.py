@@ -11,8 +11,7 @@ from weaviate.exceptions import QueryAttributeError
 from weaviate.gql import searches
 from weaviate.gql.builder import Answer, ClassQuery, GraphQL, VectorName
 from weaviate.gql.document import checked_name, enum_node, field_node, print_node, query_document
-from weaviate.gql.ranking import ranking_node
-from weaviate.gql.searches import BM25, GroupBy, Hybrid, HybridFusion
+from weaviate.gql.searches import BM25, GroupBy, Hybrid, HybridFusion, ranking_node
 from weaviate.gql.selection import AdditionalProperties, AdditionalSelection, LinkTo, Properties, merge, property_nodes
 from weaviate.types import ConsistencyLevel, JsonObject
 
@@ -23,8 +22,7 @@ if TYPE_CHECKING:
 
     from weaviate.gql.argument_checker import Ask, SearchOperator, Sort
     from weaviate.gql.execute import QuerySettings
-    from weaviate.gql.ranking import Boost
-    from weaviate.gql.searches import HybridOptions
+    from weaviate.gql.searches import Boost, HybridOptions
     from weaviate.types import UUID, AnyDict, Vector
 
 __all__ = ["BM25", "PROPERTIES", "AdditionalProperties", "GetBuilder", "GroupBy", "Hybrid", "HybridFusion", "LinkTo"]

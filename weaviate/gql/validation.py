@@ -43,7 +43,7 @@ from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.connect.operations import decode_object
 from weaviate.connect.startup import META
 from weaviate.gql.document import VectorValueNode
-from weaviate.gql.ranking import MESSAGE_ARGUMENTS
+from weaviate.gql.searches import MESSAGE_ARGUMENTS
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping, Sequence

@@ -266,7 +266,7 @@ class AggregateRepair(ClassRepair):
             self._change(where=combined("And", where, every_object()))
 
     def _filter_by_keywords(self) -> Flow[None]:
-        from weaviate.search.keyword_filters import keyword_filter
+        from weaviate.search.filter_repairs import keyword_filter
 
         if others := sorted({*self._searches(), "objectLimit"} & self.arguments.keys() - {"bm25"}):
             raise QueryValueError(

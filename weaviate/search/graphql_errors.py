@@ -9,8 +9,7 @@ from graphql import GraphQLError, get_location, get_named_type, is_object_type, 
 from graphql.language import FieldNode, OperationDefinitionNode
 from graphql.validation import FieldsOnCorrectTypeRule, KnownTypeNamesRule, PossibleFragmentSpreadsRule, ScalarLeafsRule
 
-from weaviate.gql.document import print_node
-from weaviate.gql.parsing import parse_document
+from weaviate.gql.document import parse_document, print_node
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

@@ -5,10 +5,12 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from graphql import GraphQLError
+from graphql import DirectiveNode, FieldNode, FragmentDefinitionNode, GraphQLError, Visitor, visit
 
+from weaviate._core.definitions import section
+from weaviate._server.aliases import resolve_all
 from weaviate._server.catalog import Catalog
-from weaviate._server.error_texts import graphql_refusal
+from weaviate._server.error_texts import alias_in_filter, graphql_refusal
 from weaviate.connect.flow import Concurrent, intercept
 from weaviate.connect.message_api import (
     FIRST_WITH_MESSAGES,
@@ -28,9 +30,8 @@ from weaviate.exceptions import (
     WeaviateQueryError,
     WeaviateTimeoutError,
 )
-from weaviate.gql.document import field_node
-from weaviate.gql.execute import QueryText, post_graphql
-from weaviate.search.aliased_classes import complete_for_aliases
+from weaviate.gql.document import argument_node, boolean_node, field_node, name_node
+from weaviate.gql.execute import QueryDocument, QueryText, post_graphql
 from weaviate.search.answer_vectors import KeyPath, convert_vectors, vector_paths
 from weaviate.search.class_repairs import ClassRepair
 from weaviate.search.default_vector import answer_with_default_vectors
@@ -42,10 +43,10 @@ from weaviate.search.query_nodes import with_arguments
 from weaviate.search.repairs import answer_repaired
 from weaviate.search.thresholds import answer_whole, may_take_several_requests
 from weaviate.search.translation import Translation, answer_document
-from weaviate.types import is_object
+from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping
+    from collections.abc import Callable, Collection, Mapping
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, FlowStep
@@ -53,6 +54,7 @@ if TYPE_CHECKING:
     from weaviate.connect.transport import Response
     from weaviate.gql.execute import QueryLike
     from weaviate.types import JsonObject
+
 
 T = TypeVar("T")
 
@@ -294,3 +296,64 @@ def _unavailable(response: Response, reason: str) -> UnexpectedStatusCodeExcepti
     else:
         reason = "a search message failed"
     return unexpected_status(response, f"Query: {reason}")
+
+
+# GraphQL filters on a class that is named by an alias. Servers look for their properties under the alias, and fail.
+
+
+def complete_for_aliases(
+    query: QueryLike, answer: JsonObject, ask: Callable[[QueryLike], Flow[JsonObject]]
+) -> Flow[JsonObject]:
+    """Return an answer in which the parts that failed for an alias are asked again for its class.
+
+    The other parts are not repeated, because they may cost money.
+    """
+    errors: list[Any] = answer["errors"] if is_list(answer.get("errors")) else []
+    names = [(error, name) for error in errors if (name := _unknown_class(error))]
+    classes = yield from resolve_all(name for _, name in names)
+    failed = [error for error, name in names if classes[name] != name]
+    if not failed:
+        return answer
+    paths = {tuple(error["path"]) for error in failed}
+    second = yield from ask(QueryDocument(visit(query.ast(), _FailedFields(paths, classes))))
+    for root, key in paths:
+        answer["data"][root][key] = section(section(second, "data"), root).get(key)
+    errors = [error for error in errors if error not in failed] + list(second.get("errors") or ())
+    return {"data": answer["data"], "errors": errors} if errors else {"data": answer["data"]}
+
+
+def _unknown_class(error: object) -> str | None:
+    if not is_object(error) or len(error.get("path") or ()) != 2:
+        return None
+    return alias_in_filter(str(error.get("message")))
+
+
+class _FailedFields(Visitor):
+    """Gives the failed fields the names of their classes, and skips the others, so that fragments stay in use."""
+
+    def __init__(self, paths: Collection[tuple[str, ...]], classes: Mapping[str, str]) -> None:
+        super().__init__()
+        self._paths = paths
+        self._classes = classes
+
+    def leave_field(
+        self, node: FieldNode, _key: object, _parent: object, _path: object, ancestors: list[Any]
+    ) -> FieldNode | None:
+        path = tuple((each.alias or each.name).value for each in (*ancestors, node) if isinstance(each, FieldNode))
+        owner = next(
+            (each.type_condition.name.value for each in ancestors if isinstance(each, FragmentDefinitionNode)), None
+        )
+        if owner in {"GetObjectsObj", "AggregateObjectsObj"} and len(path) == 1:
+            has_failed = any(each[1:] == path for each in self._paths)
+        elif owner in {None, "WeaviateObj"} and len(path) <= 2:
+            has_failed = any(each[: len(path)] == path for each in self._paths)
+        else:
+            return None
+        skip = DirectiveNode(name=name_node("skip"), arguments=(argument_node("if", boolean_node(value=True)),))
+        return FieldNode(
+            alias=node.alias or node.name,
+            name=name_node(self._classes.get(node.name.value, node.name.value)),
+            arguments=node.arguments,
+            directives=node.directives if has_failed else (skip,),
+            selection_set=node.selection_set,
+        )

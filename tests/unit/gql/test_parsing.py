@@ -3,7 +3,7 @@
 import pytest
 from graphql import GraphQLError, get_location, parse, print_ast
 
-from weaviate.gql.parsing import parse_document
+from weaviate.gql.document import parse_document
 
 NUMBERS = [number + 0.25 for number in range(-10, 30)]
 QUERY = f"{{Get{{Article(nearVector: {{vector: {NUMBERS}}}) {{title}} Author {{name}}}}}}"

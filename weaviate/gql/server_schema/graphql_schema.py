@@ -18,7 +18,7 @@ from weaviate.gql.server_schema.server_types import SHARED, ServerTypes
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
-    from weaviate.gql.server_schema.server_features import ServerFeatures
+    from weaviate.gql.server_schema.server_types import ServerFeatures
     from weaviate.types import JsonObject
 
 _SCALARS = frozenset({"Boolean", "DateTime", "FieldSet", "Float", "ID", "Int", "String"})

@@ -1,18 +1,152 @@
-"""Make graphql-core types from the generated table of the server's types, `weaviate_graphql.schema`."""
+"""The parts of a server's GraphQL schema: its features, its scalars, and the types of the generated table."""
 
 from __future__ import annotations
 
 import re
+from collections.abc import Callable
+from dataclasses import dataclass
 from functools import cache, partial
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import graphql
+from graphql import GraphQLError, GraphQLScalarType, ListValueNode, ObjectValueNode, ValueNode, print_ast
+from graphql.utilities import value_from_ast_untyped
 from weaviate_graphql.schema import KINDS, MEMBERS, Member
 
-from weaviate.gql.server_schema.scalar_types import custom_scalar
+from weaviate._core.arguments import parse_version_string
+from weaviate._core.definitions import has_tenants, replication_factor, vectorizers
+from weaviate.types import is_list, is_object
 
-if TYPE_CHECKING:
-    from weaviate.gql.server_schema.server_features import ServerFeatures
+# The features of a server and of its classes, read from `/v1/meta` and from class definitions.
+
+
+@dataclass(frozen=True, slots=True)
+class ServerFeatures:
+    """The version and the modules of a server. Versions before 1.24 are treated as 1.24."""
+
+    version: tuple[int, int]
+    modules: frozenset[str] = frozenset()
+
+    @classmethod
+    def from_meta(cls, meta: dict[str, Any]) -> ServerFeatures:
+        """Read the answer of `GET /v1/meta`."""
+        return cls(parse_version_string(str(meta.get("version"))), frozenset(meta.get("modules") or ()))
+
+    def since(self, major: int, minor: int) -> bool:
+        """Return True if the server has this version or a newer one."""
+        return self.version >= (major, minor)
+
+    def modules_of(self, kind: str) -> list[str]:
+        """Return the modules of one kind: "generative" has "generative-openai"."""
+        return sorted(name for name in self.modules if name.startswith(kind + "-"))
+
+    def traits(self, class_: dict[str, Any]) -> frozenset[str]:
+        """Return the modules and settings of a class that give it more arguments and fields."""
+        found = {*vectorizers(class_), *self.modules_of("generative"), *(self.modules & {"text-spellcheck"})}
+        # These modules serve the classes that configure them, or all classes if there is only one of their kind:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/modules.go#L335-L373
+        for enabled in map(self.modules_of, ("qna", "ner", "sum", "reranker")):
+            found.update(name for name in enabled if len(enabled) == 1 or name in (class_.get("moduleConfig") or ()))
+        settings = {"multi-tenancy": has_tenants(class_), "replication": replication_factor(class_) > 1}
+        return frozenset(found.union(name for name, is_on in settings.items() if is_on))
+
+    @property
+    def explore(self) -> bool:
+        """True if `Explore` exists, which needs all vectors to come from one vectorizer.
+
+        Servers remove it if a text module that supports several vectors is enabled, or two modules with the same
+        argument: https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modules/modules.go#L265-L280
+        """
+        texts = [name for name in self.modules if name.startswith(("text2", "multi2"))]
+        images = [name for name in self.modules if name.startswith(("img2vec-", "multi2vec-"))]
+        counts = len(texts), len(images), len(self.modules_of("qna")), len(self.modules_of("reranker"))
+        return max(counts) <= 1 and not any(name in _WITH_SEVERAL_VECTORS for name in texts)
+
+
+_WITH_SEVERAL_VECTORS = frozenset(
+    "text2vec-" + provider
+    for provider in (
+        "cohere", "databricks", "digitalocean", "huggingface", "jinaai", "mistral",
+        "morph", "nvidia", "octoai", "openai", "voyageai", "weaviate",
+    )
+)  # fmt: skip
+
+
+# The custom scalars of the server's schema. Introspection has their names, but not the values that they take.
+#
+# The server's scalars replace what they can't read by zero or by nothing, so that a filter matches other objects than
+# intended. These raise an error instead.
+# https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/common_filters/filters_types.go#L57-L85
+
+
+_Test = Callable[[Any], bool]
+_SHORT = 60
+
+
+def _is_number(value: Any) -> bool:
+    return type(value) is float or type(value) is int
+
+
+def _is_vector(value: Any) -> bool:
+    rows = value if is_list(value) and value and is_list(value[0]) else [value]
+    return all(is_list(row) and len(row) == len(rows[0]) and all(map(_is_number, row)) for row in rows)
+
+
+def _or_list(test: _Test) -> _Test:
+    return lambda value: test(value) or (is_list(value) and all(map(test, value)))
+
+
+def _by_name(test: _Test) -> _Test:
+    return lambda value: is_object(value) and all(map(test, value.values()))
+
+
+_KINDS: dict[str, tuple[str, _Test]] = {
+    "BooleanOrList": ("a boolean, or a list of them", _or_list(lambda value: isinstance(value, bool))),
+    "DateOrList": ("a string, or a list of them", _or_list(lambda value: isinstance(value, str))),
+    "FloatOrList": ("a number, or a list of them", _or_list(_is_number)),
+    "IntOrList": ("a 64-bit integer, or a list of them", _or_list(lambda n: type(n) is int and -(2**63) <= n < 2**63)),
+    "TextOrList": ("a string, or a list of them", _or_list(lambda value: isinstance(value, str))),
+    "Vector": ("a list of numbers, or a list of such lists of one length", _is_vector),
+    "VectorPerTarget": ("an object of named vectors and their vectors", _by_name(_or_list(_is_vector))),
+    "Weights": ("an object of named vectors and their weights", _by_name(_or_list(_is_number))),
+}
+
+
+def custom_scalar(name: str, kind: str) -> GraphQLScalarType:
+    """Return a scalar of a kind that the generated tables name. The kind "Json" takes any value."""
+    if kind == "Json":
+        return GraphQLScalarType(name)
+    expected, test = _KINDS[kind]
+
+    def checked(value: Any, node: ValueNode | None = None) -> Any:
+        if not test(value):
+            raise GraphQLError(f"expected {expected}" + (f", found {_excerpt(node)}" if node else ""), node)
+        return value
+
+    def parse_literal(node: ValueNode, _variables: object = None) -> Any:
+        return checked(_read(node), node)
+
+    return GraphQLScalarType(name, parse_value=checked, parse_literal=parse_literal)
+
+
+def _excerpt(node: ValueNode) -> str:
+    text = print_ast(node)
+    return text if len(text) <= _SHORT else f"{text[: _SHORT - 3]}..."
+
+
+def _read(node: ValueNode) -> Any:
+    """Return the value of a literal. Variables in it are refused, because the server ignores them."""
+    if isinstance(node, ListValueNode):
+        return [_read(entry) for entry in node.values]
+    if isinstance(node, ObjectValueNode):
+        return {field.name.value: _read(field.value) for field in node.fields}
+    if node.kind in {"enum_value", "null_value", "variable"}:
+        raise GraphQLError(f"{node.kind.replace('_', ' ')} is not allowed here", node)
+    return value_from_ast_untyped(node)
+
+
+# Make graphql-core types from the generated table of the server's types, `weaviate_graphql.schema`.
+
 
 SHARED = "_"
 """The owner of types that all classes share. Names of classes never begin with it."""

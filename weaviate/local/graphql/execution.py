@@ -13,7 +13,7 @@ from graphql import (
 )
 
 from weaviate.connect.floats import json_number
-from weaviate.gql.parsing import extract_vectors
+from weaviate.gql.document import extract_vectors
 from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 from weaviate.local.errors import Refusal, lacking
 from weaviate.local.graphql.explore import explore
