@@ -19,8 +19,8 @@ from weaviate.batch.results import ImportResult
 from weaviate.data.uuid_ranges import END, divided, uuid_number, uuid_text
 from weaviate.exceptions import BatchError, WeaviateGraphQLError
 from weaviate.files.column_names import UUID_NAMES
+from weaviate.files.import_report import CompactCounter
 from weaviate.files.table_sources import ArrowSource
-from weaviate.files.tally import CompactCounter
 from weaviate.types import printable
 from weaviate.version import install_command
 
@@ -42,7 +42,7 @@ if TYPE_CHECKING:
     from weaviate.client import Client
     from weaviate.data.arrow_columns import ArrowTable
     from weaviate.data.crud_data import ExportOptions
-    from weaviate.files.tally import UuidCounter
+    from weaviate.files.import_report import UuidCounter
     from weaviate.gql.argument_checker import Where
     from weaviate.types import AnyDict, ClassName
 

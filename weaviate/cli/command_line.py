@@ -7,13 +7,14 @@ import os
 import sys
 import warnings
 from functools import partial
+from importlib import metadata
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NoReturn
 
 from weaviate._core.definitions import has_tenants
 from weaviate._core.terminal import CommandParser, escape_unknown_characters, without_secrets, write_document
 from weaviate.cli.connection_options import UsageError, add_connection_options, connect, connection_of
-from weaviate.cli.file_options import add_file_options, file_options
+from weaviate.cli.file_import import add_file_options, file_options
 from weaviate.cli.run_report import RunReport
 from weaviate.cli.schema_changes import add_apply_options, add_diff_options, run_apply, run_diff
 from weaviate.exceptions import AuthenticationFailedException, WeaviateBaseError
@@ -24,6 +25,7 @@ if TYPE_CHECKING:
 
     from weaviate.client import Client
     from weaviate.types import JsonObject
+
 
 Namespace = argparse.Namespace
 
@@ -41,8 +43,6 @@ class Parser(CommandParser):
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run a command. Returns 0 if everything was stored, 1 if something failed, 2 if the arguments are wrong."""
-    from weaviate.cli.weaviate_cli import is_for_weaviate_cli, run_weaviate_cli
-
     escape_unknown_characters()
     given = sys.argv[1:] if arguments is None else arguments
     parser = Parser(prog=_program(), description="Move the objects of a Weaviate server, and check queries.")
@@ -184,7 +184,7 @@ def _add_export(parser: argparse.ArgumentParser) -> None:
 
 def _export(args: Namespace) -> int:
     from weaviate.cli.file_export import STANDARD_OUTPUT, FileExport, file_format
-    from weaviate.cli.object_rows import columns_of
+    from weaviate.cli.object_writer import columns_of
     from weaviate.files.exported_schema import schema_path
 
     if file_format(args.out) != "csv" and args.spreadsheet:
@@ -355,3 +355,28 @@ _COMMANDS: dict[str, tuple[str, Callable[[argparse.ArgumentParser], None], Calla
     "schema": ("show, compare and change the classes of a server", _add_schema, _schema),
     "check": ("find mistakes in the queries of a program, without running it", _add_check, _check),
 }
+
+
+# Runs the commands of weaviate-cli 2, which are called `weaviate` too: `weaviate ping`, `weaviate schema import`.
+
+
+_COMMANDS_OF_WEAVIATE_CLI = frozenset({"--config-file", "classification", "config", "data", "init", "ping", "version"})
+_SCHEMA_ACTIONS = frozenset({"delete", "export", "import"})
+
+
+def is_for_weaviate_cli(arguments: Sequence[str]) -> bool:
+    """Return True for commands that only weaviate-cli 2 has."""
+    command, action = (*arguments, "", "")[:2]
+    return command.partition("=")[0] in _COMMANDS_OF_WEAVIATE_CLI or (command == "schema" and action in _SCHEMA_ACTIONS)
+
+
+def run_weaviate_cli(arguments: Sequence[str]) -> int:
+    """Run a command of weaviate-cli. Raises `UsageError` if it is not installed."""
+    found = metadata.entry_points(group="console_scripts", name="weaviate")
+    program = next((each for each in found if each.dist and each.dist.name == "weaviate-cli"), None)
+    if program is None:
+        raise UsageError(
+            f"{' '.join(arguments[:2])} is a command of weaviate-cli 2, which is not installed: "
+            "pip install --no-deps weaviate-cli==2.2.0 && pip install click click-params requests"
+        )
+    return int(program.load()(list(arguments), "weaviate") or 0)

@@ -18,7 +18,7 @@ import orjson
 from weaviate._core.definitions import properties_by_name, section
 from weaviate._core.imports import optional_package
 from weaviate.cli.connection_options import UsageError
-from weaviate.cli.object_rows import new_object, row_of
+from weaviate.cli.object_writer import new_object, row_of
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.exported_schema import METADATA_KEY, encode_classes, schema_path
 from weaviate.files.spreadsheet import escape_cell

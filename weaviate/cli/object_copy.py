@@ -12,10 +12,10 @@ from weaviate._server.patience import Patience
 from weaviate._server.schema_calls import read_class
 from weaviate.cli.class_definitions import names_of_hashes
 from weaviate.cli.connection_options import connection_of
-from weaviate.cli.object_rows import NewObject, failed_row, new_object
+from weaviate.cli.object_writer import NewObject, failed_row, new_object
 from weaviate.data.objects import delete_object
 from weaviate.migration.object_access import ObjectAccess, Pairs, fingerprint
-from weaviate.migration.replicas import ReplicaError, Replicas
+from weaviate.migration.shard_states import ReplicaError, Replicas
 from weaviate.migration.value_conversion import ObjectConverter
 
 if TYPE_CHECKING:

@@ -16,7 +16,7 @@ from weaviate.types import is_list, is_object, printable
 if TYPE_CHECKING:
     from types import TracebackType
 
-    from weaviate.files.tally import Tally
+    from weaviate.files.import_report import Tally
 
 _SHOWN_FAILURES = 5
 """The number of failures that are shown with their reasons."""

@@ -17,7 +17,7 @@ from weaviate.batch.results import ImportResult
 from weaviate.connect.flow import finish_in_thread
 from weaviate.connect.transport import extend_message
 from weaviate.exceptions import BatchError, WeaviateBaseError
-from weaviate.files.notes import Note
+from weaviate.files.import_report import Note
 from weaviate.files.object_source import ObjectSource, is_batch
 from weaviate.files.row_import import RowImport
 from weaviate.files.row_queue import LINKED_ROWS, RowQueue

@@ -19,7 +19,7 @@ from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect
 from weaviate.connect.startup import META
 from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.files.notes import Note
+from weaviate.files.import_report import Note
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import PROPERTY_NAME
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR
-from weaviate.files.notes import FileError, Note
+from weaviate.files.import_report import FileError, Note
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping

@@ -9,10 +9,17 @@ from functools import partial
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.uuids import is_uuid
+from weaviate.files.cell_formats import (
+    LARGEST_INT,
+    decimal_mark,
+    is_instant,
+    is_number,
+    needs_order,
+    read_date,
+    read_float,
+)
 from weaviate.files.column_names import is_pandas_index
-from weaviate.files.dates import is_instant, needs_order, read_date
-from weaviate.files.notes import FileError, Note
-from weaviate.files.numbers import LARGEST_INT, decimal_mark, is_number, read_float
+from weaviate.files.import_report import FileError, Note
 from weaviate.files.spreadsheet import TypedCell
 from weaviate.files.values import DATABASE_NULL, NULLS, NUMBER_TYPES, read_structure
 from weaviate.types import is_list
@@ -20,9 +27,9 @@ from weaviate.types import is_list
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
+    from weaviate.files.import_report import RepeatedKeys
     from weaviate.files.records import FileOptions
     from weaviate.files.sources import Source
-    from weaviate.files.tally import RepeatedKeys
     from weaviate.files.value_types import ValueType
 
 _CODES = re.compile(

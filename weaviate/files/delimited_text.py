@@ -10,10 +10,10 @@ from itertools import islice
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import PROPERTY_NAME
+from weaviate.files.cell_formats import is_number
 from weaviate.files.column_names import name_key, property_name
+from weaviate.files.import_report import FileError, Note, RecordError
 from weaviate.files.input_bytes import LONGEST_LINE
-from weaviate.files.notes import FileError, Note, RecordError
-from weaviate.files.numbers import is_number
 from weaviate.files.table_header import Header, find_header
 
 if TYPE_CHECKING:

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 import orjson
 
 from weaviate._core.definitions import creatable, has_tenants, omit, properties_by_name, reference_targets
-from weaviate.files.notes import FileError
+from weaviate.files.import_report import FileError
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

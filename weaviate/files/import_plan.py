@@ -23,10 +23,9 @@ from weaviate.files.column_names import (
 )
 from weaviate.files.column_survey import CellSurvey, ColumnSurvey, decimal_marks
 from weaviate.files.exported_schema import adapted
-from weaviate.files.notes import FileError, Note
+from weaviate.files.import_report import FileError, Note, RepeatedKeys
 from weaviate.files.records import FileOptions
 from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS
-from weaviate.files.tally import RepeatedKeys
 from weaviate.files.value_types import ValueType
 from weaviate.files.values import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES, VECTOR
 from weaviate.types import is_list_or_tuple, is_mapping

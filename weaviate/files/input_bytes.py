@@ -17,7 +17,7 @@ from pathlib import Path
 from queue import Empty, Queue
 from typing import Any, Self, TypeAlias, cast
 
-from weaviate.files.notes import FileError
+from weaviate.files.import_report import FileError
 
 Bytes: TypeAlias = "io.BufferedReader | gzip.GzipFile"
 

@@ -10,8 +10,8 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 import orjson
 
+from weaviate.files.import_report import FileError, Note, RecordError
 from weaviate.files.input_bytes import LONGEST_LINE
-from weaviate.files.notes import FileError, Note, RecordError
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

@@ -12,9 +12,9 @@ from weaviate.batch.results import SkippedRow
 from weaviate.files.column_names import name_key
 from weaviate.files.delimited_text import delimited_rows, find_layout, settle_quoting
 from weaviate.files.exported_schema import read_classes, schema_path
+from weaviate.files.import_report import FileError, Note, RecordError
 from weaviate.files.input_bytes import STANDARD_INPUT, InputText, open_input
 from weaviate.files.json_records import check_single_object, json_records
-from weaviate.files.notes import FileError, Note, RecordError
 from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows, with_additional
 from weaviate.files.spreadsheet import EscapedCell, find_sheet_header, sheet_names, sheet_rows
 from weaviate.files.table_sources import ParquetSource

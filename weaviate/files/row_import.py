@@ -23,26 +23,23 @@ from weaviate.data.objects import typed_object
 from weaviate.data.user_models import row_names
 from weaviate.files.class_setup import find_class, set_up
 from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, property_name
-from weaviate.files.existing_rows import ExistingRows, UuidLookUp
+from weaviate.files.existing_rows import ExistingRows, OlderUuids, UuidLookUp, repeat_uuid
 from weaviate.files.exported_schema import needed_classes, read_classes
 from weaviate.files.import_plan import ImportPlan, ImportRequest
-from weaviate.files.notes import FileError, Note
-from weaviate.files.object_source import ObjectSource, detached
-from weaviate.files.older_uuids import OlderUuids, repeat_uuid
+from weaviate.files.import_report import CompactCounter, FileError, Note, ReplacedRows, Tally
+from weaviate.files.object_source import PART_ROWS, ObjectSource, RowGroups, detached
 from weaviate.files.records import check_options, open_file
-from weaviate.files.row_groups import PART_ROWS, RowGroups
 from weaviate.files.row_reader import KEY_ADVICE, RowReader
 from weaviate.files.sources import PART_BYTES, ROW_ERRORS, SURVEYED_ROWS, Part, Source, size_of, survey_rows
 from weaviate.files.table_sources import TableSource, open_table
-from weaviate.files.tally import CompactCounter, ReplacedRows, Tally
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.files.import_report import UuidCounter
     from weaviate.files.row_reader import Entry
-    from weaviate.files.tally import UuidCounter
     from weaviate.types import JsonObject
 
 _UUID_OF = itemgetter(1)

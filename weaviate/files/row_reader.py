@@ -22,16 +22,27 @@ from weaviate._core.uuids import (
     read_uuid,
 )
 from weaviate.connect.encoding import encode_json
+from weaviate.files.cell_formats import decimal_mark
 from weaviate.files.column_names import UUID_COLUMN, is_pandas_index, property_name
 from weaviate.files.column_survey import unclear_marks
 from weaviate.files.exported_schema import retargeted, without_hash
 from weaviate.files.import_plan import ASSIGNED, MIXED
-from weaviate.files.inferred_types import always_fits, checked, expected_type, fit_test
-from weaviate.files.numbers import decimal_mark
 from weaviate.files.sources import ROW_ERRORS
 from weaviate.files.spreadsheet import TypedCell
 from weaviate.files.value_types import with_strings
-from weaviate.files.values import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES, VECTOR, cell_reader, references, value_reader
+from weaviate.files.values import (
+    DATABASE_NULL,
+    NUMBER_TYPES,
+    TEXT_TYPES,
+    VECTOR,
+    always_fits,
+    cell_reader,
+    checked,
+    expected_type,
+    fit_test,
+    references,
+    value_reader,
+)
 from weaviate.types import is_object
 
 if TYPE_CHECKING:

@@ -17,8 +17,7 @@ if TYPE_CHECKING:
 
     from weaviate.batch.results import SkippedRow
     from weaviate.files.column_survey import ColumnSurvey
-    from weaviate.files.notes import Note
-    from weaviate.files.tally import UuidCounter
+    from weaviate.files.import_report import Note, UuidCounter
     from weaviate.types import JsonObject
 
 

@@ -12,7 +12,7 @@ from typing import IO, TYPE_CHECKING, Any
 from zipfile import BadZipFile, ZipFile
 
 from weaviate._core.imports import optional_package
-from weaviate.files.notes import FileError
+from weaviate.files.import_report import FileError
 from weaviate.files.table_header import Header, find_header
 
 if TYPE_CHECKING:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import Counter
 from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate.files.notes import FileError
+from weaviate.files.import_report import FileError
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence

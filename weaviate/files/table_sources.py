@@ -17,7 +17,7 @@ from uuid import UUID
 from weaviate._core.definitions import ABOUT, properties_by_name
 from weaviate.files.column_names import UUID_COLUMN, property_name
 from weaviate.files.exported_schema import METADATA_KEY, for_columns, read_classes
-from weaviate.files.notes import Note
+from weaviate.files.import_report import Note
 from weaviate.files.sources import PART_BYTES, Part, Source, size_of, with_additional
 from weaviate.files.tables import (
     arrow_module,

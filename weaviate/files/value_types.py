@@ -18,8 +18,7 @@ from uuid import UUID
 from weaviate._core.arguments import PROPERTY_NAME, is_uuid, rfc3339
 from weaviate._core.definitions import properties_by_name
 from weaviate._core.uuids import CANONICAL_UUID
-from weaviate.files.dates import is_instant
-from weaviate.files.numbers import LARGEST_INT, loses_digits
+from weaviate.files.cell_formats import LARGEST_INT, is_instant, loses_digits
 from weaviate.files.tables import Base64
 from weaviate.types import is_list_or_tuple, is_mapping, is_object
 

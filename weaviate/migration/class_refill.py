@@ -19,7 +19,7 @@ from weaviate.migration.checkpoints import REFILL_MARK, IncompleteError
 from weaviate.migration.class_mirror import activate_tenants
 from weaviate.migration.evidence import Writes, identify, identify_by, is_identified, unplanned_settings
 from weaviate.migration.object_access import ObjectAccess, fingerprint
-from weaviate.migration.replicas import ReplicaError
+from weaviate.migration.shard_states import ReplicaError
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Mapping
@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from weaviate._server.patience import Patience
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper
-    from weaviate.migration.replicas import Replicas
+    from weaviate.migration.shard_states import Replicas
     from weaviate.types import JsonObject
 
 _REQUESTS_AT_ONCE = 4

@@ -16,6 +16,7 @@ from weaviate._server.patience import may_be_restart
 from weaviate.connect.flow import Pause
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration import shard_states
+from weaviate.migration.changes_in_place import change_by_calls, check_settings, without_default_compression
 from weaviate.migration.checkpoints import (
     FORMAT,
     REFILL_MARK,
@@ -26,12 +27,11 @@ from weaviate.migration.checkpoints import (
 )
 from weaviate.migration.class_mirror import ClassMirror, activate_tenants
 from weaviate.migration.class_refill import ClassRefill
-from weaviate.migration.class_settings import change_by_calls, check_settings, without_default_compression
 from weaviate.migration.evidence import is_unmarked_copy
 from weaviate.migration.gate import Gate, delete_if_half_created
 from weaviate.migration.migration_plan import LOG
 from weaviate.migration.name_switch import NameSwitch
-from weaviate.migration.replicas import ReplicaError, Replicas
+from weaviate.migration.shard_states import ReplicaError, Replicas
 
 if TYPE_CHECKING:
     from weaviate._server.patience import Patience

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from weaviate.migration.checkpoints import CheckpointKeeper
     from weaviate.migration.class_mirror import ClassMirror
     from weaviate.migration.object_access import ObjectAccess
-    from weaviate.migration.replicas import Replicas
+    from weaviate.migration.shard_states import Replicas
     from weaviate.types import JsonObject
 
 

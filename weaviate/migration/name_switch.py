@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper
     from weaviate.migration.gate import Gate
-    from weaviate.migration.replicas import Replicas
+    from weaviate.migration.shard_states import Replicas
     from weaviate.types import JsonObject
 
 _ATTEMPTS = 50

@@ -2,18 +2,32 @@
 
 from __future__ import annotations
 
+import os
 from contextlib import suppress
 from dataclasses import replace
 from functools import partial
+from itertools import count
+from pathlib import Path
 from typing import TYPE_CHECKING
 
-from weaviate._core.definitions import has_tenants, reference_targets
+import orjson
+
+from weaviate._core.definitions import ABOUT, UNNAMED, has_tenants, reference_targets, section
+from weaviate._core.marks import under_alias
+from weaviate._core.objects import vector_column, vectors_of
 from weaviate._core.terminal import progress_bar
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
 from weaviate._server.patience import Patience
+from weaviate.connect.flow import blocking
 from weaviate.exceptions import MigrationError, WeaviateBaseError
 from weaviate.migration import gate
+from weaviate.migration.changes_in_place import (
+    change_by_calls,
+    change_indexes,
+    check_settings,
+    create_without_references,
+)
 from weaviate.migration.checkpoints import (
     SERVER_ERRORS,
     Checkpoint,
@@ -22,14 +36,12 @@ from weaviate.migration.checkpoints import (
     checkpoint_class,
     has_checkpoint_class,
 )
-from weaviate.migration.class_backup import write_backup
 from weaviate.migration.class_mirror import try_conversion
 from weaviate.migration.class_replacement import ClassReplacement
-from weaviate.migration.class_settings import change_by_calls, check_settings, create_without_references
-from weaviate.migration.index_changes import change_indexes
 from weaviate.migration.migration_plan import LOG, PLAN_LOG, check_unasked
+from weaviate.migration.object_access import ObjectAccess
 from weaviate.migration.planning import read_plan, under_aliases
-from weaviate.migration.replicas import ReplicaError
+from weaviate.migration.shard_states import ReplicaError
 from weaviate.types import printable
 
 if TYPE_CHECKING:
@@ -38,8 +50,10 @@ if TYPE_CHECKING:
     from weaviate._server.catalog import Inventory
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, Steps
+    from weaviate.migration.checkpoints import CopyOrder
     from weaviate.migration.migration_plan import ApplyOptions, ClassPlan, MigrationPlan
     from weaviate.migration.wanted_schema import WantedClass
+    from weaviate.types import JsonObject
 
 
 def apply_schema(
@@ -257,3 +271,56 @@ class _Execution:
                 errors.append(error)
         if errors:
             raise errors[0]
+
+
+# Save the classes that a migration replaces, as files for `weaviate schema apply` and `weaviate import`.
+
+
+def write_backup(path: Path, orders: Sequence[CopyOrder]) -> Flow[None]:
+    """Write the objects of the sources, whose tenants must be active. An existing backup is never replaced."""
+    target = yield from blocking(_unused_path, path)
+    part, schema = Path(f"{target}.part"), target.with_suffix(".schema.json")
+    definitions: list[JsonObject] = []
+    try:
+        yield from blocking(part.write_bytes, b"")
+        for order in orders:
+            source = yield from schema_calls.read_class(order.source)
+            definitions.append(under_alias(source) | {"class": order.name})
+            for tenant in (yield from schema_calls.active_tenants(source)):
+                yield from _write_objects(ObjectAccess(source, tenant), order.name, part)
+        yield from blocking(schema.write_bytes, orjson.dumps({"classes": definitions}) + b"\n")
+        yield from blocking(part.replace, target)
+    except BaseException:
+        part.unlink(missing_ok=True)
+        raise
+    LOG.info("Saved %s in %s and %s.", ", ".join(order.name for order in orders), target, schema)
+    LOG.info("To restore: weaviate schema apply %s --url URL, then weaviate import %s --url URL", schema, target)
+
+
+def _unused_path(path: Path) -> Path:
+    numbered = (path.with_suffix(f".{number}.jsonl") for number in count(2))
+    target = path
+    while target.exists() or target.with_suffix(".schema.json").exists():
+        target = next(numbered)
+    return target
+
+
+def _write_objects(access: ObjectAccess, name: str, part: Path) -> Flow[None]:
+    while page := (yield from access.next_page(vectors=True)):
+        yield from blocking(_append, part, [_row(item, name, access.tenant) for item in page.values()])
+
+
+def _append(part: Path, rows: list[JsonObject]) -> None:
+    with part.open("r+b") as file:  # "ab" would go on in a new file if this one was deleted
+        file.seek(0, os.SEEK_END)
+        file.writelines(orjson.dumps(row) + b"\n" for row in rows)
+
+
+def _row(item: JsonObject, name: str, tenant: str | None) -> JsonObject:
+    row = {"id": item["id"], **section(item, "properties")}
+    vectors = vectors_of(item)
+    if UNNAMED in vectors and "vector" in row:
+        raise MigrationError(f"a backup can't save {name}, which has a property called vector: use `weaviate copy`")
+    row |= {vector_column(key): vector for key, vector in vectors.items()}
+    times = {key: item.get(key) for key in ("creationTimeUnix", "lastUpdateTimeUnix")}
+    return row | {ABOUT: {"class": name, "tenant": tenant, **times}}

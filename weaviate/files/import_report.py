@@ -1,7 +1,8 @@
-"""Accounts for the rows of an import: each is stored, failed, skipped, or replaced by a later one."""
+"""What an import tells its user: notes about the file, and what became of each row."""
 
 from __future__ import annotations
 
+import shlex
 import sys
 from array import array
 from collections import Counter, defaultdict
@@ -9,12 +10,65 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from itertools import compress, islice
 from struct import Struct
-from typing import TYPE_CHECKING, Literal, Protocol
+from typing import TYPE_CHECKING, Any, Literal, Protocol
 
 from weaviate.batch.results import SkippedRow
+from weaviate.types import is_list, is_mapping, printable
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
+
+
+# Notes about a file, each with the option that settles it.
+
+
+@dataclass(frozen=True)
+class Note:
+    """A sentence and an option. `str()` names the argument of Python, `for_shell` the option of the command."""
+
+    text: str
+    option: str = ""
+    value: Any = True
+
+    def __str__(self) -> str:
+        return printable(f"{self.text}: {self.option}={self.value!r}" if self.option else self.text)
+
+    def for_shell(self) -> str:
+        """Return the note for people at a terminal."""
+        if not self.option:
+            return self.text
+        flag = f"--{'no-' if self.value is False else ''}{self.option.replace('_', '-')}"
+        if is_mapping(self.value):
+            pairs = self.value.items()
+            flags = [f"{flag} {shlex.quote(f'{old}={new}')}" for old, new in pairs]
+        else:
+            value = _as_text(self.value)
+            flags = [flag if isinstance(self.value, bool) else f"{flag} {shlex.quote(value)}"]
+        return f"{self.text}: {' '.join(flags)}"
+
+
+def _as_text(value: object) -> str:
+    return ",".join(map(str, value)) if is_list(value) else str(value)
+
+
+class FileError(ValueError):
+    """A file as a whole can't be read as it is. Nothing was imported."""
+
+    def __init__(self, text: str, option: str = "", value: Any = True) -> None:
+        self.note = Note(text, option, value)
+        super().__init__(str(self.note))
+
+
+class RecordError(ValueError):
+    """A record of a file is no row. `content` is what it has instead, as JSON."""
+
+    def __init__(self, message: str, content: Any) -> None:
+        super().__init__(message)
+        self.content = content
+
+
+# Accounts for the rows of an import: each is stored, failed, skipped, or replaced by a later one.
+
 
 LISTED_SKIPS = 1000
 """The number of skipped rows that are listed. All are counted."""
