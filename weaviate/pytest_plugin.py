@@ -22,7 +22,7 @@ def weaviate_local_options() -> dict[str, Any]:
 
 
 def _with_stand_ins(options: dict[str, Any]) -> dict[str, Any]:
-    from weaviate.local.stand_ins import echo_generator, word_reranker
+    from weaviate.local.modules import echo_generator, word_reranker
     from weaviate.local.vectorizer import StandInVectorizer
 
     return {"vectorizer": StandInVectorizer(), "generator": echo_generator, "reranker": word_reranker, **options}

@@ -74,7 +74,7 @@ DATES = [
 )
 @pytest.mark.parametrize("missing", [[], [None]], ids=["all", "some"])
 def test_short_and_long_pages_are_sorted_between_writes(data_type, ascending, missing, order, monkeypatch):
-    monkeypatch.setattr("weaviate.local.storage.sort_order.SAMPLE_STEP", 3)
+    monkeypatch.setattr("weaviate.local.storage.partition.SAMPLE_STEP", 3)
     draw, client, values, ranks = random.Random(1), weaviate.Client(":memory:"), [*missing, *ascending], {}
     client.schema.create_class({"class": "A", "properties": [prop("v", data_type)]})
 
@@ -95,7 +95,7 @@ def test_short_and_long_pages_are_sorted_between_writes(data_type, ascending, mi
 @pytest.mark.parametrize("tokenization", ["word", "field", "lowercase", "trigram"])
 def test_an_index_that_is_built_at_once_equals_one_that_grew(tokenization, hashes_collide, monkeypatch):
     pytest.importorskip("numpy")
-    monkeypatch.setattr("weaviate.local.storage.text_index.FEW", 0)
+    monkeypatch.setattr("weaviate.local.storage.partition.FEW", 0)
     monkeypatch.setattr("weaviate.local.storage.packed_postings.BLOCK", 16)
     if hashes_collide:
         monkeypatch.setattr("weaviate.local.storage.packed_postings.MULTIPLIER", 0)

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import pytest
 
-from weaviate.local.search.fusion import Results, autocut, fuse
 from weaviate.local.search.grouping import value_text
+from weaviate.local.search.hybrid import Results, autocut, fuse
 
 from .conftest import Exchange, prop, uid
 

@@ -41,7 +41,7 @@ def test_the_answers_are_those_of_the_server(name: str, exchange: Exchange) -> N
 def test_keywords_are_the_same_with_numpy(name: str, exchange: Exchange, monkeypatch: pytest.MonkeyPatch) -> None:
     pytest.importorskip("numpy")
     monkeypatch.setattr("weaviate.local.search.bm25.FEW", 0)
-    monkeypatch.setattr("weaviate.local.storage.text_index.FEW", 0)
+    monkeypatch.setattr("weaviate.local.storage.partition.FEW", 0)
 
     test_the_answers_are_those_of_the_server(name, exchange)
 
@@ -56,8 +56,8 @@ def test_the_answers_are_the_same_with_numpy(name: str, exchange: Exchange, monk
 
 @pytest.mark.parametrize("name", MEASURED)
 def test_the_answers_are_the_same_without_numpy(name: str, exchange: Exchange, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setitem(sys.modules, "weaviate.local.search.numpy_vectors", None)
-    monkeypatch.delattr("weaviate.local.search.numpy_vectors", raising=False)
+    monkeypatch.setitem(sys.modules, "weaviate.local.search.numpy_search", None)
+    monkeypatch.delattr("weaviate.local.search.numpy_search", raising=False)
 
     test_the_answers_are_those_of_the_server(name, exchange)
 

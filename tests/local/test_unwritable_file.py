@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 import pytest
 
 from weaviate.local import LocalTransport
-from weaviate.local.errors import Refusal
+from weaviate.local.exchange import Refusal
 from weaviate.local.storage.store import Journal, Store
 
 from .conftest import Exchange, exchange_with, prop, uid

@@ -11,8 +11,8 @@ import pytest
 
 import weaviate
 from weaviate.local import HashingVectorizer, LocalTransport
-from weaviate.local.embedded_text import text_of
 from weaviate.local.storage.collection import Collection
+from weaviate.local.vectorizer import text_of
 
 from .conftest import exchange_with, uid
 from .processes import environment

@@ -44,7 +44,7 @@ def test_the_distances_of_each_metric(metric: str, distances: list[float]) -> No
 def test_numpy_and_plain_python_agree(
     metric: str, vectors: list, query: list, limit: int, within: float | None
 ) -> None:
-    arrays = pytest.importorskip("weaviate.local.search.numpy_vectors", exc_type=ImportError)
+    arrays = pytest.importorskip("weaviate.local.search.numpy_search", exc_type=ImportError)
     wanted, allowed = float32s(query), set(range(0, len(vectors), 2))
 
     for chosen in (None, allowed):
@@ -80,7 +80,7 @@ def test_norms_follow_changes() -> None:
 
 @given(st.lists(st.floats(0.125, 5, width=32), min_size=3, max_size=3))
 def test_a_cosine_distance_is_not_negative(vector: list) -> None:
-    arrays = pytest.importorskip("weaviate.local.search.numpy_vectors", exc_type=ImportError)
+    arrays = pytest.importorskip("weaviate.local.search.numpy_search", exc_type=ImportError)
 
     assert min(plain.distances(column_of([vector]), "cosine", float32s(vector))) >= 0
     assert min(arrays.distances(column_of([vector]), "cosine", float32s(vector))) >= 0

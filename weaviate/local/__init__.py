@@ -9,21 +9,21 @@ from weaviate._core.imports import lazy_names
 
 if TYPE_CHECKING:
     from weaviate.local.embedding_model import ModelVectorizer
-    from weaviate.local.errors import ProductionWarning
+    from weaviate.local.exchange import ProductionWarning
     from weaviate.local.file_copy import copy_file
+    from weaviate.local.modules import echo_generator, word_reranker
     from weaviate.local.server import LocalTransport
     from weaviate.local.serving import RunningServer, serve
-    from weaviate.local.stand_ins import echo_generator, word_reranker
     from weaviate.local.vectorizer import HashingVectorizer
 else:
     __getattr__, __dir__ = lazy_names(
         __name__,
         embedding_model=["ModelVectorizer"],
-        errors=["ProductionWarning"],
+        exchange=["ProductionWarning"],
         file_copy=["copy_file"],
         server=["LocalTransport"],
         serving=["RunningServer", "serve"],
-        stand_ins=["echo_generator", "word_reranker"],
+        modules=["echo_generator", "word_reranker"],
         vectorizer=["HashingVectorizer"],
     )
 

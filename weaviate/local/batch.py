@@ -9,16 +9,14 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference
-from weaviate.local.errors import DepthRefusal, Refusal, invalid
-from weaviate.local.exchange import LocalResponse
-from weaviate.local.jsonvalues import mapping, objects
-from weaviate.local.objects import autoschema
+from weaviate.local.exchange import DepthRefusal, LocalResponse, Refusal, invalid
+from weaviate.local.json_values import mapping, objects
+from weaviate.local.objects import preparation
 from weaviate.local.objects.beacons import BeaconTarget, check_uri, classed, parse, parse_source
 from weaviate.local.objects.object_handlers import show_given_vectors, show_vectors
 from weaviate.local.objects.preparation import check_id, class_of, create_tenants, prepare
 from weaviate.local.schema.properties import uncapitalised
-from weaviate.local.search.filter_evaluation import Evaluation
-from weaviate.local.search.filtering import parse_filter
+from weaviate.local.search.filters import Evaluation, parse_filter
 from weaviate.local.storage.collection import NoPartition
 from weaviate.local.storage.partition import CLOSED, READ_ONLY
 from weaviate.local.vectorizer import add_vectors
@@ -99,7 +97,7 @@ def _create_all_tenants(server: Server, bodies: list[Body]) -> None:
     except Refusal:
         for body in bodies:
             with suppress(Refusal):
-                autoschema.ensure(server, class_of(body, store), mapping(body.get("properties")), may_create=True)
+                preparation.ensure(server, class_of(body, store), mapping(body.get("properties")), may_create=True)
         raise
 
 

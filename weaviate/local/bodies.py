@@ -13,8 +13,8 @@ import orjson
 from weaviate_rest.shapes import BODIES, SCHEMAS, Shape
 
 from weaviate._core.arguments import FLOAT32_MAX
-from weaviate.local.errors import router
-from weaviate.local.jsonvalues import excerpt
+from weaviate.local.exchange import router
+from weaviate.local.json_values import excerpt
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

@@ -7,8 +7,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import objects
+from weaviate.local.exchange import Refusal
+from weaviate.local.json_values import objects
 from weaviate.local.objects.property_values import nanoseconds
 
 if TYPE_CHECKING:

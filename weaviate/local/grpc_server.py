@@ -11,7 +11,7 @@ from weaviate.connect.message_api import MESSAGE_HEADERS, RefusedCall
 from weaviate.connect.operations import object_or_none
 from weaviate.connect.transport import Request, Response
 from weaviate.local.http_server import MAX_BODY_BYTES, host_and_port
-from weaviate.local.messages.batch_stream import BatchStream
+from weaviate.local.messages.batch_methods import BatchStream
 from weaviate.local.messages.methods import METHODS
 from weaviate.local.server import HEALTH_CHECK, MESSAGE_PATH, SERVICE
 from weaviate.version import install_command

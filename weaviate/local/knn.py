@@ -13,12 +13,10 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import is_reference
 from weaviate.local.batch import show_filter
-from weaviate.local.errors import Refusal, lacking, or_404
-from weaviate.local.exchange import LocalResponse
-from weaviate.local.jsonvalues import excerpt, mapping, sequence
+from weaviate.local.exchange import LocalResponse, Refusal, lacking, or_404
+from weaviate.local.json_values import excerpt, mapping, sequence
 from weaviate.local.objects.beacons import parse
-from weaviate.local.search.filter_evaluation import Evaluation
-from weaviate.local.search.filtering import parse_filter
+from weaviate.local.search.filters import Evaluation, parse_filter
 from weaviate.local.search.vectors import nearest
 from weaviate.types import is_object
 
@@ -27,7 +25,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from weaviate.local.exchange import LocalRequest
-    from weaviate.local.search.filtering import WhereClause
+    from weaviate.local.search.filters import WhereClause
     from weaviate.local.server import Server
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import Partition, StoredObject

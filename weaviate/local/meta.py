@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import Refusal
-from weaviate.local.exchange import LocalResponse
+from weaviate.local.exchange import LocalResponse, Refusal
 from weaviate.local.modules import MODULE, module_names
 
 if TYPE_CHECKING:

@@ -5,10 +5,12 @@ from __future__ import annotations
 from difflib import get_close_matches
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import Refusal
+from weaviate._core.tokenization import TOKENIZERS
+from weaviate.local.exchange import Refusal
 
 if TYPE_CHECKING:
-    from collections.abc import Callable
+    from collections.abc import Callable, Sequence
+
 
 # https://github.com/weaviate/weaviate/tree/v1.39.0/modules, with former names. Only local mode has "local".
 PROVIDERS = {
@@ -80,3 +82,23 @@ def require_function(function: ModuleFunction | None, module: str, role: str, st
             f" in tests weaviate.local.{stand_in}"
         )
     return function
+
+
+# Functions with fixed results that stand in for a language model and a reranker in tests.
+
+
+def echo_generator(prompt: str) -> str:
+    """Return the prompt, so that a test can check what a language model would get."""
+    return prompt
+
+
+def word_reranker(query: str, texts: Sequence[str]) -> list[float]:
+    """Score each text by the share of the query's words that it has.
+
+    >>> from weaviate.local import word_reranker
+    >>> word_reranker("sea tides", ["Bread", "The sea", "Tides of the sea"])
+    [0.0, 0.5, 1.0]
+    """
+    split = TOKENIZERS["word"]
+    wanted = set(split(query))
+    return [len(wanted.intersection(split(text))) / max(len(wanted), 1) for text in texts]

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from urllib.parse import unquote
 
 from weaviate.local import backups, batch, knn, meta
-from weaviate.local.errors import Refusal, empty, lacking, router
+from weaviate.local.exchange import Refusal, empty, lacking, router
 from weaviate.local.graphql import query_handlers
 from weaviate.local.objects import object_handlers
 from weaviate.local.schema import schema_handlers

@@ -18,8 +18,17 @@ import orjson
 from weaviate.connect.transport import Response
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.local.bodies import body_shape, decode
-from weaviate.local.errors import ProductionWarning, Refusal, ServerError, depth_refused, empty, invalid, router
-from weaviate.local.exchange import LocalRequest, LocalResponse
+from weaviate.local.exchange import (
+    LocalRequest,
+    LocalResponse,
+    ProductionWarning,
+    Refusal,
+    ServerError,
+    depth_refused,
+    empty,
+    invalid,
+    router,
+)
 from weaviate.local.modules import ModuleFunction
 from weaviate.local.server_settings import Settings
 from weaviate.local.storage.store import Store

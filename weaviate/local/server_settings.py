@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import seconds_of
+from weaviate.local.exchange import Refusal
+from weaviate.local.json_values import seconds_of
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

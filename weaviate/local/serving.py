@@ -15,9 +15,9 @@ import orjson
 from weaviate.connect.transport import Response
 from weaviate.local.grpc_server import GrpcServer
 from weaviate.local.http_server import HttpServer
+from weaviate.local.modules import echo_generator, word_reranker
 from weaviate.local.server import Server
 from weaviate.local.server_settings import Settings
-from weaviate.local.stand_ins import echo_generator, word_reranker
 from weaviate.local.vectorizer import StandInVectorizer
 
 if TYPE_CHECKING:

@@ -3,33 +3,62 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from graphql import (
     FieldNode,
     GraphQLError,
     InlineFragmentNode,
     execute_sync,  # pyright: ignore[reportUnknownVariableType] - the library leaves one of its types open
+    get_named_type,
 )
+from graphql.execution.values import get_argument_values
 
-from weaviate.connect.floats import json_number
+from weaviate.connect.floats import json_number, shortest_float
 from weaviate.gql.document import extract_vectors
 from weaviate.gql.server_schema import ServerFeatures, build_server_schema
-from weaviate.local.errors import Refusal, lacking
-from weaviate.local.graphql.explore import explore
-from weaviate.local.graphql.get_query import get_results
+from weaviate.local.exchange import Refusal, lacking
 from weaviate.local.graphql.query_parser import InvalidQuery, insert_vectors, parse_query
-from weaviate.local.graphql.resolvers import AggregateResolver, selected_names, selections
+from weaviate.local.graphql.resolvers import (
+    AggregateResolver,
+    GroupResolver,
+    Members,
+    RowResolver,
+    fields,
+    fragments,
+    selected_names,
+    selections,
+)
 from weaviate.local.meta import information
+from weaviate.local.objects.beacons import BeaconTarget
+from weaviate.local.objects.beacons import parse as parse_beacon
 from weaviate.local.search.aggregation import aggregate
+from weaviate.local.search.generation import generate, rerank
+from weaviate.local.search.hybrid import single
+from weaviate.local.search.near import (
+    NoVector,
+    VectorSearch,
+    check_certainty,
+    check_targets,
+    metric_of,
+    near_argument,
+    vector_search,
+)
+from weaviate.local.search.object_search import ObjectSearch
+from weaviate.local.search.result_rows import Row
+from weaviate.local.storage.columns import float32s
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterator, Mapping, Sequence
+    from collections.abc import Set as AbstractSet
 
     from graphql import DocumentNode, GraphQLResolveInfo, GraphQLSchema, SelectionNode
 
+    from weaviate.local.search.near import Near
     from weaviate.local.server import Server
+    from weaviate.local.storage.collection import Collection
+
 
 CACHED_DOCUMENTS = 100
 
@@ -180,3 +209,130 @@ def _has_beacon_fragment(node: SelectionNode) -> bool:
         return True
     inner = node.selection_set if isinstance(node, FieldNode | InlineFragmentNode) else None
     return inner is not None and any(map(_has_beacon_fragment, inner.selections))
+
+
+# `Get`: runs a search with what the query selects.
+
+
+def get_results(
+    server: Server, collection: Collection, arguments: Mapping[str, Any], info: GraphQLResolveInfo[Any]
+) -> list[RowResolver | GroupResolver]:
+    """Return the results of one class."""
+    nodes = [node for node in fields(info, selections(info.field_nodes)) if node.name.value == "_additional"]
+    additional = {node.name.value: node for node in fields(info, selections(nodes))}
+    if "featureProjection" in additional:
+        raise Refusal(lacking("featureProjection"))
+
+    def check_references(rows: Sequence[Row]) -> None:
+        if arguments.get("tenant"):
+            _check_tenant(info, rows, list(_selected_below(info, info.field_nodes)))
+
+    def is_returned(name: str) -> bool:
+        return any(node.name.value == name for node in _selected_below(info, info.field_nodes))
+
+    results = ObjectSearch(server, collection, arguments, set(additional), check_references).results(is_returned)
+    if "rerank" in additional:
+        results = rerank(server, results, _additional_arguments(info, additional["rerank"]))
+    if "generate" in additional:
+        results = generate(server, results, _additional_arguments(info, additional["generate"]))
+    return [
+        RowResolver(each) if isinstance(each, Row) else GroupResolver(each, "vector" in additional) for each in results
+    ]
+
+
+def _additional_arguments(info: GraphQLResolveInfo[Any], node: FieldNode) -> dict[str, Any]:
+    """Return the arguments of a field of `_additional`."""
+    row_type = cast("Any", get_named_type(cast("Any", info).return_type))
+    return get_argument_values(row_type.fields["_additional"].type.fields[node.name.value], node, info.variable_values)
+
+
+def _selected_below(info: GraphQLResolveInfo[Any], nodes: Sequence[FieldNode]) -> Iterator[FieldNode]:
+    """Yield the fields selected of results, and of the hits of their groups."""
+    for node in fields(info, selections(nodes)):
+        yield node
+        if node.name.value in ("_additional", "group", "hits"):
+            yield from _selected_below(info, [node])
+
+
+def _check_tenant(info: GraphQLResolveInfo[Any], rows: Sequence[Row], selected: Sequence[FieldNode]) -> None:
+    """Refuse references to classes whose tenants lack that of the rows, at every level, as the server does."""
+    steps = [
+        (node.name.value, type_name, list(fields(info, inner.selections)))
+        for node in selected
+        if any(row.stored.properties.get(node.name.value) for row in rows)
+        for type_name, inner in fragments(info, node)
+    ]
+    for name, type_name, inner in steps:
+        target = rows[0].store.find(type_name)
+        if target is not None and target.multi_tenant:
+            target.partition(rows[0].tenant)
+        below = [
+            found
+            for row in rows
+            for reference in row.stored.properties.get(name, ())
+            for found in row.target(type_name, parse_beacon(reference["beacon"]).id)
+        ]
+        _check_tenant(info, below, inner)
+
+
+# `Explore`: a vector search in all classes.
+
+
+DEFAULT_LIMIT = 20
+
+
+def explore(server: Server, arguments: Mapping[str, Any], selected: AbstractSet[str]) -> list[Members]:
+    """Return the nearest objects of all classes. `selected` are the fields that the query asks for."""
+    near = near_argument(arguments)
+    if near is None:
+        raise Refusal("Explore needs nearVector, nearObject or nearText")
+    collections = [each for each in server.store.collections.values() if each.vector_indexes]
+    metrics = {metric_of(each, next(iter(each.vector_indexes))) for each in collections}
+    if len(metrics) > 1:
+        raise Refusal(f"Explore needs classes with the same distance metric, these have {', '.join(sorted(metrics))}")
+    for collection in collections:
+        check_targets(collection, near.targets)
+    if near.argument.get("certainty") is not None or "certainty" in selected:
+        check_certainty(collections[0], near)
+    offset, limit = arguments.get("offset") or 0, arguments.get("limit") or DEFAULT_LIMIT
+    if offset < 0 or limit < 0:
+        raise Refusal("offset and limit must not be negative")
+    search = _search_anywhere(server, near, collections)
+    found: list[tuple[float, str, str]] = []
+    for collection in collections:
+        partition = collection.partition("")
+        nearest = replace(search, collection=collection, within=None).run(partition, None, offset + limit)
+        found += [
+            (distance, collection.name, partition.documents[document].id)
+            for document, distance in nearest
+            if search.reaches(distance)
+        ]
+    return [_result(*each) for each in sorted(found)[offset : offset + limit]]
+
+
+def _search_anywhere(server: Server, near: Near, collections: Sequence[Collection]) -> VectorSearch:
+    """Look up the vector to search for in the first class that has it. An object without a vector has an empty one."""
+    problem = Refusal("there is no class to search")
+    for collection in collections:
+        try:
+            search = vector_search(near, server, collection, "")
+        except NoVector:
+            names = tuple(near.targets or ("",))
+            return VectorSearch(collection, names, [float32s(())] * len(names), within=near.within)
+        except Refusal as refusal:
+            problem = refusal
+        else:
+            return search if near.targets or near.kind == "nearObject" else replace(search, names=("",))
+    raise problem
+
+
+def _result(distance: float, class_name: str, id: str) -> Members:
+    """Return one result."""
+    return Members(
+        {
+            "className": class_name,
+            "beacon": BeaconTarget("localhost", class_name, id).beacon,
+            "distance": shortest_float(distance),
+            "certainty": shortest_float(single(1 - distance / 2)),
+        }
+    )

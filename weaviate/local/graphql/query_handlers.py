@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import Refusal, ServerError
-from weaviate.local.exchange import LocalRequest, LocalResponse
-from weaviate.local.jsonvalues import excerpt, mapping, objects
+from weaviate.local.exchange import LocalRequest, LocalResponse, Refusal, ServerError
+from weaviate.local.json_values import excerpt, mapping, objects
 from weaviate.types import is_object
 
 if TYPE_CHECKING:

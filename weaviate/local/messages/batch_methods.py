@@ -6,18 +6,21 @@ from math import isfinite
 from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.floats import json_number
+from weaviate.connect.message_api import RefusedCall
+from weaviate.connect.protobuf import decode, encode, encode_field, field_key, read_varint, skip
 from weaviate.local.batch import add_reference, find_ids, store_objects
-from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import parse_uuid
-from weaviate.local.messages.filter_arguments import linked_class, where_of
-from weaviate.local.messages.packed_numbers import unpack, vector_of
+from weaviate.local.exchange import Refusal
+from weaviate.local.json_values import parse_uuid
 from weaviate.local.messages.returned_fields import uuid_bytes
+from weaviate.local.messages.search_arguments import linked_class, unpack, vector_of, where_of
 from weaviate.local.objects.beacons import BeaconTarget, source_beacon
 from weaviate.local.schema.properties import uncapitalised
 from weaviate.local.storage.partition import READ_ONLY
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Iterator
+
     from weaviate.local.server import Server
     from weaviate.local.storage.store import Store
     from weaviate.types import JsonObject
@@ -129,3 +132,72 @@ def answer_batch_delete(server: Server, request: JsonObject) -> JsonObject:
         "successful": successful,
         "objects": results if request["verbose"] else None,
     }
+
+
+# The method `BatchStream`, made of calls of `BatchObjects` and `BatchReferences`, because HTTP has no such streams.
+
+
+class BatchStream:
+    """One stream. `call` takes a method and an encoded request, and returns the reply or raises `RefusedCall`."""
+
+    def __init__(self, call: Callable[[str, bytes], bytes]) -> None:
+        self.call = call
+        self.options: JsonObject = {}
+
+    def replies(self, requests: Iterable[bytes]) -> Iterator[bytes]:
+        """Yield the replies to the requests, until one says stop."""
+        for request in requests:
+            if _contents("BatchStreamRequest", "stop", request):
+                return
+            for start in _contents("BatchStreamRequest", "start", request):
+                self.options = decode("BatchStreamRequestStart", start)
+                yield encode("BatchStreamReply", {"started": {}})
+            for data in _contents("BatchStreamRequest", "data", request):
+                yield from (encode("BatchStreamReply", reply) for reply in self.store(data))
+
+    def store(self, data: bytes) -> Iterator[JsonObject]:
+        """Confirm that objects and references have arrived, store them, and yield the result of each."""
+        objects, references = _items_of("objects", data), _items_of("references", data)
+        uuids = [b"".join(_contents("BatchObject", "uuid", each)).decode() for each in objects]
+        sources = [decode("BatchReference", each) for each in references]
+        beacons = [source_beacon(each["fromCollection"], each["fromUuid"], each["name"]) for each in sources]
+        yield {"acks": {"uuids": uuids, "beacons": beacons}}
+        if objects:
+            yield _results("uuid", uuids, self.send("objects", objects))
+        if references:
+            yield _results("beacon", beacons, self.send("references", references))
+
+    def send(self, kind: str, items: list[bytes]) -> dict[int, str]:
+        """Store objects or references, and return the errors by position."""
+        method = f"Batch{kind.title()}"
+        fields = [encode_field(f"{method}Request", kind, each) for each in items]
+        try:
+            reply = self.call(method, b"".join([*fields, encode(f"{method}Request", self.options)]))
+        except RefusedCall as error:
+            return dict.fromkeys(range(len(items)), str(error))
+        return {each["index"]: each["error"] for each in decode(f"{method}Reply", reply)["errors"]}
+
+
+def _results(key: str, names: list[str], errors: dict[int, str]) -> JsonObject:
+    """Return the reply that says which items were stored."""
+    failed = [{key: names[index], "error": error} for index, error in errors.items()]
+    stored = [{key: name} for index, name in enumerate(names) if index not in errors]
+    return {"results": {"errors": failed, "successes": stored}}
+
+
+def _items_of(kind: str, data: bytes) -> list[bytes]:
+    """Return the objects or references of a request."""
+    name = "BatchStreamRequestData"
+    return _contents(f"{name}{kind.title()}", "values", b"".join(_contents(name, kind, data)))
+
+
+def _contents(name: str, field: str, message: bytes) -> list[bytes]:
+    """Return the values of a field without decoding them, so that a newer server gets all that its client sent."""
+    wanted, end = field_key(name, field), 0
+    found: list[bytes] = []
+    while end < len(message):
+        key, start = read_varint(message, end)
+        end = skip(key, message, start)
+        if key == wanted:
+            found.append(message[read_varint(message, start)[1] : end])
+    return found

@@ -8,11 +8,11 @@ from datetime import UTC, datetime
 from math import log1p, sqrt
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import seconds_of
-from weaviate.local.messages.filter_arguments import where_of
+from weaviate.local.exchange import Refusal
+from weaviate.local.json_values import seconds_of
+from weaviate.local.messages.search_arguments import where_of
 from weaviate.local.objects.property_values import nanoseconds
-from weaviate.local.search.filtering import parse_filter
+from weaviate.local.search.filters import parse_filter
 from weaviate.local.search.near import normalized
 from weaviate.local.storage.columns import float32s
 from weaviate.types import is_list
@@ -20,7 +20,7 @@ from weaviate.types import is_list
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
-    from weaviate.local.search.filtering import WhereClause
+    from weaviate.local.search.filters import WhereClause
     from weaviate.local.search.result_rows import Row
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.store import Store

@@ -3,19 +3,107 @@
 from __future__ import annotations
 
 import time
+from math import nan
 from typing import TYPE_CHECKING
 
+from weaviate._core.definitions import is_reference
 from weaviate.connect.protobuf import decode, encode
-from weaviate.local.errors import Refusal
-from weaviate.local.messages.aggregate_method import answer_aggregate
+from weaviate.local.exchange import Refusal
 from weaviate.local.messages.batch_methods import answer_batch_delete, answer_batch_objects, answer_batch_references
+from weaviate.local.messages.search_arguments import SEARCHES, int64, search_arguments
 from weaviate.local.messages.search_method import answer_search
+from weaviate.local.schema.properties import uncapitalised
+from weaviate.local.search.aggregation import NUMBERS, aggregate
+from weaviate.local.search.near import Near
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
+    from weaviate.local.search.aggregation import ObjectMetrics, Statistics
     from weaviate.local.server import Server
+    from weaviate.local.storage.collection import Collection
     from weaviate.types import JsonObject
+
+
+# The method `Aggregate`: counts and statistics.
+
+
+FIGURES = {
+    "int": ("count", *NUMBERS),
+    "number": ("count", *NUMBERS),
+    "date": ("count", "minimum", "maximum", "median", "mode"),
+    "boolean": ("count", "totalTrue", "totalFalse", "percentageTrue", "percentageFalse"),
+    "text": ("count",),
+    "reference": ("pointingTo",),
+}
+"""The kinds of statistics. Servers return the figures of numbers and dates on request, the others always."""
+
+
+def answer_aggregate(server: Server, request: JsonObject) -> JsonObject:
+    """Answer an `AggregateRequest`."""
+    collection = server.store.require(request["collection"])
+    arguments = {**search_arguments(request, collection, server.store), "limit": request["limit"]}
+    for name in arguments.keys() & SEARCHES:
+        if len(Near(name, arguments[name]).targets) > 1:
+            raise Refusal(f"aggregates with {name} search a single vector, several target vectors was given")
+        arguments["objectLimit"] = request["objectLimit"]
+    wanted: dict[str, JsonObject] = {
+        uncapitalised(each["property"]): each[kind]
+        for each in request["aggregations"]
+        for kind in each.keys() & FIGURES
+    }
+    if request["groupBy"] is None:
+        (whole,) = aggregate(server, collection, arguments, wanted)
+        return {"singleResult": _result_of(whole, wanted, counted=request["objectsCount"])}
+    arguments["groupBy"] = [uncapitalised(request["groupBy"]["property"])]
+    groups = [
+        {**_result_of(each, wanted, counted=True), "groupedBy": _grouped_by(collection, **each.grouped_by)}
+        for each in aggregate(server, collection, arguments, wanted)
+        if each.grouped_by is not None
+    ]
+    return {"groupedResults": {"groups": groups}} if groups else {}
+
+
+def _result_of(aggregated: ObjectMetrics, wanted: Mapping[str, JsonObject], *, counted: bool) -> JsonObject:
+    """Return the number of objects, and the statistics of their properties."""
+    found = [{"property": name, **_figures_of(aggregated.statistics(name), asked)} for name, asked in wanted.items()]
+    return {
+        "objectsCount": len(aggregated.objects) if counted else 0,
+        "aggregations": {"aggregations": found} if found else None,
+    }
+
+
+def _figures_of(statistics: Statistics, asked: JsonObject) -> JsonObject:
+    """Return the figures of a property under their kind, which the schema decides, not the request."""
+    definition = statistics.definition
+    kind: str = "reference" if is_reference(definition) else definition["dataType"][0].removesuffix("[]")
+    if kind not in FIGURES:
+        raise Refusal(f"can't aggregate '{definition['name']}': its data type is {definition['dataType'][0]}")
+    names = [name for name in FIGURES[kind] if asked.get(name) or kind not in ("int", "number", "date")]
+    figures = {name: statistics.figure(name) for name in names}
+    figures["type"] = statistics.figure("type") if asked.get("type") else ""
+    if kind == "int":
+        whole = ("sum", "mode", "minimum", "maximum")
+        figures |= {name: int64(figures[name]) for name in whole if figures.get(name) is not None}
+    elif kind == "boolean":
+        figures = {name: nan if value is None else value for name, value in figures.items()}
+    elif kind == "text" and (items := statistics.figure("topOccurrences", asked.get("topOccurencesLimit"))):
+        figures["topOccurences"] = {"items": items}  # the server's spelling
+    return {kind: figures}
+
+
+def _grouped_by(collection: Collection, path: list[str], value: str) -> JsonObject:
+    """Return the value of a group in its own type. Integers are numbers, as on the server."""
+    match collection.properties[path[0]]["dataType"][0].removesuffix("[]"):
+        case "int" | "number":
+            return {"path": path, "number": float(value)}
+        case "boolean":
+            return {"path": path, "boolean": value == "true"}
+        case _:
+            return {"path": path, "text": value}
+
+
+# The methods of the message API: an encoded request in, an encoded reply out.
 
 
 def answer_message(server: Server, method: str, content: bytes) -> bytes:

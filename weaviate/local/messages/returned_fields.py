@@ -5,9 +5,8 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate._core.definitions import is_reference
-from weaviate.local.errors import Refusal
-from weaviate.local.messages.filter_arguments import linked_class
-from weaviate.local.messages.packed_numbers import int64, pack, vector_message
+from weaviate.local.exchange import Refusal
+from weaviate.local.messages.search_arguments import int64, linked_class, pack, vector_message
 from weaviate.local.objects.beacons import parse as parse_beacon
 from weaviate.local.schema.properties import NESTED, uncapitalised
 

@@ -2,20 +2,26 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+import struct
+from math import isfinite
+from typing import TYPE_CHECKING, Any, Literal
 
-from weaviate.local.errors import Refusal, lacking
-from weaviate.local.messages.filter_arguments import operator_name, where_of
-from weaviate.local.messages.packed_numbers import several_vectors, vector_of
+from weaviate._core.definitions import is_reference
+from weaviate.local.exchange import Refusal, lacking
+from weaviate.local.json_values import excerpt
 from weaviate.local.schema.properties import uncapitalised
-from weaviate.local.storage.columns import float32s
+from weaviate.local.search.filters import BRANCHES, TIMES, definition_at, measured_property, parse_path, value_key
+from weaviate.local.storage.columns import MultiVector, float32s
+from weaviate.types import is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from array import array
+    from collections.abc import Callable, Mapping, Sequence
 
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.store import Store
     from weaviate.types import JsonObject
+
 
 MODULE_FEATURES = {
     "nearAudio": "searches by audio",
@@ -165,3 +171,133 @@ def _keywords(message: JsonObject) -> JsonObject:
 def _keyword_operator(message: JsonObject | None) -> JsonObject | None:
     """Return how many of the keywords must match."""
     return message and {**message, "operator": operator_name(message["operator"])}
+
+
+# Turn the message `Filters` into a `where` clause. In messages, the schema decides the type of a value.
+
+
+def where_of(filters: JsonObject, collection: Collection, store: Store) -> JsonObject:
+    """Return the `where` clause of a filter. `parse_filter` checks it."""
+    operator = operator_name(filters["operator"])
+    if operator in BRANCHES:
+        return {"operator": operator, "operands": [where_of(each, collection, store) for each in filters["filters"]]}
+    path = parse_path(filters["on"] if filters["target"] is None else _path_of(filters["target"], collection, store))
+    data_type = "boolean" if operator == "IsNull" else _data_type_at(path, collection, store)
+    return {"operator": operator, "path": list(path), **_compared_value(filters, data_type)}
+
+
+def operator_name(value: object) -> str:
+    """Return `NotEqual` for `OPERATOR_NOT_EQUAL`."""
+    return str(value).removeprefix("OPERATOR_").title().replace("_", "")
+
+
+def _path_of(target: JsonObject | None, collection: Collection, store: Store) -> list[str]:
+    """Return a property, or the way to it through references."""
+    if not target:
+        raise Refusal("the filter has no target: name a property")
+    if "property" in target:
+        return [target["property"]]
+    if "count" in target:
+        return [uncapitalised(target["count"]["on"])]
+    step = target.get("singleTarget") or target["multiTarget"]
+    definition = collection.require_property(uncapitalised(step["on"]))
+    linked = linked_class(definition, step.get("targetCollection", ""), store)
+    return [definition["name"], linked.name, *_path_of(step["target"], linked, store)]
+
+
+def linked_class(definition: Mapping[str, Any], named: str, store: Store) -> Collection:
+    """Return the class that a reference leads to. It must be named if there are several."""
+    name, classes = definition["name"], definition["dataType"]
+    if not is_reference(definition):
+        raise Refusal(f"property '{name}' is not a reference")
+    if len(classes) > 1 and not named:
+        raise Refusal(f"reference '{name}' has several targets: name one of {', '.join(classes)} as target collection")
+    return store.require(named if len(classes) > 1 else classes[0])
+
+
+def _data_type_at(path: Sequence[str], collection: Collection, store: Store) -> str:
+    """Return the data type of what a filter compares. References are compared by their number."""
+    name = path[-1]
+    if name == "_id":
+        return "text"
+    if name in TIMES:
+        return "date"
+    if measured_property(name) is not None:
+        return "int"
+    definition = definition_at(path, name, collection, store)
+    return "int" if is_reference(definition) else str(definition["dataType"][0]).removesuffix("[]")
+
+
+def _compared_value(filters: JsonObject, data_type: str) -> JsonObject:
+    """Return the value of a filter under its key in `where`."""
+    key = next((key for key in filters if key.startswith("value")), None)
+    if key is None:
+        return {}
+    if key == "valueGeo":
+        return {"valueGeoRange": {"geoCoordinates": filters[key], "distance": {"max": filters[key]["distance"]}}}
+    value = filters[key]["values"] if key.endswith("Array") else filters[key]
+    if data_type in ("int", "number") and not key.startswith(("valueBoolean", "valueTextArray")):
+        numbers = [_number_of(each, data_type) for each in value] if is_list(value) else _number_of(value, data_type)
+        return {value_key(data_type): numbers}
+    return {"valueDate" if data_type == "date" and key.startswith("valueText") else key: value}
+
+
+def _number_of(value: float | str, data_type: str) -> float:
+    """Return a number for an int or number property. Servers also take its text."""
+    try:
+        number = float(value)
+    except ValueError:
+        raise Refusal(f"the filter needs a number, {excerpt(value)} was given") from None
+    if data_type == "int" and not number.is_integer():
+        raise Refusal(f"the filter needs an integer, the floating point number {value} was given")
+    return number
+
+
+# Vectors and other lists of numbers as messages have them: in little-endian bytes.
+
+
+MULTI_VECTOR = "VECTOR_TYPE_MULTI_FP32"
+
+
+def pack(code: Literal["f", "d", "q"], numbers: Sequence[float]) -> bytes:
+    """Encode numbers as float32, float64 or int64."""
+    return struct.pack(f"<{len(numbers)}{code}", *numbers)
+
+
+def unpack(code: Literal["f", "d"], data: bytes) -> list[float]:
+    """Decode float32 or float64 numbers. The bytes of an incomplete one are dropped, as on the server."""
+    return list(struct.unpack_from(f"<{len(data) // struct.calcsize(code)}{code}", data))
+
+
+def int64(number: float) -> int:
+    """Return a stored integer. Rounding to float64 may have moved it out of the range."""
+    return max(-(2**63), min(int(number), 2**63 - 1))
+
+
+def vector_of(message: JsonObject) -> list[Any]:
+    """Return the vector or multi-vector in `vectorBytes`, or in the older `vector`. It is empty without both."""
+    if message.get("type") == MULTI_VECTOR:
+        return several_vectors(message)
+    numbers: list[Any] = unpack("f", message["vectorBytes"]) or message.get("vector", [])
+    if not isfinite(sum(numbers)):
+        raise Refusal("a vector must have finite numbers, NaN or infinity was given")
+    return numbers
+
+
+def several_vectors(message: JsonObject) -> list[list[float]]:
+    """Return the vectors of a message. Clients send several vectors for one target as a multi-vector."""
+    if message.get("type") != MULTI_VECTOR:
+        return [vector_of(message)]
+    data: bytes = message["vectorBytes"]
+    size = 4 * int.from_bytes(data[:2], "little")
+    if not size:
+        raise Refusal("the multi-vector has no dimensions")
+    return [vector_of({"vectorBytes": data[at : at + size]}) for at in range(2, len(data), size)]
+
+
+def vector_message(name: str, vector: array[float]) -> JsonObject:
+    """Return the message `Vectors`."""
+    if isinstance(vector, MultiVector):
+        data = vector.dimensions.to_bytes(2, "little") + pack("f", vector)
+        return {"name": name, "vectorBytes": data, "type": MULTI_VECTOR}
+    return {"name": name, "vectorBytes": pack("f", vector), "type": "VECTOR_TYPE_SINGLE_FP32"}

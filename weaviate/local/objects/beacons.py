@@ -6,8 +6,8 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 from urllib.parse import unquote, urlsplit
 
-from weaviate.local.errors import Refusal, invalid
-from weaviate.local.jsonvalues import UUID
+from weaviate.local.exchange import Refusal, invalid
+from weaviate.local.json_values import UUID
 
 if TYPE_CHECKING:
     from collections.abc import Mapping

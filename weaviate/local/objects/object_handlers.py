@@ -8,9 +8,8 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference
-from weaviate.local.errors import Refusal, ServerError, empty, or_404
-from weaviate.local.exchange import LocalResponse
-from weaviate.local.jsonvalues import mapping, objects, parse_uuid
+from weaviate.local.exchange import LocalResponse, Refusal, ServerError, empty, or_404
+from weaviate.local.json_values import mapping, objects, parse_uuid
 from weaviate.local.objects.beacons import check_uri, classed, parse, require_target
 from weaviate.local.objects.preparation import check_id, class_of, convert_properties, convert_vectors, prepare
 from weaviate.local.schema.properties import uncapitalised

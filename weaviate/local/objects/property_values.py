@@ -14,8 +14,8 @@ from importlib import import_module
 from typing import TYPE_CHECKING, Any
 
 from weaviate.connect.floats import json_number, shortest_float
-from weaviate.local.errors import Refusal, lacking
-from weaviate.local.jsonvalues import excerpt, parse_uuid
+from weaviate.local.exchange import Refusal, lacking
+from weaviate.local.json_values import excerpt, parse_uuid
 from weaviate.local.storage.columns import float32s
 from weaviate.types import is_list, is_object
 from weaviate.version import install_command

@@ -6,19 +6,20 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import replication_factor
-from weaviate.local.errors import Refusal, invalid
+from weaviate.local.exchange import Refusal, invalid
 from weaviate.local.expiry import ttl_settings
-from weaviate.local.jsonvalues import check_unchanged, excerpt, mapping, objects
+from weaviate.local.json_values import check_unchanged, excerpt, mapping, objects
 from weaviate.local.modules import MODULE, MULTI_VECTORIZERS, check_module
 from weaviate.local.schema.properties import (
     CLASS,
     PROPERTY,
     capitalised,
+    check_presets,
     check_suffixes,
     check_tokenizations,
     complete_all,
+    stopword_settings,
 )
-from weaviate.local.schema.text_analysis import check_presets, stopword_settings
 from weaviate.local.schema.vector_indexes import DROPPED, new_index, updated_index
 from weaviate.types import is_list, is_object
 

@@ -6,19 +6,20 @@ from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
-from weaviate.local.errors import Refusal, empty, invalid, or_404, schema_refused
-from weaviate.local.exchange import LocalResponse
-from weaviate.local.jsonvalues import mapping, objects
+from weaviate.local.exchange import LocalResponse, Refusal, empty, invalid, or_404, schema_refused
+from weaviate.local.json_values import mapping, objects
 from weaviate.local.schema import classes
 from weaviate.local.schema.properties import (
     FLAGS,
+    analyzer_settings,
     capitalised,
+    check_presets,
     check_suffixes,
     check_tokenizations,
     complete_all,
+    stopword_settings,
     uncapitalised,
 )
-from weaviate.local.schema.text_analysis import analyzer_settings, check_presets, stopword_settings
 from weaviate.local.storage.partition import CLOSED, OPEN
 
 if TYPE_CHECKING:

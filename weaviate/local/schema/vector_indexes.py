@@ -9,8 +9,8 @@ from functools import reduce
 from operator import getitem
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import check_unchanged, excerpt, mapping
+from weaviate.local.exchange import Refusal
+from weaviate.local.json_values import check_unchanged, excerpt, mapping
 from weaviate.types import is_object
 
 if TYPE_CHECKING:

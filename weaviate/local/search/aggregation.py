@@ -8,14 +8,13 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference
-from weaviate.local.errors import Refusal
+from weaviate.local.exchange import Refusal
+from weaviate.local.json_values import value_text
 from weaviate.local.objects.property_values import date_text, nanoseconds
 from weaviate.local.search import bm25
-from weaviate.local.search.filter_evaluation import Evaluation
-from weaviate.local.search.filtering import parse_filter, parse_path
+from weaviate.local.search.filters import Evaluation, parse_filter, parse_path
 from weaviate.local.search.hybrid import DEPTH, hybrid_argument
 from weaviate.local.search.near import Near, check_targets, near_argument, vector_search
-from weaviate.local.value_texts import value_text
 from weaviate.types import is_list
 
 if TYPE_CHECKING:

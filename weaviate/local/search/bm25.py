@@ -11,9 +11,9 @@ from math import log
 from typing import TYPE_CHECKING
 
 from weaviate._core.tokenization import Analyzer
-from weaviate.local.errors import Refusal
+from weaviate.local.exchange import Refusal
 from weaviate.local.storage.columns import float32s
-from weaviate.local.storage.text_index import FEW, TextIndex
+from weaviate.local.storage.partition import FEW, TextIndex
 
 if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
@@ -86,7 +86,7 @@ class Ranking:
         """Return documents with their scores in float32, best first. Equal scores stay in the order of insertion."""
         if len(self.partition.documents) > FEW:
             with suppress(ImportError):
-                from weaviate.local.search.numpy_keywords import best
+                from weaviate.local.search.numpy_search import best
 
                 return best(self, limit, allowed)
         scores = self.scores(allowed)

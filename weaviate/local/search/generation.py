@@ -8,11 +8,11 @@ from math import isfinite
 from typing import TYPE_CHECKING, Any, TypeVar
 
 from weaviate._core.definitions import is_reference
-from weaviate.local.errors import Refusal
+from weaviate.local.exchange import Refusal
+from weaviate.local.json_values import json_text, value_text
 from weaviate.local.modules import require_function
 from weaviate.local.search.grouping import RowGroup, first_row
 from weaviate.local.search.result_rows import Generated, Row
-from weaviate.local.value_texts import json_text, value_text
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

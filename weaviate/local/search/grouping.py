@@ -7,11 +7,10 @@ from math import sqrt
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import is_reference
-from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import sequence
+from weaviate.local.exchange import Refusal
+from weaviate.local.json_values import json_text, sequence, value_text
 from weaviate.local.storage.columns import float32s
 from weaviate.local.storage.partition import StoredObject
-from weaviate.local.value_texts import json_text, value_text
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

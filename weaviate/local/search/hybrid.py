@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
+from functools import cmp_to_key
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import objects
-from weaviate.local.search import fusion
+from weaviate.connect.floats import shortest_float
+from weaviate.local.exchange import Refusal
+from weaviate.local.json_values import objects
 from weaviate.local.search.near import Near
+from weaviate.local.storage.columns import float32s
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
+
 
 DEFAULT_ALPHA = 0.75
 # The server has this as a setting. Fused scores depend on it:
@@ -42,13 +45,13 @@ class HybridSearch:
 
     def fuse(
         self, near: Sequence[tuple[int, float]], keywords: Sequence[tuple[int, float]], id_of: Callable[[int], str]
-    ) -> list[fusion.Fused]:
+    ) -> list[Fused]:
         """Fuse documents with distances and documents with scores."""
         lists = [
-            fusion.Results(self.vector_name, self.alpha, [(document, 1 - distance) for document, distance in near]),
-            fusion.Results("keyword,bm25", 1 - self.alpha, keywords),
+            Results(self.vector_name, self.alpha, [(document, 1 - distance) for document, distance in near]),
+            Results("keyword,bm25", 1 - self.alpha, keywords),
         ]
-        return fusion.fuse([each for each in lists if each.weight and each.scores], id_of, ranked=self.ranked)
+        return fuse([each for each in lists if each.weight and each.scores], id_of, ranked=self.ranked)
 
 
 def hybrid_argument(argument: Mapping[str, Any]) -> HybridSearch:
@@ -87,3 +90,113 @@ def _near_of(
         "targetVectors": argument.get("targetVectors"),
     }
     return Near("nearText" if near_vector is None else "nearVector", {**own, **changed})
+
+
+# Fuse the results of several searches, and cut off results after a jump in their scores.
+
+
+# The server compares the square of the difference with 1e-14:
+# https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid/hybrid_fusion.go#L70-L75
+CLOSE = 1e-7
+"""Scores that differ by less are equal, as on the server."""
+RANK_OFFSET = 60
+
+
+@dataclass(frozen=True, slots=True)
+class Results:
+    """The results of one search: its name in `explainScore`, its weight, and documents with scores, best first."""
+
+    name: str
+    weight: float
+    scores: Sequence[tuple[int, float]]
+
+
+@dataclass(slots=True)
+class Fused:
+    """A document with its combined score and the parts of it: name, original score and contribution."""
+
+    document: int
+    score: float = 0.0
+    last_score: float = 0.0
+    parts: list[tuple[str, float, float]] = field(default_factory=list[tuple[str, float, float]])
+
+
+def fuse(lists: Sequence[Results], id_of: Callable[[int], str], *, ranked: bool) -> list[Fused]:
+    """Add up the contributions of all lists, best first. Equal documents come by their last score, then by id.
+
+    A list contributes by rank, or by score relative to its best and worst. All sums are float32, as on the server.
+    """
+    found: dict[int, Fused] = {}
+    for results in lists:
+        best, worst = results.scores[0][1], results.scores[-1][1]
+        for position, (document, score) in enumerate(results.scores):
+            if ranked:
+                # Ranks count from 0, and the offset is no setting:
+                # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid/hybrid_fusion.go#L31
+                share = 1 / (RANK_OFFSET + position)
+            else:
+                # If all scores are equal, each result gets the whole weight:
+                # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid/hybrid_fusion.go#L133-L134
+                share = (score - worst) / (best - worst) if best != worst else 1.0
+            contribution = single(results.weight * share)
+            each = found.setdefault(document, Fused(document))
+            each.score = single(each.score + contribution)
+            each.last_score = score
+            each.parts.append((results.name, single(score), contribution))
+    by_id = sorted(found.values(), key=lambda each: id_of(each.document))
+    return sorted(by_id, key=cmp_to_key(_compare))
+
+
+def single(value: float) -> float:
+    """Round a number to float32."""
+    return float32s((value,))[0]
+
+
+def _compare(one: Fused, other: Fused) -> int:
+    """Compare two documents for sorting, better ones first."""
+    for mine, others in ((one.score, other.score), (one.last_score, other.last_score)):
+        if abs(mine - others) >= CLOSE:
+            return -1 if mine > others else 1
+    return 0
+
+
+def explained(each: Fused, id: str, *, ranked: bool) -> str:
+    """Return `explainScore`: the contribution of each search."""
+    if ranked:
+        return "".join(
+            f"\nHybrid (Result Set {name}) Document {id} contributed {shortest_float(contribution)} to the score"
+            for name, _, contribution in each.parts
+        )
+    return " - ".join(
+        f"\nHybrid (Result Set {name}) Document {id}: original score {shortest_float(score)}, normalized score:"
+        f" {shortest_float(contribution)}"
+        for name, score, contribution in reversed(each.parts)
+    )
+
+
+def autocut(values: Sequence[float], jumps: int) -> int:
+    """Return how many results to keep: up to the n-th jump of their scores or distances. Not positive keeps all."""
+    last = len(values) - 1
+    if jumps <= 0 or last < 1 or values[-1] == values[0]:
+        return len(values)
+    heights = _heights_above_line(values)
+    found = 0
+    for position in range(1, len(heights)):
+        before = heights[position - 1]
+        # The last value has no next one, so the server compares it with the two before it:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/autocut/autocut.go#L34-L35
+        after = heights[position + 1] if position < last else heights[position - 2] if position > 1 else before
+        if heights[position] > before and heights[position] > after:
+            found += 1
+            if found == jumps:
+                return position
+    return len(values)
+
+
+def _heights_above_line(values: Sequence[float]) -> Sequence[float]:
+    """Return how far values are above the line from the first to the last. In float32, because ties depend on it."""
+    rises = float32s([value - values[0] for value in values])
+    shares = float32s([rise / rises[-1] for rise in rises])
+    step = single(1 / (len(values) - 1))
+    line = float32s([position * step for position in range(len(values))])
+    return float32s([share - place for share, place in zip(shares, line, strict=True)])

@@ -7,13 +7,12 @@ from heapq import nsmallest
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate.local.errors import Refusal
+from weaviate.local.exchange import Refusal
 from weaviate.local.expiry import has_expired
-from weaviate.local.jsonvalues import objects, sequence
+from weaviate.local.json_values import objects, sequence
 from weaviate.local.objects.property_values import nanoseconds
-from weaviate.local.search import bm25, fusion, grouping
-from weaviate.local.search.filter_evaluation import Evaluation, overflowed
-from weaviate.local.search.filtering import parse_filter
+from weaviate.local.search import bm25, grouping, hybrid
+from weaviate.local.search.filters import Evaluation, overflowed, parse_filter
 from weaviate.local.search.hybrid import DEPTH, hybrid_argument
 from weaviate.local.search.near import check_certainty, check_targets, near_argument, vector_search
 from weaviate.local.search.result_rows import (
@@ -23,7 +22,7 @@ from weaviate.local.search.result_rows import (
     Row,
 )
 from weaviate.local.search.sorting import check_cursor, check_page, first_sorted, sort_keys
-from weaviate.local.storage.sort_order import sort
+from weaviate.local.storage.partition import sort
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -237,7 +236,7 @@ class ObjectSearch:
                 group_distance=vector_only.get(each.document),
                 distance=distances.get(each.document),
                 score=each.score,
-                explain=partial(fusion.explained, each, documents[each.document].id, ranked=hybrid.ranked),
+                explain=partial(hybrid.explained, each, documents[each.document].id, ranked=hybrid.ranked),
                 has_additional=has_distance,
             )
             for each in kept
@@ -292,7 +291,7 @@ class ObjectSearch:
 
     def autocut(self, values: Sequence[float]) -> int:
         """Return how many results `autocut` keeps."""
-        return fusion.autocut(values, self.arguments.get("autocut") or 0)
+        return hybrid.autocut(values, self.arguments.get("autocut") or 0)
 
     def cut(self, found: Found) -> Found:
         """Apply `autocut`."""

@@ -46,11 +46,11 @@ def nearest(
         limit = len(column.documents)
     if len(column.values) > FEW:
         try:
-            from weaviate.local.search import numpy_vectors
+            from weaviate.local.search import numpy_search
         except ImportError:
             pass
         else:
-            return numpy_vectors.nearest(column, metric, query, allowed, within, limit)
+            return numpy_search.nearest(column, metric, query, allowed, within, limit)
     return nearest_without_numpy(column, metric, query, allowed, within, limit)
 
 
@@ -60,9 +60,9 @@ def _multi_vector_distances(vectors: Sequence[array[float]], query: MultiVector)
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hnsw/index.go#L442
     if sum(map(len, vectors)) > FEW:
         with suppress(ImportError):
-            from weaviate.local.search import numpy_vectors
+            from weaviate.local.search import numpy_search
 
-            return numpy_vectors.multi_vector_distances(vectors, query)
+            return numpy_search.multi_vector_distances(vectors, query)
     wanted, *objects = map(parts_of, (query, *vectors))
     return [-sum(max(_product(one, part) for part in parts) for one in wanted) for parts in objects]
 

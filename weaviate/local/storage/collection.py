@@ -10,11 +10,11 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import has_tenants, is_reference
 from weaviate._core.tokenization import Analyzer, stopwords_of
-from weaviate.local.errors import Refusal
-from weaviate.local.jsonvalues import mapping, objects
+from weaviate.local.exchange import Refusal
+from weaviate.local.json_values import mapping, objects
 from weaviate.local.modules import TEXT_VECTORIZERS
 from weaviate.local.storage.columns import MultiVector, float32s
-from weaviate.local.storage.text_index import tokens_of
+from weaviate.local.storage.partition import tokens_of
 from weaviate.types import is_list
 
 if TYPE_CHECKING:

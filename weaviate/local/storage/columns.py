@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Self
 import orjson
 
 from weaviate.connect.floats import shortest_float
-from weaviate.local.errors import Refusal
+from weaviate.local.exchange import Refusal
 
 if TYPE_CHECKING:
     from collections.abc import Iterator, Sequence

@@ -2,23 +2,26 @@
 
 from __future__ import annotations
 
+from array import array
 from bisect import bisect_left, bisect_right, insort
 from collections import Counter
-from dataclasses import dataclass
+from contextlib import suppress
+from dataclasses import dataclass, field
+from functools import cmp_to_key
 from itertools import islice
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, NamedTuple
 from zlib import crc32
 
-from weaviate.local.errors import Refusal
+from weaviate._core.tokenization import SEPARATOR
+from weaviate.local.exchange import Refusal
 from weaviate.local.storage.columns import LooseColumn, MultiVector, VectorColumn, dimensions_of
-from weaviate.local.storage.sort_order import SortKey, SortOrder
-from weaviate.local.storage.text_index import TextIndex
 
 if TYPE_CHECKING:
-    from array import array
-    from collections.abc import Callable, Iterable, Iterator, Mapping
+    from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
     from weaviate._core.tokenization import Analyzer
+    from weaviate.local.storage.packed_postings import PackedPostings
+
 
 OPEN, CLOSED = "READY", "READONLY"
 """The statuses of a shard."""
@@ -276,3 +279,206 @@ class TermIndex:
         cut = bisect_right if with_high else bisect_left
         last = len(ordered) if high is None else cut(ordered, high)
         return self.having_any(ordered[first:last], enough)
+
+
+# The inverted index for keyword searches. It is built by the first search, and then follows every write.
+
+
+FEW = 500
+"""Up to this number of objects, numpy is not worth its import."""
+
+
+class Postings(NamedTuple):
+    """The documents that have a word, in ascending order, and how often each has it."""
+
+    documents: array[int]
+    frequencies: array[int]
+
+    def frequency(self, document: int) -> int:
+        """Return how often a document has the word."""
+        at = bisect_left(self.documents, document)
+        return self.frequencies[at] if at < len(self.documents) and self.documents[at] == document else 0
+
+
+class TextIndex:
+    """The words of one text property. `objects` are by document number."""
+
+    def __init__(self, name: str, analyzer: Analyzer, objects: Mapping[int, StoredObject]) -> None:
+        self.name = name
+        self.analyzer = analyzer
+        self.lengths = array("i")
+        """The number of tokens by document number."""
+        self.texts = self.total = 0
+        """The number of documents with tokens, and of all their tokens."""
+        self._postings: dict[str, Postings] = {}
+        self._packed: PackedPostings | None = None
+        if len(objects) > FEW:
+            with suppress(ImportError):
+                from weaviate.local.storage.packed_postings import PackedPostings
+
+                self._packed = PackedPostings(self._encoded(objects.get(each)) for each in range(max(objects) + 1))
+                self.lengths.frombytes(self._packed.lengths)
+                self.texts, self.total = len(self.lengths) - self.lengths.count(0), sum(self.lengths)
+        if self._packed is None:
+            for document in sorted(objects):
+                self.add(objects[document])
+
+    def postings(self, word: str) -> Postings:
+        """Return the postings of a word, which are empty for an unknown one."""
+        found = self._postings.get(word)
+        if found is None:
+            documents, frequencies = (b"", b"") if self._packed is None else self._packed.take(word)
+            found = Postings(array("i", documents), array("i", frequencies))
+            if documents:
+                self._postings[word] = found
+        return found
+
+    def add(self, stored: StoredObject) -> None:
+        """Add an object."""
+        document, known = stored.document, self._postings
+        is_last = document >= len(self.lengths)
+        for word, frequency in Counter(self._count_tokens(stored)).items():
+            documents, frequencies = known.get(word) or known.setdefault(word, self.postings(word))
+            at = len(documents) if is_last else bisect_left(documents, document)
+            documents.insert(at, document)
+            frequencies.insert(at, frequency)
+
+    def remove(self, stored: StoredObject) -> None:
+        """Remove an object."""
+        tokens = tokens_of(stored.properties.get(self.name), self.analyzer)
+        self.texts -= bool(tokens)
+        self.total -= len(tokens)
+        for word in set(tokens):
+            documents, frequencies = self.postings(word)
+            at = bisect_left(documents, stored.document)
+            del documents[at], frequencies[at]
+            if not documents:
+                del self._postings[word]
+
+    def _encoded(self, stored: StoredObject | None) -> bytes:
+        value = None if stored is None else stored.properties.get(self.name)
+        if not value:
+            return b""
+        return (
+            self.analyzer.encoded(value)
+            if isinstance(value, str)
+            else SEPARATOR.join(map(self.analyzer.encoded, value))
+        )
+
+    def _count_tokens(self, stored: StoredObject) -> list[str]:
+        """Return the tokens of a new object, and note their number."""
+        tokens = tokens_of(stored.properties.get(self.name), self.analyzer)
+        self.lengths.extend([0] * (stored.document + 1 - len(self.lengths)))
+        self.lengths[stored.document] = len(tokens)
+        self.texts += bool(tokens)
+        self.total += len(tokens)
+        return tokens
+
+
+def tokens_of(value: Any, analyzer: Analyzer) -> list[str]:
+    """Return the tokens of a text, or of all texts of a list."""
+    if isinstance(value, str):
+        return analyzer.tokens(value) if value else []
+    return [token for each in value or () for token in analyzer.tokens(each)]
+
+
+# Objects in a sorted order that follows every write, so that the first page costs no sort.
+
+
+SAMPLE_STEP, SAMPLE_RANK = 251, 2
+"""An order begins with about 500 objects: those up to the second in a sample of every 251st."""
+
+
+class Split:
+    """The objects that a key puts before `pivot`, and those that are equal to it. `typical` is in the middle."""
+
+    def __init__(self, key: SortKey, pivot: StoredObject, typical: StoredObject) -> None:
+        self.key, self.pivot, self.typical = key, pivot, typical
+        self.before: list[StoredObject] = []
+        self.equal: list[StoredObject] = []
+
+    def scan(self, objects: Iterable[StoredObject]) -> None:
+        """Compare objects with the pivot."""
+        value_of, descending, bound = self.key.value, self.key.descending, self.key.value(self.pivot)
+        for each in objects:
+            value = value_of(each)
+            if value == bound:
+                self.equal.append(each)
+            elif (value > bound) is descending:
+                self.before.append(each)
+
+
+@dataclass(frozen=True, slots=True)
+class SortKey:
+    """A property or metadata to sort by. `value` returns what is compared. `scan` can be a faster `Split.scan`."""
+
+    name: str
+    value: Callable[[StoredObject], Any] = field(compare=False)
+    descending: bool = False
+    scan: Callable[[Split, Iterable[StoredObject]], None] = field(default=Split.scan, compare=False)
+
+
+def sort(objects: Iterable[StoredObject], keys: Sequence[SortKey]) -> list[StoredObject]:
+    """Sort objects. Equal ones stay in their order, also in descending order."""
+    result = list(objects)
+    for key in reversed(keys):
+        result.sort(key=key.value, reverse=key.descending)
+    return result
+
+
+def _beginning(partition: Partition, keys: Sequence[SortKey]) -> Iterable[StoredObject]:
+    """Return some objects that come before all others, unsorted."""
+    undecided: Iterable[StoredObject] = partition.documents.values()
+    sample = sort(filter(None, map(partition.documents.get, range(0, partition.next_document, SAMPLE_STEP))), keys)
+    if len(sample) <= SAMPLE_RANK:
+        return undecided
+    found: list[StoredObject] = []
+    for key in keys:
+        split = Split(key, sample[SAMPLE_RANK - 1], sample[len(sample) // 2])
+        key.scan(split, undecided)
+        found += split.before
+        undecided = split.equal
+    return [*found, *undecided]
+
+
+class SortOrder:
+    """The order of the objects of a partition. No two of them are equal in the last key.
+
+    Only its beginning is sorted, until a query reads beyond that.
+    """
+
+    def __init__(self, partition: Partition, keys: Sequence[SortKey]) -> None:
+        def compare(one: StoredObject, other: StoredObject) -> int:
+            for key in keys:
+                mine, others = key.value(one), key.value(other)
+                if mine != others:
+                    return -1 if (mine < others) != key.descending else 1
+            return 0
+
+        self._objects, self._keys = partition.documents.values(), keys
+        self._sorted = sort(_beginning(partition, keys), keys)
+        self._is_complete = len(self._sorted) == len(self._objects)
+        self.unread_writes = 0
+        self._key = cmp_to_key(compare)
+
+    def __iter__(self) -> Iterator[StoredObject]:
+        yield from self._sorted
+        if not self._is_complete:
+            read = len(self._sorted)
+            self._sorted, self._is_complete = sort(self._objects, self._keys), True
+            yield from self._sorted[read:]
+
+    def _is_in_sorted_part(self, stored: StoredObject) -> bool:
+        return self._is_complete or bool(self._sorted and self._key(stored) <= self._key(self._sorted[-1]))
+
+    def add(self, stored: StoredObject) -> None:
+        """Add an object."""
+        self.unread_writes += 1
+        if self._is_in_sorted_part(stored):
+            insort(self._sorted, stored, key=self._key)
+
+    def remove(self, stored: StoredObject) -> None:
+        """Remove an object."""
+        self.unread_writes += 1
+        if self._is_in_sorted_part(stored):
+            del self._sorted[bisect_left(self._sorted, self._key(stored), key=self._key)]

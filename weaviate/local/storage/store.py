@@ -6,7 +6,7 @@ import threading
 from contextlib import contextmanager
 from typing import TYPE_CHECKING, Any
 
-from weaviate.local.errors import Refusal, ServerError
+from weaviate.local.exchange import Refusal, ServerError
 from weaviate.local.storage.collection import ONLY, Collection, History
 from weaviate.local.storage.partition import Partition, StoredObject
 

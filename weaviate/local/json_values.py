@@ -1,14 +1,19 @@
-"""Helpers for decoded JSON."""
+"""Decoded JSON values: checks, and their texts."""
 
 from __future__ import annotations
 
 import re
 import uuid
+from decimal import Decimal
 from typing import Any
 
 import orjson
 
-from weaviate.local.errors import Refusal
+from weaviate.local.exchange import Refusal
+from weaviate.types import is_object
+
+# Helpers for decoded JSON.
+
 
 UUID = re.compile(r"[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}", re.IGNORECASE)
 SECONDS = {"ms": 0.001, "s": 1, "m": 60, "h": 3600, "d": 86400}
@@ -54,3 +59,31 @@ def seconds_of(duration: str) -> float:
     if not re.fullmatch(f"0|(?:{DURATION})+", duration):
         raise Refusal(f"'{duration}' is not a duration: use a number and one of {', '.join(SECONDS)}, as in 7d")
     return sum(float(number) * SECONDS[unit] for number, unit in re.findall(DURATION, duration))
+
+
+# Values as the server writes them in names of groups, in prompts, and in the texts that it embeds.
+
+
+ESCAPED = {ord(each): f"\\u{ord(each):04x}" for each in "<>&\u2028\u2029"}
+
+
+def json_text(value: Any) -> str:
+    """Return JSON as Go writes it: with sorted keys, and safe for HTML."""
+    return orjson.dumps(value, option=orjson.OPT_SORT_KEYS).decode().translate(ESCAPED)
+
+
+def value_text(value: Any, *, smallest: int = -4, largest: int = 6, width: int = 3) -> str:
+    """Return the text of a value as the server formats it.
+
+    Numbers get an exponent below 10**smallest and from 10**largest on. `width` is that of the exponent.
+    """
+    if isinstance(value, bool):
+        return "true" if value else "false"
+    if is_object(value):
+        return f"map[{' '.join(f'{key}:{value_text(value[key])}' for key in sorted(value))}]"
+    if not isinstance(value, int | float):
+        return str(value)
+    number = Decimal(repr(float(value))).normalize()
+    if not number or smallest <= number.adjusted() < largest:
+        return f"{number:f}"
+    return f"{number.scaleb(-number.adjusted()):f}e{number.adjusted():+0{width}}"
