@@ -128,7 +128,8 @@ def test_a_negation_after_a_shard_was_loaded_again(client, make_class, repaired,
     not_nine = ALL | {"operator": "NotEqual", "valueInt": 9}
 
     count = client.query.aggregate(name).with_where(not_nine).with_meta_count().with_tenant("anna")
-    repaired(faults.NEGATED_COUNT, count, right=[1], is_noted=False)
+    with pytest.warns(UserWarning, match="old versions") if back_end.version == "1.30" else nullcontext():
+        repaired(faults.NEGATED_COUNT, count, right=[1], is_noted=False)
     objects = client.query.get(name, ["n"]).with_where(not_nine).with_tenant("anna")
     if back_end.version != "1.30":  # there it takes the flushes of `tests/search/explore.py`
         repaired(faults.OLD_VERSIONS, objects, right=[3], is_noted=False)

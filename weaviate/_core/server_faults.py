@@ -110,6 +110,12 @@ NEGATED_COUNT = Fault(
     "can count deleted objects and old versions for NotEqual, ContainsNone or Not on {}. Add a filter that objects"
     " must match, such as _id Like *."
 )
+COUNT_BY_UUIDS = Fault(
+    "can count a few old versions of changed objects of {} for a negated or geo filter. Count a property that all"
+    " objects have in place of meta, or upgrade to 1.39.",
+    first=(1, 25),
+    fixed=(1, 39),
+)
 HYBRID_FILTER = Fault(
     "ignores the filter of this aggregate of {} in the keyword part of its hybrid search, so it may count too many"
     " objects. Use alpha=1, or with_bm25 for keywords alone.",

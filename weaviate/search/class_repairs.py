@@ -16,6 +16,7 @@ from weaviate.gql.selection import parse_selection
 from weaviate.search.argument_types import check_arguments
 from weaviate.search.fields import EnumName, entries
 from weaviate.search.filter_repairs import (
+    areas,
     combined,
     every_object,
     is_negative,
@@ -242,28 +243,27 @@ class AggregateRepair(ClassRepair):
                 server_faults.HYBRID_FILTER.warn(self._name)
             if hybrid.get("properties") and self._has(server_faults.HYBRID_PROPERTIES):
                 server_faults.HYBRID_PROPERTIES.warn(self._name)
-        self._change(where=(yield from self.right_filter(self.arguments.get("where"))))
+        given = self.arguments.get("where")
+        self._change(where=(yield from self.right_filter(given)))
         if "bm25" in self.arguments:
             yield from self._filter_by_keywords()
         elif not self._searches():
-            self._count_living_objects()
+            self._count_living_objects(given)
         elif "objectLimit" not in self.arguments and (yield from self._needs_limit()):
             self.added += parse_selection(f"{_COUNT}:meta{{count}}")
             self._change(objectLimit=MOST_RESULTS)
 
-    def _count_living_objects(self) -> None:
+    def _count_living_objects(self, given: Any) -> None:
         """Without groups, a server counts the matches in its indexes, and does not look for the objects."""
-        where: Any = self.arguments.get("where")
-        is_counted = "groupBy" not in self.arguments and any(
-            each.name.value == "meta" for each in fields_of(self.given)
-        )
-        if (
-            is_counted
-            and is_negative(where)
-            and self._has(server_faults.NEGATED_COUNT)
-            and not self._connection.is_in_process
-        ):
+        is_counted = any(each.name.value == "meta" for each in fields_of(self.given))
+        if not is_counted or "groupBy" in self.arguments or self._connection.is_in_process:
+            return
+        where = self.arguments.get("where")
+        if is_negative(where) and self._has(server_faults.NEGATED_COUNT):
             self._change(where=combined("And", where, every_object()))
+        # Both repairs filter by uuids, whose index has the old versions too on these servers.
+        if (is_negative(given) or areas(given)) and self._has(server_faults.COUNT_BY_UUIDS):
+            server_faults.COUNT_BY_UUIDS.warn(self._name)
 
     def _filter_by_keywords(self) -> Flow[None]:
         from weaviate.search.filter_repairs import keyword_filter

@@ -121,7 +121,7 @@ def _asks_for_null(clause: JsonObject) -> bool:
     return clause.get("operator") == "IsNull" and clause.get("valueBoolean") is True and bool(property_of(clause))
 
 
-def _areas(where: Any) -> list[JsonObject]:
+def areas(where: Any) -> list[JsonObject]:
     """Return the geo conditions on the class itself. Those behind a reference are searches of their own."""
     return [each for each in conditions(where) if each.get("operator") == "WithinGeoRange" and property_of(each)]
 
@@ -131,7 +131,7 @@ def with_uuids_for_areas(
 ) -> Flow[Any]:
     """Return a filter that has the objects of each area in place of its geo condition. `find` searches them."""
     replacements: list[tuple[JsonObject, JsonObject]] = []
-    for area in _areas(where):
+    for area in areas(where):
         if (uuids := (yield from find(area))) is None:
             continue
         if len(uuids) >= server_faults.GEO_MATCHES:
