@@ -152,8 +152,9 @@ def test_a_property_that_was_added_later(client, name, check, repaired, back_end
     assert client.batch.delete_objects(name, is_null)["results"]["successful"] == 5
 
 
-def test_a_geo_filter_in_an_aggregate_and_a_delete(client, name, repaired):
-    repaired(faults.GEO_FILTER, client.query.aggregate(name).with_where(HERE).with_meta_count(), right=[3])
+def test_a_geo_filter_in_an_aggregate_and_a_delete(client, name, repaired, back_end):
+    with pytest.warns(UserWarning, match="old versions") if back_end.version == "1.30" else nullcontext():
+        repaired(faults.GEO_FILTER, client.query.aggregate(name).with_where(HERE).with_meta_count(), right=[3])
     nowhere = HERE | {"valueGeoRange": {"geoCoordinates": {"latitude": 9, "longitude": 9}, "distance": {"max": 1}}}
     assert client.batch.delete_objects(name, nowhere)["results"]["matches"] == 0
 

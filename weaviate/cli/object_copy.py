@@ -91,7 +91,7 @@ class ClassEnd:
         """Run a flow for objects, which may need any node."""
         return self._side.connection.run(self._side.patience.insist(partial(flow, *arguments, **options)))
 
-    def doubt_about_replicas(self) -> str | None:
+    def replica_problem(self) -> str | None:
         """Let the server repair replicas that are behind. Return why they may still differ."""
         try:
             self.run(Replicas(self._side.connection).repair, self.definition, [self.objects.tenant])
@@ -125,16 +125,16 @@ class ObjectCopy:
 
         Of the objects that only the target has, those are deleted that this run created, and with `delete` all.
         """
-        doubts = [doubt for end in (self._source, self._target) if (doubt := end.doubt_about_replicas())]
-        for doubt in doubts:
-            self._report.say(f"only one replica is checked, and nothing is deleted: {doubt}")
+        problems = [problem for end in (self._source, self._target) if (problem := end.replica_problem())]
+        for problem in problems:
+            self._report.say(f"only one replica is checked, and nothing is deleted: {problem}")
         target = self._target.objects
         for pairs, contents in self._pages(catch_up=True):
             unequal, stored = self._target.run(target.unequal, contents, pairs.copies), pairs.copies
             if unequal and self._references:
                 stored = stored | self._link(pairs, unequal)
                 unequal = self._target.run(target.unequal, unequal, stored)
-            gone = [uuid for uuid in pairs.surplus if not doubts and (delete or uuid in self._written.created)]
+            gone = [uuid for uuid in pairs.surplus if not problems and (delete or uuid in self._written.created)]
             for uuid in gone:
                 self._target.run(_delete, target, uuid)
             result.checked += len(contents)
@@ -149,7 +149,7 @@ class ObjectCopy:
 
     def _new_objects(self, *, overwrite: bool) -> Iterator[NewObject]:
         for end in (self._source, self._target):
-            end.doubt_about_replicas()  # `check` reports what stays
+            end.replica_problem()  # `check` reports what stays
         for pairs, contents in self._pages():
             unequal = self._target.run(self._target.objects.unequal, contents, pairs.copies)
             if not overwrite:

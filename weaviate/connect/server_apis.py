@@ -54,7 +54,7 @@ class ServerApis:
         self.uses_grpc_web = False
         self._by_credential: dict[object, Any] = {}
         self._clock = clock
-        self._doubts = 1  # messages in a row that did not arrive, and one more until the first did
+        self._lost_messages = 1  # messages in a row that did not arrive, and one more until the first did
         self._pauses = 0
         self._excuses_a_failure = False
         self._paused_until = -inf
@@ -80,7 +80,7 @@ class ServerApis:
 
     @has_messages.setter
     def has_messages(self, value: bool) -> None:
-        self.prefers_messages, self._doubts = value, 0 if value else 1
+        self.prefers_messages, self._lost_messages = value, 0 if value else 1
 
     @property
     def pauses_messages(self) -> bool:
@@ -90,11 +90,11 @@ class ServerApis:
     @property
     def messages_arrive(self) -> bool:
         """True if the message API answered the last message."""
-        return not self._doubts
+        return not self._lost_messages
 
     def needs_fallback(self, failure: Outcome) -> bool:
         """Return True if a message that failed is not worth a retry: none has arrived yet, or two in a row did not."""
-        return self._doubts > 1 and _is_lost(failure)
+        return self._lost_messages > 1 and _is_lost(failure)
 
     def leaves_time_to_fallback(self, failure: Outcome) -> bool:
         """Return True if a message that timed out is not retried, so that the fallback gets the rest of the time."""
@@ -111,10 +111,10 @@ class ServerApis:
     def saw_message(self, outcome: Outcome, *, by_grpc_web: bool) -> None:
         """Report the outcome of a message."""
         if is_from_message_api(outcome):
-            self._doubts, self._pauses, self._paused_until, self.uses_grpc_web = 0, 0, -inf, by_grpc_web
+            self._lost_messages, self._pauses, self._paused_until, self.uses_grpc_web = 0, 0, -inf, by_grpc_web
             self._excuses_a_failure = True
         elif _is_lost(outcome):
-            self._doubts += 1
+            self._lost_messages += 1
 
     def saw_fallback_work(self, failure: Outcome) -> None:
         """Report that the fallback answered after a message failed. Messages pause, each time for twice as long."""

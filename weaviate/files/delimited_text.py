@@ -69,8 +69,10 @@ def find_layout(text: InputText, options: FileOptions, properties: Collection[st
     if separator is None:
         separator = _separator(lines)
         if _has_one_column(lines, separator, properties, is_given=is_given):
-            doubt = f"the file is read as one column. If it has a title above columns with {separator!r} between them"
-            notes = [] if is_given else [Note(doubt, "skip_lines", 1)]
+            text_of_note = (
+                f"the file is read as one column. If it has a title above columns with {separator!r} between them"
+            )
+            notes = [] if is_given else [Note(text_of_note, "skip_lines", 1)]
             separator, is_given = ",", True
     rows = _sampled_rows(lines, separator, has_quotes=has_quotes)
     header = find_header(rows, options.get("rename") or {}, is_given=is_given)

@@ -89,9 +89,9 @@ class _Query:
             definition = (yield from self._catalog.recent_class(name)) if self._is_paid else recalled.value
             known |= {name} if has_only_default_vector(definition) else set()
         answer = yield from self._ask(known)
-        doubts = known if answer.get("errors") else self._without_vectors(answer) - known
-        found = known - doubts
-        for name in sorted(doubts):
+        unsure = known if answer.get("errors") else self._without_vectors(answer) - known
+        found = known - unsure
+        for name in sorted(unsure):
             definition = yield from self._catalog.learn(name, unless_hidden(find_class(name)))
             # A user may be allowed to read objects, but not their class. Then the query shows what it has.
             is_default = name not in known if definition is None else has_only_default_vector(definition)

@@ -38,7 +38,7 @@ from weaviate.search.default_vector import answer_with_default_vectors
 from weaviate.search.fields import selected_fields
 from weaviate.search.introspection import answer_introspection, is_introspection
 from weaviate.search.known_names import KnownNames
-from weaviate.search.plans import PlannedQuery, planned
+from weaviate.search.prepared_queries import PreparedQuery, prepared
 from weaviate.search.query_nodes import with_arguments
 from weaviate.search.repairs import answer_repaired
 from weaviate.search.thresholds import answer_whole, may_take_several_requests
@@ -154,7 +154,7 @@ class QueryApi:
                 return (yield from _unless_it_fails(self._send_messages(translation, _Spending()), answer))
         return answer
 
-    def _send_messages(self, translation: Translation | PlannedQuery, spending: _Spending) -> Flow[JsonObject]:
+    def _send_messages(self, translation: Translation | PreparedQuery, spending: _Spending) -> Flow[JsonObject]:
         if isinstance(translation, Translation) and translation.is_paid:
             return spending.watch(self._answer_paid(translation))
         return translation.answer(self._names, arrays=self._arrays)
@@ -216,7 +216,7 @@ class QueryApi:
 
     def _preferred_translation(
         self, query: QueryLike, operation_name: str | None, text: str | None
-    ) -> Translation | PlannedQuery | None:
+    ) -> Translation | PreparedQuery | None:
         """Translate a query if messages are the first choice for it. With `text`, only if GraphQL can't answer it."""
         apis = self._apis
         if text is not None:
@@ -227,7 +227,7 @@ class QueryApi:
                 return None
         try:
             document = query.ast()
-            translation = planned(document, operation_name) or Translation(
+            translation = prepared(document, operation_name) or Translation(
                 document, None, operation_name, apis.message_tables
             )
         except (GraphQLError, RecursionError, WeaviateQueryError):
@@ -272,7 +272,7 @@ def answer_by_messages(
     """
     try:
         document = query.ast()
-        if (known := None if variables else planned(document, operation_name)) is not None:
+        if (known := None if variables else prepared(document, operation_name)) is not None:
             return (yield from known.answer(names, arrays=arrays))
         if is_introspection(document):
             return (yield from answer_introspection(document, variables, operation_name))

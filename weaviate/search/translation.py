@@ -106,14 +106,14 @@ def check_names(
     document: DocumentNode, roots: Sequence[Field], names: KnownNames | None, data: JsonObject, *, fresh: bool = False
 ) -> Flow[list[JsonObject]]:
     """Return the errors for unknown names, unless the values in `data` show that all exist."""
-    doubts: set[bool] = set()
+    gaps: set[bool] = set()
     for root in roots:
         for field in root.fields:
             if field.selection is not None:
                 found = fields_without_values(field.selection, data[root.key][field.key] if data else [])
-                doubts.update(is_nested and root.name == "Get" for is_nested in found)
-                doubts.update(() if field.name[0].isupper() else (True,))
-    return (yield from _unknown_names(document, names, fresh=fresh, is_needed=True in doubts)) if doubts else []
+                gaps.update(is_nested and root.name == "Get" for is_nested in found)
+                gaps.update(() if field.name[0].isupper() else (True,))
+    return (yield from _unknown_names(document, names, fresh=fresh, is_needed=True in gaps)) if gaps else []
 
 
 class Translation:

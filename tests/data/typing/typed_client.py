@@ -5,7 +5,7 @@ import random
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING, Any, Final, Literal, assert_type
+from typing import Any, Final, Literal, assert_type
 from uuid import UUID
 
 import odd
@@ -31,9 +31,7 @@ from pydantic import BaseModel
 import weaviate
 from weaviate.classes import TypedGet, all_of, pick, require, unchecked
 from weaviate.gql.get import AdditionalProperties, GetBuilder, HybridFusion
-
-if TYPE_CHECKING:
-    from weaviate.schema import CheckedDefinition
+from weaviate.schema import CheckedDefinition
 
 
 def it_is_a_client(client: TypedClient, other: AsyncTypedClient) -> tuple[weaviate.Client, weaviate.AsyncClient]:

@@ -216,8 +216,8 @@ class Replay:
         self.is_whole = False
         message = str(getattr(failure, "message", None) or failure or "")
         is_conflict = isinstance(failure, QueryAttributeError)
-        is_doubtful = first.hides_syntax or (first.holes > _MOST_HOLES and not _ABOUT_A_NAME.search(message))
-        if message and not ABOUT_STAND_IN.search(message) and not is_doubtful and (may_conflict or not is_conflict):
+        is_unsure = first.hides_syntax or (first.holes > _MOST_HOLES and not _ABOUT_A_NAME.search(message))
+        if message and not ABOUT_STAND_IN.search(message) and not is_unsure and (may_conflict or not is_conflict):
             self.problems.append(Problem(step, message, is_conflict))
             self.is_checked = True
         return None

@@ -11,9 +11,9 @@ from weaviate.local.exchange import Refusal
 from weaviate.local.expiry import has_expired
 from weaviate.local.json_values import objects, sequence
 from weaviate.local.objects.property_values import nanoseconds
-from weaviate.local.search import bm25, grouping, hybrid
+from weaviate.local.search import bm25, grouping
 from weaviate.local.search.filters import Evaluation, overflowed, parse_filter
-from weaviate.local.search.hybrid import DEPTH, hybrid_argument
+from weaviate.local.search.hybrid import DEPTH, autocut, explained, hybrid_argument
 from weaviate.local.search.near import check_certainty, check_targets, near_argument, vector_search
 from weaviate.local.search.result_rows import (
     DISTANCES,
@@ -236,7 +236,7 @@ class ObjectSearch:
                 group_distance=vector_only.get(each.document),
                 distance=distances.get(each.document),
                 score=each.score,
-                explain=partial(hybrid.explained, each, documents[each.document].id, ranked=hybrid.ranked),
+                explain=partial(explained, each, documents[each.document].id, ranked=hybrid.ranked),
                 has_additional=has_distance,
             )
             for each in kept
@@ -291,7 +291,7 @@ class ObjectSearch:
 
     def autocut(self, values: Sequence[float]) -> int:
         """Return how many results `autocut` keeps."""
-        return hybrid.autocut(values, self.arguments.get("autocut") or 0)
+        return autocut(values, self.arguments.get("autocut") or 0)
 
     def cut(self, found: Found) -> Found:
         """Apply `autocut`."""

@@ -13,7 +13,7 @@ import weaviate
 from weaviate.connect.protobuf import Constant, encode
 from weaviate.connect.transport import Response
 from weaviate.local import HashingVectorizer, LocalTransport
-from weaviate.search.plans import planned
+from weaviate.search.prepared_queries import prepared
 
 pytestmark = pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 
@@ -108,7 +108,7 @@ def random_query(chance):
 def without_plans(ask):
     chance = random.Random(1)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("weaviate.search.query_api.planned", lambda *_: None)
+        patch.setattr("weaviate.search.query_api.prepared", lambda *_: None)
         return {query: ask(query) for query in (random_query(chance) for _ in range(400))}
 
 
@@ -117,7 +117,7 @@ def test_random_queries_have_the_same_messages_and_answers(ask, without_plans):
     for query, expected in without_plans.items():
         assert ask(query) == expected, query
 
-    with_plan = [outcome for query, outcome in without_plans.items() if planned(parse(query))]
+    with_plan = [outcome for query, outcome in without_plans.items() if prepared(parse(query))]
     assert sum("errors" not in answer for _, answer in with_plan) > 100
     assert sum("errors" in answer for _, answer in with_plan) > 20
     assert any(len(messages) > 1 for messages, _ in with_plan)
@@ -139,10 +139,10 @@ def test_threads_share_plans_and_none_of_their_values(ask, without_plans):
 
 def test_a_shape_is_translated_once_until_many_others_push_it_out(monkeypatch):
     shapes = []
-    monkeypatch.setattr("weaviate.search.plans.parse", lambda text, **_: shapes.append(text) or parse(text))
+    monkeypatch.setattr("weaviate.search.prepared_queries.parse", lambda text, **_: shapes.append(text) or parse(text))
 
     def search(name, number):
-        assert planned(parse(f'{{Get{{{name}(bm25:{{query:"secret{number}"}} limit:{number + 1}){{title}}}}}}'))
+        assert prepared(parse(f'{{Get{{{name}(bm25:{{query:"secret{number}"}} limit:{number + 1}){{title}}}}}}'))
 
     for number in range(5):
         search("Once", number)

@@ -1,9 +1,9 @@
 """Translate the shape of a query once, and only its values for each call, like a prepared statement of SQL.
 
-The shape is the text of the query with examples in place of its values. A plan is made from that text alone: it holds
-nothing that a server said, and no search, filter or tenant of a user. Plans are for queries that one free message
-answers. `Translation` does everything else, and words all errors. That includes queries with the new fields of
-`Client(api=...)`, so a plan is the same for all clients.
+The shape is the text of the query with examples in place of its values. A template is made from that text alone: it
+holds nothing that a server said, and no search, filter or tenant of a user. Templates are for queries that one free
+message answers. `Translation` does everything else, and words all errors. That includes queries with the new fields of
+`Client(api=...)`, so a template is the same for all clients.
 """
 
 from __future__ import annotations
@@ -42,7 +42,7 @@ if TYPE_CHECKING:
     from weaviate.search.known_names import KnownNames
     from weaviate.types import JsonObject
 
-_MOST_PLANS = 256
+_MOST_TEMPLATES = 256
 _LONGEST_SHAPE = 4000
 """Characters."""
 
@@ -70,7 +70,7 @@ _PART_OF_SHAPE = frozenset({"autocut", "consistencyLevel", "groupBy", "limit", "
 
 
 @dataclass(frozen=True, slots=True)
-class _Plan:
+class _Template:
     """`message` has the examples. `send` sends it with other values, and returns the objects."""
 
     root: Field
@@ -81,32 +81,32 @@ class _Plan:
     vectors: tuple[KeyPath, ...]
 
 
-class PlannedQuery:
-    """A query as the message of its plan. It sends the same bytes as its `Translation`, and has the same answer."""
+class PreparedQuery:
+    """A query as the message of its template. It sends the same bytes as its `Translation`, and has the same answer."""
 
     is_paid = needs_messages = False
     is_best_by_messages = True
 
-    def __init__(self, document: DocumentNode, plan: _Plan, message: JsonObject) -> None:
-        self._document, self._plan, self._message = document, plan, message
+    def __init__(self, document: DocumentNode, template: _Template, message: JsonObject) -> None:
+        self._document, self._template, self._message = document, template, message
 
     def answer(self, names: KnownNames | None = None, *, arrays: bool = False) -> Flow[JsonObject]:
         """See `Translation.answer`."""
-        plan = self._plan
+        template = self._template
         try:
-            objects = yield from plan.send(self._message)
+            objects = yield from template.send(self._message)
         except (QueryValueError, RefusedCall, ReplyTooLargeError) as error:
             return (yield from _after_failure(Translation(self._document).answer(names, arrays=arrays), error))
-        data = {plan.root.key: {plan.key: objects}}
-        has_gaps = [*fields_without_values(plan.selection, objects[:1])]
-        if has_gaps and (unknown := (yield from check_names(self._document, [plan.root], names, data))):
+        data = {template.root.key: {template.key: objects}}
+        has_gaps = [*fields_without_values(template.selection, objects[:1])]
+        if has_gaps and (unknown := (yield from check_names(self._document, [template.root], names, data))):
             return {"errors": unknown}
-        convert_vectors(data, plan.vectors, arrays=arrays)
+        convert_vectors(data, template.vectors, arrays=arrays)
         return {"data": data}
 
 
-def planned(document: DocumentNode, operation_name: str | None = None) -> PlannedQuery | None:
-    """Return a document as the message of a plan, None if it needs a `Translation`."""
+def prepared(document: DocumentNode, operation_name: str | None = None) -> PreparedQuery | None:
+    """Return a document as the message of a template, None if it needs a `Translation`."""
     operation = document.definitions[0] if len(document.definitions) == 1 and not operation_name else None
     if not isinstance(operation, OperationDefinitionNode) or operation.operation is not OperationType.QUERY:
         return None
@@ -118,11 +118,11 @@ def planned(document: DocumentNode, operation_name: str | None = None) -> Planne
         arguments = entries(query.arguments or (), {})
         check_arguments(kind, arguments)
         shape = _shape(kind, query, arguments)
-        plan = None if shape is None or len(shape) > _LONGEST_SHAPE else _plan(shape)
-        values = None if plan is None else _values(kind, arguments)
+        template = None if shape is None or len(shape) > _LONGEST_SHAPE else _template(shape)
+        values = None if template is None else _values(kind, arguments)
     except WeaviateQueryError:
         return None
-    return None if plan is None or values is None else PlannedQuery(document, plan, plan.message | values)
+    return None if template is None or values is None else PreparedQuery(document, template, template.message | values)
 
 
 def _only_field(parent: OperationDefinitionNode | FieldNode) -> FieldNode | None:
@@ -147,8 +147,8 @@ def _shape(kind: str, query: FieldNode, arguments: JsonObject) -> str | None:
     return f"{{{kind}{{{(query.alias or query.name).value}:{query.name.value}{parts and f'({parts})'}{selected}}}}}"
 
 
-@lru_cache(maxsize=_MOST_PLANS)
-def _plan(shape: str) -> _Plan | None:
+@lru_cache(maxsize=_MOST_TEMPLATES)
+def _template(shape: str) -> _Template | None:
     try:
         root, query = Translation(parse(shape, no_location=True)).only_query()
     except (GraphQLError, WeaviateQueryError):
@@ -158,7 +158,7 @@ def _plan(shape: str) -> _Plan | None:
         return None
     message = query.only_message()
     paths = tuple(vector_paths([root]))
-    return None if message is None else _Plan(root, field.key, field.selection, message, query.answer_to, paths)
+    return None if message is None else _Template(root, field.key, field.selection, message, query.answer_to, paths)
 
 
 def _values(kind: str, arguments: JsonObject) -> JsonObject | None:
