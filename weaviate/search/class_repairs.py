@@ -258,7 +258,7 @@ class AggregateRepair(ClassRepair):
         is_counted = any(each.name.value == "meta" for each in fields_of(self.given))
         if not is_counted or "groupBy" in self.arguments or self._connection.is_in_process:
             return
-        where = self.arguments.get("where")
+        where: Any = self.arguments.get("where")
         if is_negative(where) and self._has(server_faults.NEGATED_COUNT):
             self._change(where=combined("And", where, every_object()))
         # Both repairs filter by uuids, whose index has the old versions too on these servers.
