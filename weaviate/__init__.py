@@ -85,7 +85,7 @@ __all__ = [
 ]
 
 _MODULES = {
-    "_core.import_name": ("install_as_weaviate",),
+    "_core.imports": ("install_as_weaviate",),
     "async_client": ("AsyncClient",),
     "auth": ("AuthApiKey", "AuthBearerToken", "AuthClientCredentials", "AuthClientPassword"),
     "batch.crud_batch": ("Shard", "WeaviateErrorRetryConf"),
