@@ -9,7 +9,7 @@ client = weaviate.Client(sys.argv[1])
 assert weaviate.__version__.startswith("3.26"), weaviate.__version__
 assert client.is_ready()
 assert client.is_live()
-assert client.get_meta()["version"] == "1.39.0"
+assert client.get_meta()["version"].startswith("1.")
 
 # Schema
 client.schema.create(

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.tools
 
 ROOT = Path(__file__).parents[2]
 PIN = "weaviate-client==3.23.1"
-[(_, [THE_LINE])] = blocks(ROOT / "docs" / "installation.md", ("py",))
+[(_, SWITCH)] = blocks(ROOT / "docs" / "installation.md", ("py",))
 PYPROJECT = f"""\
 [project]
 name = "library"
@@ -82,7 +82,7 @@ def test_uv_and_one_line_switch_the_project_and_its_pin_stays(uv, beside_wheel, 
     uv("add", beside_wheel)
     assert "graphql api is disabled" in uv("run", "app.py", status=1)
 
-    (tmp_path / "app.py").write_text(THE_LINE + PROGRAM)
+    (tmp_path / "app.py").write_text("\n".join([*SWITCH, PROGRAM]))
     uv("sync", "--locked")
 
     assert uv("run", "app.py") == ANSWER
@@ -91,7 +91,7 @@ def test_uv_and_one_line_switch_the_project_and_its_pin_stays(uv, beside_wheel, 
 
 def test_pip_and_one_line_switch_the_project(run, python, beside_wheel, tmp_path):
     (tmp_path / "requirements.txt").write_text(f"{PIN}\n{beside_wheel}\n")
-    (tmp_path / "app.py").write_text(THE_LINE + PROGRAM)
+    (tmp_path / "app.py").write_text("\n".join([*SWITCH, PROGRAM]))
 
     pip_install = (sys.executable, "-m", "pip", "--python", python, "install", "--no-compile")
     run(*pip_install, "-r", "requirements.txt", "-c", "constraints.txt")
