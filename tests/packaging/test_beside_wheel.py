@@ -139,7 +139,7 @@ def test_docstrings():
 """)
 
     assert "2 passed" in python("-m", "pytest", "-p", "weaviate_typed.pytest_plugin")
-    assert "TypedClient(weaviate_typed.Client" in (tmp_path / "library.pyi").read_text()
+    assert "from weaviate_typed.classes.stub_types import Client as" in (tmp_path / "library.pyi").read_text()
 
 
 def test_help_has_the_new_name(python):
