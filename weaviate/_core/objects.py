@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 import orjson
 
-from weaviate._core.arguments import DEFAULT_VECTOR, PRIMITIVE_TYPES, get_valid_uuid, target_of
+from weaviate._core.arguments import DEFAULT_VECTOR, PRIMITIVE_TYPES, get_valid_uuid, property_name_of, target_of
 from weaviate._core.definitions import (
     NAMED_VECTOR,
     UNNAMED,
@@ -67,7 +67,7 @@ class ObjectContent(NamedTuple):
     def of(cls, item: JsonObject) -> ObjectContent:
         """Return the content of an object in JSON. Servers drop null, and start property names in lower case."""
         given = section(item, "properties").items()
-        return cls({name[:1].lower() + name[1:]: value for name, value in given if value is not None}, vectors_of(item))
+        return cls({property_name_of(name): value for name, value in given if value is not None}, vectors_of(item))
 
 
 def differences(wanted: ObjectContent, stored: ObjectContent, definition: JsonObject) -> set[str]:

@@ -1,4 +1,4 @@
-"""What became of the items of a request: by its response, or by look-ups if that is unclear."""
+"""Find out which items of a request were stored: from its response, or by look-ups if that is unclear."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from collections import Counter
 from math import inf
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias, cast
 
-from weaviate._core.arguments import target_of
+from weaviate._core.arguments import property_name_of, target_of
 from weaviate._server.error_texts import (
     LONG_WAITS,
     RACES,
@@ -226,7 +226,7 @@ def count_references(
 def reference_of(item: Item) -> Reference:
     """Return what equal references have in common."""
     name = cast("str", item.json["from"]).rpartition("/")[2]
-    return Reference(_source(item), name[0].lower() + name[1:], item.target or (None, ""))
+    return Reference(_source(item), property_name_of(name), item.target or (None, ""))
 
 
 def _source(reference: Item) -> Source:

@@ -9,7 +9,6 @@ import re
 from dataclasses import dataclass
 from datetime import date
 from typing import TYPE_CHECKING, Any
-from uuid import UUID
 
 from graphql import GraphQLError, GraphQLSchema, validate, value_from_ast_untyped
 from graphql.language import (
@@ -35,7 +34,7 @@ from graphql.validation import (
     ValuesOfCorrectTypeRule,
 )
 
-from weaviate._core.arguments import property_name_of, release_numbers
+from weaviate._core.arguments import is_uuid, property_name_of, release_numbers
 from weaviate._core.definitions import has_tenants, properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate._server.catalog import Catalog, read_aliases, read_schema
@@ -308,7 +307,7 @@ def _value_errors(entries: Mapping[str, ValueNode], data_type: str, subject: str
     for text in _steps(entries[given]):
         if data_type == "date" and not _is_date(text):
             yield f'{subject} takes a date with a time and a zone, such as "2024-05-17T00:00:00Z", {text!r} was given'
-        elif data_type == "uuid" and not _is_uuid(text):
+        elif data_type == "uuid" and not is_uuid(text.lower()):
             yield f"{subject} takes a uuid, {text!r} was given"
 
 
@@ -317,13 +316,6 @@ def _is_date(text: str) -> bool:
     try:
         # Python has no year 0, which is a leap year like 2000.
         return found is not None and bool(date.fromisoformat(found[1].replace("0000", "2000")))
-    except ValueError:
-        return False
-
-
-def _is_uuid(text: str) -> bool:
-    try:
-        return bool(UUID(text.lower()))
     except ValueError:
         return False
 

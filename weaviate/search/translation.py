@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate._core.arguments import target_of
+from weaviate._core.arguments import DEFAULT_VECTOR, target_of
 from weaviate._core.definitions import UNNAMED, section
 from weaviate._core.objects import vectors_of
 from weaviate._server.objects import get_object
@@ -284,7 +284,7 @@ def by_vector_of(query: Field, class_name: str, uuid: str) -> Flow[Field]:
 
 def _vector(found: JsonObject, name: str | None) -> Any:
     vectors = vectors_of(found)
-    if (unnamed := vectors.pop(UNNAMED, None)) and name in {None, "default"}:
+    if (unnamed := vectors.pop(UNNAMED, None)) and name in {None, DEFAULT_VECTOR}:
         return unnamed
     if name is None and len(vectors) == 1:
         (name,) = vectors
