@@ -1,9 +1,6 @@
 """Each predicate for the server's errors is true for the error that it names, and false for all others here."""
 
-import json
-import threading
 from concurrent.futures import ThreadPoolExecutor
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from uuid import uuid4
 
 import httpx
@@ -11,6 +8,8 @@ import pytest
 
 import weaviate
 from tests.servers import NEWEST
+from tests.unit.cli.conftest import serving
+from tests.unit.support import answer
 from weaviate._server import error_texts
 from weaviate._server.error_texts import LONG_WAITS, SHORT_WAITS
 from weaviate.connect import Response
@@ -123,28 +122,11 @@ def test_a_filter_on_an_alias(weaviate_server):
         name = create_class(http)
         http.post("/aliases", json={"alias": f"{name}Alias", "class": name}).raise_for_status()
         where = '{path: ["title"], operator: Equal, valueText: "x"}'
-        answer = http.post("/graphql", json={"query": f"{{Get{{{name}Alias(where: {where}){{title}}}}}}"}).json()
+        found = http.post("/graphql", json={"query": f"{{Get{{{name}Alias(where: {where}){{title}}}}}}"}).json()
         http.delete(f"/aliases/{name}Alias")
         http.delete(f"/schema/{name}")
 
-    assert error_texts.alias_in_filter(answer["errors"][0]["message"]) == f"{name}Alias"
-
-
-class Provider(BaseHTTPRequestHandler):
-    def do_POST(self):
-        self.rfile.read(int(self.headers["content-length"]))
-        status, body = self.server.answer
-        self.send_response_only(status)
-        self.end_headers()
-        self.wfile.write(body.encode() if isinstance(body, str) else json.dumps(body).encode())
-
-
-@pytest.fixture(scope="module")
-def provider():
-    with ThreadingHTTPServer(("127.0.0.1", 0), Provider) as stand_in:
-        threading.Thread(target=stand_in.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True).start()
-        yield stand_in
-        stand_in.shutdown()
+    assert error_texts.alias_in_filter(found["errors"][0]["message"]) == f"{name}Alias"
 
 
 ADDRESS_KEYS = {"cohere": "baseURL", "databricks": "endpoint", "ollama": "apiEndpoint", "weaviate": "baseURL"}
@@ -195,13 +177,15 @@ def test_limits_of_the_server(limited):
         ("databricks", 400, {"error_code": "BAD_REQUEST", "message": "the input is too long"}, 0),
     ],
 )
-def test_errors_of_providers(limited, provider, module, status, body, waits):
-    settings = {ADDRESS_KEYS[module]: f"http://127.0.0.1:{provider.server_port}"}
-    name = create_class(limited, vectorizer=f"text2vec-{module}", moduleConfig={f"text2vec-{module}": settings})
-    item, provider.answer = {"class": name, "properties": {"title": "Tides"}}, (status, body)
+def test_errors_of_providers(limited, module, status, body, waits):
+    refusal = answer(status, body.encode() if isinstance(body, str) else body)
 
-    single = limited.post("/objects", json=item)
-    (result,) = limited.post("/batch/objects", json={"objects": [item]}).json()
+    with serving(lambda _: refusal) as url:
+        settings = {ADDRESS_KEYS[module]: url}
+        name = create_class(limited, vectorizer=f"text2vec-{module}", moduleConfig={f"text2vec-{module}": settings})
+        item = {"class": name, "properties": {"title": "Tides"}}
+        single = limited.post("/objects", json=item)
+        (result,) = limited.post("/batch/objects", json={"objects": [item]}).json()
 
     assert (single.status_code, error_texts.waits_for(single.text)) == (500, waits)
     assert error_texts.waits_for(result["result"]["errors"]["error"][0]["message"]) == waits

@@ -1,46 +1,40 @@
 """Imports and updates in a class with a vectorizer: which texts reach the provider, and which vectors stay."""
 
 import json
-import threading
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import pytest
 
 import weaviate
 from tests.search.modules import embedding
 from tests.servers import NEWEST
+from tests.unit.cli.conftest import serving
+from tests.unit.support import answer
 from weaviate.util import generate_uuid5
 
 A, OWN = generate_uuid5("a"), [1.0, 2.0, 3.0, 4.0]
 TYPES = {"title": "text", "note": "text", "tags": "text[]", "views": "int"}
 
 
-class Ollama(BaseHTTPRequestHandler):
+class Ollama:
     """Refuses a whole request for one text that is too long."""
 
-    def do_POST(self):
-        texts = json.loads(self.rfile.read(int(self.headers["Content-Length"])))["input"]
+    def __init__(self):
+        self.url, self.paid = "", []
+
+    def respond(self, request):
+        texts = json.loads(request.content)["input"]
         if any("overlong" in text for text in texts):
-            status, body = 400, {"error": "the input length exceeds the context length"}
-        else:
-            status, body = 200, {"embeddings": list(map(embedding, texts))}
-            self.server.paid += [text.split() for text in texts]
-        content = json.dumps(body).encode()
-        self.send_response(status)
-        self.send_header("Content-Length", str(len(content)))
-        self.end_headers()
-        self.wfile.write(content)
-
-    def log_message(self, *_):
-        pass
+            return answer(400, {"error": "the input length exceeds the context length"})
+        self.paid += [text.split() for text in texts]
+        return answer(200, {"embeddings": list(map(embedding, texts))})
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def provider():
-    with ThreadingHTTPServer(("127.0.0.1", 0), Ollama) as server:
-        threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 0.05}, daemon=True).start()
-        yield server
-        server.shutdown()
+    ollama = Ollama()
+    with serving(ollama.respond) as url:
+        ollama.url = url
+        yield ollama
 
 
 class Notes:
@@ -48,10 +42,9 @@ class Notes:
 
     def __init__(self, client, provider):
         self.client, self.provider, self.tenant = client, provider, None
-        provider.paid = []
 
     def create(self, tenant=None, **sources):
-        module = {"apiEndpoint": f"http://127.0.0.1:{self.provider.server_port}", "vectorizeClassName": False}
+        module = {"apiEndpoint": self.provider.url, "vectorizeClassName": False}
         named = {
             name: {"vectorizer": {"text2vec-ollama": module | {"properties": names}}, "vectorIndexType": "hnsw"}
             for name, names in sources.items()
