@@ -215,7 +215,7 @@ _REPLACEMENTS = {
     ("sort with groupBy",): "sort the groups in your program",
     ("several target vectors",): "send one query for each vector",
 }
-"""What replaces a clause, by the end of its name."""
+"""The replacement for each clause, by the end of its name."""
 
 
 def message_of(error: Any) -> str:

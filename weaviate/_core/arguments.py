@@ -228,7 +228,7 @@ def _squeezed(values: list[Any]) -> list[Any]:
 
 
 class SingleRow(list[Any]):
-    """The numbers of a named vector of shape (1, n), which may be a multi-vector: see `data/multi_vectors.py`."""
+    """The numbers of a named vector of shape (1, n), which may be a multi-vector: see `_server.catalog.fit_vectors`."""
 
 
 def is_single_row(vector: Any) -> bool:

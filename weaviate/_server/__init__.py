@@ -1,1 +1,1 @@
-"""What a client knows about its server: classes, aliases, replicas, error texts, pages, and how long to wait."""
+"""Shared code for talking to a server: classes, aliases, replicas, error texts, pages and waiting."""

@@ -169,7 +169,7 @@ class Recalled(NamedTuple):
 
 
 class Catalog:
-    """What one credential has learned from the server's classes. Safe for use by several threads."""
+    """A cache of the server's classes, for one credential. Safe for use by several threads."""
 
     def __init__(self, apis: ServerApis) -> None:
         self.apis = apis
@@ -224,7 +224,7 @@ def with_rows(body: JsonObject, names: Collection[str]) -> JsonObject:
 
 
 def fit_vectors(body: JsonObject) -> Flow[JsonObject]:
-    """Return an object whose single rows have the form that its class needs. Asks the server only if it has one."""
+    """Turn each `SingleRow` of an object into a multi-vector if its class needs one. Only these cost a request."""
     if "vectors" in body and SingleRow in map(type, body["vectors"].values()):
         return with_rows(body, multi_vector_names((yield from unless_hidden(find_class(body["class"])))))
     return body

@@ -1,7 +1,7 @@
-"""What the server's errors mean. Servers give only a text, and that of a vectorizer has the words of its provider.
+"""Recognize the server's errors. Servers give only a text, and that of a vectorizer has the words of its provider.
 
-Callers ask these predicates and read no text themselves. `tests/server/test_error_texts.py` provokes each error on
-real servers. Errors of the connection itself, such as overload, are known to `weaviate.connect`.
+Callers ask these predicates and read no text themselves. `tests/server/test_error_texts.py` provokes the errors on
+real servers, except that of `lacks_node`. `weaviate.connect` handles errors of the connection, such as overload.
 """
 
 from __future__ import annotations

@@ -1,4 +1,4 @@
-"""How long a job waits: for a server that restarts, a node that is starting, and a provider's rate limit.
+"""Let a job wait for a server that restarts, a node that is starting, or a provider's rate limit.
 
 Imports, updates, deletes, readers, copies and schema changes are jobs. A single call has only the retries of the
 connection. While the server is down, a job polls the readiness endpoint, because its requests may pay for embeddings.
@@ -46,7 +46,7 @@ PROBE_SECONDS = 2.0
 """The time between two readiness checks."""
 
 _ROUNDS = 3
-"""How often a request is repeated although the server is ready. A load balancer may still pick a node that is not."""
+"""The number of retries while the server reports ready. A load balancer may still pick a node that is not."""
 
 _DEFAULT_RETRY = Retry()
 _LOG = logging.getLogger("weaviate")

@@ -47,7 +47,7 @@ _AdditionalText: TypeAlias = Literal[
     "_additional {score} ", "_additional {vector} ",
 ]  # fmt: skip
 Selected: TypeAlias = LinkTo | _AdditionalText
-"""What every class can select beside its properties."""
+"""The fields that every class can select, besides its properties."""
 
 # Definitions
 

@@ -48,7 +48,7 @@ if TYPE_CHECKING:
 
     Row = typing_extensions.TypeVar("Row", default=A)
     OtherText = typing_extensions.TypeVar("OtherText", bound=str, default=AnyName)
-    """What clauses take beside the strings that they know. On a `TypedClient`, it is `Never`."""
+    """The type of strings that a clause accepts besides the known ones. On a `TypedClient`, it is `Never`."""
     Tenancy_co = typing_extensions.TypeVar("Tenancy_co", covariant=True, default=AnyName)
     """On a `TypedClient`, whether the query lacks its tenant. The default makes every query fit `TypedGet[Article]`."""
     Ready: TypeAlias = "checked_queries.Ready"

@@ -42,7 +42,7 @@ V = TypeVar("V", bound=str)
 
 
 class Origin(NamedTuple):
-    """Where an object came from. `selectable` are the additional values that its query could have returned.
+    """The source of an object. `selectable` are the additional values that its query could have returned.
 
     `uuid` is set if the query did not select it.
     """

@@ -1,4 +1,4 @@
-"""What an import tells its user: notes about the file, and what became of each row."""
+"""The report of an import: notes about the file, and the outcome of each row."""
 
 from __future__ import annotations
 

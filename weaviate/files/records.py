@@ -64,7 +64,7 @@ class FileOptions(TypedDict, total=False):
     """The encoding of a text without a byte-order mark, such as "cp1252". Default: UTF-8."""
 
     separator: str | None
-    """What is between the cells of a CSV file. Default: comma, semicolon, tab or "|", as the lines show."""
+    """The character between the cells of a CSV file. Default: comma, semicolon, tab or "|", as the lines show."""
 
     decimal: str | None
     """The decimal mark of a CSV file: "." or ",". Default: as each column shows."""

@@ -46,7 +46,7 @@ VectorSource: TypeAlias = UuidSource | Mapping[str, str]
 """Where the vector of an object comes from: a key, the key of each named vector, or a function of the object."""
 
 IfExists: TypeAlias = Literal["replace", "skip"]
-"""What an import does with a row whose uuid the class has."""
+"""Replace or skip a row whose uuid already exists."""
 
 Columns: TypeAlias = "Callable[[str], ColumnSurvey]"
 """Returns the survey of a column by its name."""

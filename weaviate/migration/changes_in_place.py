@@ -1,4 +1,4 @@
-"""What needs no copy of a class: creating it, and changing its settings and indexes."""
+"""Changes that need no copy: create a class, or change its settings and indexes."""
 
 from __future__ import annotations
 

@@ -47,7 +47,7 @@ class Gate:
         self._is_open = False
         self._is_alone = False
         self.copy_identity: list[str] = []
-        """What identifies the copy that `prove` has compared."""
+        """The identity of the copy that `prove` has compared."""
 
     # Before the switch.
 

@@ -51,7 +51,7 @@ _SORTED = "_sorted_"
 
 
 class ClassRepair:
-    """What the repairs of queries, batch deletes and exports share: those of the filter.
+    """Repairs the filter of a query, a batch delete or an export.
 
     `send` sends a query as it is. If a further query fails, the methods raise `WeaviateGraphQLError`.
     """
@@ -59,7 +59,7 @@ class ClassRepair:
     def __init__(self, given: FieldNode, send: Send, connection: BaseConnection) -> None:
         self.given, self.is_changed = given, False
         self.added: list[SelectionNode] = []
-        """What the client selects for itself."""
+        """Fields that the client adds to the query for its own use."""
         self.arguments = {
             name: value for name, value in entries(given.arguments or (), {}).items() if value is not None
         }

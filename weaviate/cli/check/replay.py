@@ -44,7 +44,7 @@ _MOST_HOLES = 5
 
 @dataclass(frozen=True)
 class Problem:
-    """What is wrong with a call. A conflict is an error that other calls cause, such as a second search."""
+    """A mistake in a call. A conflict is an error that other calls cause, such as a second search."""
 
     step: Step
     message: str

@@ -50,7 +50,7 @@ class Way:
         self.goal, self.around = goal, goal.around
         self.traces: list[Trace] = []
         self.needs: dict[Cause, set[Cause]] = {}
-        """What else has to be followed to follow a call."""
+        """For each call, the others that must be followed with it."""
         self.results: dict[Hashable, bool] = {}
         self.open: list[Hashable] = []
         """The tests whose other result is still to be taken."""

@@ -42,7 +42,7 @@ class History:
     """What the definition of a class does not tell. The defaults are those of classes from versions up to 0.3."""
 
     text_rule: int = 1
-    """How objects are embedded: see `embedded_text`. It never changes, so that old and new vectors fit together."""
+    """The rule for embedded texts: see `vectorizer.text_of`. It never changes, so old and new vectors fit together."""
     late_properties: dict[str, dict[str, list[int]]] = field(default_factory=dict[str, dict[str, list[int]]])
     """By property and tenant: the next document number and the time when the property was added."""
 

@@ -398,8 +398,8 @@ def _split(lengths: Mapping[str, int], values: bytes) -> dict[str, array[float]]
 # The lock that keeps other processes out of an open file.
 #
 # SQLite's own lock is enough on Windows, where it belongs to a handle. Elsewhere it belongs to the process, and ends
-# when that closes any handle of the file, for example after copying it:
-# https://sqlite.org/howtocorrupt.html#posix_close_bug So there is a second lock, on an empty file next to it.
+# when that closes any handle of the file, for example after copying it. So there is a second lock, on an empty file
+# next to it. See https://sqlite.org/howtocorrupt.html#posix_close_bug
 
 
 class FileLock:
