@@ -28,7 +28,9 @@ if TYPE_CHECKING:
 ROOT = Path(__file__).parents[1]
 REQUIRED = os.environ.get("WEAVIATE_REQUIRE_SERVERS", "").replace(" ", "").replace("newest", servers.NEWEST).split(",")
 QUICK_BACK_ENDS = frozenset({"", "memory", "http_without_graphql"})
-RUNNING = pytest.StashKey[dict[object, servers.Server]]()
+RUNNING = pytest.StashKey[dict[tuple[str, frozenset[tuple[str, str]]], servers.Server]]()
+SETTINGS_OF_BACK_ENDS = ({}, {"DISABLE_GRAPHQL": "true"}, servers.CLOUD_SETTINGS)
+LONG_FOLDERS = ("server", "docs", "packaging", "typing", "releases", "codegen", "search", "gateway", "local")
 
 
 class ServerFactory(Protocol):
@@ -37,7 +39,7 @@ class ServerFactory(Protocol):
 
 @pytest.fixture(scope="session")
 def server(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Iterator[ServerFactory]:
-    """Start servers by version and settings. Tests that ask for the same settings share a server."""
+    """Start servers by version and settings. Tests of a file that ask for the same settings share a server."""
     running = request.config.stash[RUNNING]
 
     def get(version: str, env: Mapping[str, str] | None = None) -> servers.Server:
@@ -53,6 +55,16 @@ def server(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFact
     yield get
     for each in running.values():
         each.database.stop()
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _stop_servers_of_the_file(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Keep only the servers of the back ends for the next file. Dozens of idle ones would take time and memory."""
+    yield
+    running = request.config.stash[RUNNING]
+    for version, settings in list(running):
+        if dict(settings) not in SETTINGS_OF_BACK_ENDS:
+            running.pop((version, settings)).database.stop()
 
 
 @pytest.fixture(scope="session")
@@ -132,9 +144,14 @@ def pytest_configure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(wrapper=True, optionalhook=True)
 def pytest_xdist_auto_num_workers(config: pytest.Config) -> Iterator[None]:
-    """Start one process more than there are cores, because tests wait for servers and other programs."""
+    """Start more processes than there are cores, because tests wait for other programs.
+
+    Tests on real servers mostly wait: 3 s for the election at each start, and 50 ms for each change of the schema.
+    """
     cores = yield
-    return cores if config.option.quick else cores + 1
+    if config.option.quick:
+        return cores
+    return cores + (3 if any(map(servers.newest_release, servers.VERSIONS)) else 1)
 
 
 def pytest_sessionstart() -> None:
@@ -167,6 +184,14 @@ def pytest_collection() -> Iterator[None]:
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     if config.option.quick:
         items[:] = [item for item in items if is_quick(item)]
+    elif hasattr(config, "workerinput"):
+        items.sort(key=place_in_queue)
+
+
+def place_in_queue(test: pytest.Item) -> int:
+    """Put the folders with long files first, so that no process is left alone with one at the end."""
+    folder = test.nodeid.removeprefix("tests/").partition("/")[0]
+    return LONG_FOLDERS.index(folder) if folder in LONG_FOLDERS else len(LONG_FOLDERS)
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
