@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Literal
 
-from weaviate._core.arguments import check_type
+from weaviate._core.arguments import check_minimum, check_type
 from weaviate._core.imports import optional_package
 
 _VALIDATION_LEVELS = ("static", "schema", "off")
@@ -21,11 +21,6 @@ class _V3Default(int):
 
 
 _POOL_SIZE_NOT_SET = _V3Default(20)
-
-
-def _check_number(value: object, expected: type[float], name: str, minimum: float) -> None:
-    if not check_type(value, expected, name) >= minimum:
-        raise ValueError(f"{name} must be at least {minimum}, {value} was given")
 
 
 def _check_choice(value: object, choices: tuple[str, ...], name: str) -> None:
@@ -46,8 +41,8 @@ class ConnectionConfig:
     session_pool_maxsize: int = _POOL_SIZE_NOT_SET
 
     def __post_init__(self) -> None:
-        _check_number(self.session_pool_connections, int, "session_pool_connections", 1)
-        _check_number(self.session_pool_maxsize, int, "session_pool_maxsize", 1)
+        check_minimum(self.session_pool_connections, "session_pool_connections", 1)
+        check_minimum(self.session_pool_maxsize, "session_pool_maxsize", 1)
 
     @property
     def max_connections(self) -> int:
@@ -70,10 +65,10 @@ class Retry:
     budget: int = 20
 
     def __post_init__(self) -> None:
-        _check_number(self.attempts, int, "attempts", 0)
-        _check_number(self.base, float, "base", 0)
-        _check_number(self.cap, float, "cap", 0)
-        _check_number(self.budget, int, "budget", 0)
+        check_minimum(self.attempts, "attempts", 0)
+        check_minimum(self.base, "base", 0, float)
+        check_minimum(self.cap, "cap", 0, float)
+        check_minimum(self.budget, "budget", 0)
 
 
 @dataclass(frozen=True)
@@ -112,7 +107,7 @@ class Config:
         check_type(self.retry, Retry | None, "retry")
         if self.total_timeout is not None and not check_type(self.total_timeout, float, "total_timeout") > 0:
             raise ValueError(f"total_timeout must be greater than 0 seconds, {self.total_timeout} was given")
-        _check_number(self.max_response_bytes, int, "max_response_bytes", 1)
+        check_minimum(self.max_response_bytes, "max_response_bytes", 1)
         check_type(self.tracing, bool, "tracing")
         check_type(self.trace_queries, bool, "trace_queries")
         _check_choice(self.validation, _VALIDATION_LEVELS, "validation")

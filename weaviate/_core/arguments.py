@@ -38,7 +38,7 @@ PRIMITIVE_TYPES = frozenset(
 )
 """Data types of values. Every other data type is the name of a class, and makes the property a cross-reference."""
 
-_CANONICAL_UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
+CANONICAL_UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
 _BEACON = re.compile(r"weaviate://(?P<host>[^/]+)/(?:[^/]+/)?(?P<id>[^/]+)")
 _OBJECT_URL = re.compile(r"(?:(?:https?://)?[^/]+)?(?:/[^/]+)*?/v1/objects/(?:[^/]+/)?(?P<id>[^/]+)")
 _HOST = re.compile(r"localhost|(?=.*[A-Za-z])[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+")
@@ -87,9 +87,9 @@ def count_text(count: int, noun: str = "object") -> str:
     return f"{count:,} {noun}" + ("" if count == 1 else "s")
 
 
-def check_count(value: int | None, argument: str, minimum: int) -> int | None:
-    """Return a limit or an offset."""
-    if value is not None and check_type(value, int | None, argument) < minimum:
+def check_minimum(value: T, argument: str, minimum: float, expected: Any = int) -> T:
+    """Return a number, unless it is too small or not of the expected type. That may allow None."""
+    if (number := check_type(value, expected, argument)) is not None and not number >= minimum:
         raise ValueError(f"{argument} must be at least {minimum}, {value} was given")
     return value
 
@@ -125,11 +125,11 @@ def get_valid_uuid(uuid: UUID) -> str:
     Accepts a `uuid.UUID`, every text that `uuid.UUID` accepts, a beacon ("weaviate://localhost/Article/<id>"), and the
     URL or path of an object ("/v1/objects/Article/<id>"). Raises `ValueError` for other texts.
     """
-    if type(uuid) is str and _CANONICAL_UUID.fullmatch(uuid):  # the usual value needs no other check
+    if type(uuid) is str and CANONICAL_UUID.fullmatch(uuid):  # the usual value needs no other check
         return uuid
     if isinstance(uuid, uuid_lib.UUID):
         return str(uuid)
-    if _CANONICAL_UUID.fullmatch(check_type(uuid, (str, uuid_lib.UUID), "uuid")):
+    if CANONICAL_UUID.fullmatch(check_type(uuid, (str, uuid_lib.UUID), "uuid")):
         return uuid
     try:
         return str(uuid_lib.UUID(_id_in(uuid)))
@@ -334,14 +334,6 @@ def parse_version_string(ver_str: str) -> tuple[int, int]:
 def release_numbers(version: str) -> tuple[int, ...]:
     """Return all numbers of a server's version, such as (1, 39, 0) for "1.39.0-dev". An unknown version has none."""
     return tuple(int(number) for number in version.partition("-")[0].split(".") if number.isdigit())
-
-
-def is_at_least(version: str, minimum: tuple[int, int]) -> bool:
-    """Return True if a server's version is `minimum` or newer. An unknown version counts as new."""
-    try:
-        return parse_version_string(version) >= minimum
-    except ValueError:
-        return True
 
 
 def consistency_value(level: ConsistencyLevel | str | None) -> str | None:

@@ -52,9 +52,9 @@ _ANY_INDEX = frozenset({"distance", "multivector"})
 # Parts of a definition
 
 
-def section(definition: Mapping[str, Any], key: str) -> JsonObject:
+def section(definition: Mapping[str, Any] | None, key: str) -> JsonObject:
     """Return a nested dict, such as a group of settings. It is empty if the key is missing or null."""
-    return definition.get(key) or {}
+    return (definition and definition.get(key)) or {}
 
 
 def omit(settings: JsonObject, *keys: str) -> JsonObject:
@@ -81,11 +81,9 @@ def replication_factor(definition: Mapping[str, Any]) -> int:
     return section(definition, "replicationConfig").get("factor") or 1
 
 
-def vectorizers(definition: Mapping[str, Any]) -> list[str]:
+def vectorizers(definition: JsonObject) -> list[str]:
     """Return the modules that make the vectors of a class."""
-    vectors: dict[str, JsonObject] = definition.get("vectorConfig") or {}
-    named: list[str] = [name for vector in vectors.values() for name in vector.get("vectorizer") or ()]
-    return [name for name in dict.fromkeys([definition.get("vectorizer") or "none", *named]) if name != "none"]
+    return [name for name in dict.fromkeys(map(module_of, vectors_by_name(definition).values())) if name != "none"]
 
 
 def properties_by_name(definition: JsonObject) -> dict[str, JsonObject]:
@@ -98,6 +96,16 @@ def reference_targets(definition: JsonObject) -> dict[str, list[str]]:
     """Return the classes that each cross-reference of a class leads to."""
     types = {name: item["dataType"] for name, item in properties_by_name(definition).items()}
     return {name: targets for name, targets in types.items() if targets[0] not in PRIMITIVE_TYPES}
+
+
+def referred_classes(*definitions: JsonObject) -> set[str]:
+    """Return the classes that any cross-reference of these classes leads to."""
+    return {name for item in definitions for names in reference_targets(item).values() for name in names}
+
+
+def names_of_hashes(definition: JsonObject) -> list[str]:
+    """Return the names of the properties that take a blob and keep its hash."""
+    return [name for name, item in properties_by_name(definition).items() if item["dataType"] == ["blobHash"]]
 
 
 def without_properties(definition: JsonObject, names: Collection[str]) -> JsonObject:
@@ -113,11 +121,22 @@ def vectors_by_name(definition: JsonObject) -> dict[str, JsonObject]:
     return ({UNNAMED: unnamed} if unnamed else {}) | section(definition, "vectorConfig")
 
 
+def is_multi_vector(vector: JsonObject) -> bool:
+    """Return True for the settings of a vector that has several rows."""
+    return bool(section(section(vector, "vectorIndexConfig"), "multivector").get("enabled"))
+
+
+def multi_vector_names(definition: JsonObject | None) -> set[str]:
+    """Return the names of a class's multi-vectors, with "" if a search without a target uses one."""
+    vectors = vectors_by_name(definition or {})
+    names = {name for name, vector in vectors.items() if name and is_multi_vector(vector)}
+    return names | {UNNAMED} if names and len(vectors) == 1 else names
+
+
 def has_only_default_vector(definition: JsonObject | None) -> bool:
     """Return True if the only vector of a class is named `default`, and is no multi-vector. v3 knows it as `vector`."""
     vectors = vectors_by_name(definition or {})
-    index = section(section(vectors, DEFAULT_VECTOR), "vectorIndexConfig")
-    return vectors.keys() == {DEFAULT_VECTOR} and not section(index, "multivector").get("enabled")
+    return vectors.keys() == {DEFAULT_VECTOR} and not is_multi_vector(vectors[DEFAULT_VECTOR])
 
 
 def with_vectors(definition: JsonObject, vectors: Mapping[str, JsonObject]) -> JsonObject:
@@ -223,20 +242,7 @@ def is_contained(wanted: Mapping[str, Any], schema: Mapping[str, Any]) -> bool:
     `wanted` is `{"classes": [...]}` or one class. Data types are not compared. Raises `SchemaValidationException` for a
     class without "class", and `KeyError` for one without "properties".
     """
-    classes = wanted.get("classes", [wanted])
-    stored = {item.get("class"): _property_names(item.get("properties")) for item in schema.get("classes") or ()}
-    return all(_is_class_contained(item, stored) for item in classes)
-
-
-def _is_class_contained(wanted: Mapping[str, Any], stored: Mapping[str, set[str]]) -> bool:
-    if "class" not in wanted:
-        raise SchemaValidationException('a class definition needs its name under "class"')
-    names = stored.get(class_name_of(wanted["class"], "class"))
-    return names is not None and {property_name_of(item["name"]) for item in wanted["properties"] or ()} <= names
-
-
-def _property_names(properties: list[JsonObject] | None) -> set[str]:
-    return {item["name"] for item in properties or () if "name" in item}
+    return all(_missing_properties(item, schema) == [] for item in wanted.get("classes", [wanted]))
 
 
 def missing_references(classes: Sequence[JsonObject], schema: Mapping[str, Any]) -> list[JsonObject]:
@@ -244,16 +250,21 @@ def missing_references(classes: Sequence[JsonObject], schema: Mapping[str, Any])
 
     The list is empty if anything else is missing.
     """
-    if not is_contained({"classes": [without_references(definition) for definition in classes]}, schema):
+    if not is_contained({"classes": [without_references(item) for item in classes]}, schema):
         return []
-    stored = {item["class"]: _property_names(item.get("properties")) for item in schema["classes"]}
-    unfinished: list[JsonObject] = []
-    for definition in classes:
-        names = stored[definition["class"]]
-        missing = [item for item in references_of(definition) if property_name_of(item["name"]) not in names]
-        if missing:
-            unfinished.append({**definition, "properties": missing})
-    return unfinished
+    return [item | {"properties": missing} for item in classes if (missing := _missing_properties(item, schema))]
+
+
+def _missing_properties(wanted: Mapping[str, Any], schema: Mapping[str, Any]) -> list[JsonObject] | None:
+    """Return the properties of a class that the schema lacks, or None if it lacks the class."""
+    if "class" not in wanted:
+        raise SchemaValidationException('a class definition needs its name under "class"')
+    name = class_name_of(wanted["class"], "class")
+    for stored in schema.get("classes") or ():
+        if stored.get("class") == name:
+            known = properties_by_name(stored)
+            return [item for item in wanted["properties"] or () if property_name_of(item["name"]) not in known]
+    return None
 
 
 def merged(settings: Mapping[str, Any], changes: Mapping[str, Any]) -> JsonObject:
@@ -282,8 +293,7 @@ def portable(definition: JsonObject, nodes: int, modules: Collection[str]) -> Js
     missing = {name for name in vectorizers(definition) if name not in modules}
     if copy.get("vectorizer") in missing:
         copy["vectorizer"] = "none"
-    vectors: dict[str, JsonObject] = copy.get("vectorConfig") or {}
-    for vector in vectors.values():
+    for vector in section(copy, "vectorConfig").values():
         if missing.intersection(vector["vectorizer"]):
             vector["vectorizer"] = {"none": {}}
     return copy
@@ -298,19 +308,15 @@ def as_allowed(definition: JsonObject, refusal: JsonObject) -> JsonObject:
         return definition
     is_index = refusal.get("restriction") == "vector_index_type"
     change = partial(_with_allowed_index, refusal["allowed"]) if is_index else _without_compression
-    vectors: dict[str, JsonObject] = definition.get("vectorConfig") or {}
-    changed = change(definition)
-    return (
-        {**changed, "vectorConfig": {name: change(vector) for name, vector in vectors.items()}} if vectors else changed
-    )
+    vectors = {name: change(vector) for name, vector in section(definition, "vectorConfig").items()}
+    return change(definition) | ({"vectorConfig": vectors} if vectors else {})
 
 
 def _with_allowed_index(allowed: Collection[str], vector: JsonObject) -> JsonObject:
     if vector.get("vectorIndexType") in {None, *allowed}:
         return vector
-    settings: JsonObject = vector.get("vectorIndexConfig") or {}
-    copy = {key: value for key, value in vector.items() if key != "vectorIndexType"}
-    return {**copy, "vectorIndexConfig": {key: value for key, value in settings.items() if key in _ANY_INDEX}}
+    settings = {key: value for key, value in section(vector, "vectorIndexConfig").items() if key in _ANY_INDEX}
+    return omit(vector, "vectorIndexType") | {"vectorIndexConfig": settings}
 
 
 def _without_compression(vector: JsonObject) -> JsonObject:

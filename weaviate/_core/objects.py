@@ -9,7 +9,14 @@ from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 import orjson
 
-from weaviate._core.arguments import DEFAULT_VECTOR, PRIMITIVE_TYPES, get_valid_uuid, property_name_of, target_of
+from weaviate._core.arguments import (
+    DEFAULT_VECTOR,
+    PRIMITIVE_TYPES,
+    beacon_of,
+    get_valid_uuid,
+    property_name_of,
+    target_of,
+)
 from weaviate._core.definitions import (
     NAMED_VECTOR,
     UNNAMED,
@@ -22,7 +29,7 @@ from weaviate._core.definitions import (
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Iterable, Mapping
 
     from weaviate.types import JsonObject
 
@@ -55,6 +62,20 @@ def vector_fields(vectors: JsonObject) -> JsonObject:
 def vector_column(name: str) -> str:
     """Return the column of a vector in rows and tables: `vector`, or `vectors.NAME`."""
     return NAMED_VECTOR + name if name else "vector"
+
+
+def as_row(item: JsonObject) -> JsonObject:
+    """Return an object of the REST API as a row of a file: `id`, the properties, and the columns of its vectors."""
+    vectors = {vector_column(name): vector for name, vector in vectors_of(item).items()}
+    return {"id": item["id"], **section(item, "properties"), **vectors}
+
+
+def links_of(properties: JsonObject, names: Iterable[str]) -> list[tuple[str, str | None, str]]:
+    """Return the references in some properties, each as property, class and uuid."""
+    links = [(name, *target_of(each["beacon"])) for name in names for each in properties.get(name, ())]
+    for _, class_name, uuid in links:
+        beacon_of(uuid, class_name)  # raises for an invalid class now, when it fails only this object
+    return links
 
 
 class ObjectContent(NamedTuple):

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import re
 from hashlib import sha1
 from typing import TYPE_CHECKING, Any
 from uuid import NAMESPACE_DNS, UUID
@@ -23,7 +22,6 @@ _AS_ZEROS = bytes.maketrans(b"123456789abcdef", b"0" * 15)
 _ZERO_UUID = b"00000000-0000-0000-0000-000000000000"
 _AT_ONCE = 256
 
-CANONICAL_UUID = re.compile(r"[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}")
 
 CONTENT = "content"
 """The value of `uuid` that derives uuids from the objects."""

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import orjson
 
-from weaviate._core.definitions import has_tenants, reference_targets, section
+from weaviate._core.definitions import has_tenants, referred_classes, section
 from weaviate._core.marks import CHECKPOINT_MARK, CHECKPOINT_UUID, copy_mark, marked_alias, marks_of, under_alias
 from weaviate._server.catalog import find_class, read_classes, unless_hidden
 from weaviate._server.error_texts import is_unknown_class
@@ -68,7 +68,7 @@ def as_programs_know(classes: Sequence[JsonObject]) -> Flow[dict[str, JsonObject
 
     A class that references lead to keeps its name, because these can't lead to an alias.
     """
-    referenced = {name for item in classes for names in reference_targets(item).values() for name in names}
+    referenced = referred_classes(*classes)
     known: dict[str, JsonObject] = {}
     for item in classes:
         name, alias = item["class"], marked_alias(item)

@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from weaviate._core.arguments import SingleRow, release_numbers
-from weaviate._core.definitions import section
+from weaviate._core.definitions import multi_vector_names
 from weaviate._core.hints import did_you_mean
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect, unexpected_status
@@ -206,14 +206,6 @@ class Catalog:
 
 # Named vectors that came as an array with one row. Only their class knows if that is a vector or a multi-vector.
 # Trying one form first is no option: servers store an object before its index refuses the vector.
-
-
-def multi_vector_names(definition: JsonObject | None) -> set[str]:
-    """Return the names of a class's multi-vectors, with "" if a search without a target uses one."""
-    definition = definition or {}
-    indexes = {name: section(each, "vectorIndexConfig") for name, each in section(definition, "vectorConfig").items()}
-    names = {name for name, index in indexes.items() if section(index, "multivector").get("enabled")}
-    return names | {""} if names and len(indexes) == 1 and not definition.get("vectorIndexType") else names
 
 
 def with_rows(body: JsonObject, names: Collection[str]) -> JsonObject:

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Literal, TypeVar
 
 import orjson
 
-from weaviate._core.arguments import check_count, check_type
+from weaviate._core.arguments import check_minimum
 from weaviate._core.marks import split_version
 from weaviate._core.objects import ObjectContent, differences
 from weaviate._server.aliases import class_to_ask
@@ -123,8 +123,7 @@ class Pager:
 
     def __init__(self, class_name: str, tenant: str | None, size: int | Literal["auto"], after: str = "") -> None:
         self._grows = size == "auto"
-        self.limit = _FIRST_PAGE if size == "auto" else check_type(size, int, "batch_size")
-        check_count(self.limit, "batch_size", 1)
+        self.limit = _FIRST_PAGE if size == "auto" else check_minimum(size, "batch_size", 1)
         self.class_name, self.tenant, self.after = class_name, tenant, after
 
     def next_page(self, include: str | None = None) -> Flow[list[JsonObject]]:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Literal, cast, overload
 
-from weaviate._core.arguments import check_count, class_name_of, get_valid_uuid
+from weaviate._core.arguments import check_minimum, class_name_of, get_valid_uuid
 from weaviate._server.objects import get_object, object_exists
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object_async
@@ -316,7 +316,7 @@ class AsyncDataObject:
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
         include = objects.include_value(additional_properties, "additional_properties", with_vector=with_vector)
         level = consistency_value(consistency_level)
-        limit, offset = check_count(limit, "limit", 1), check_count(offset, "offset", 0)
+        limit, offset = check_minimum(limit, "limit", 1, int | None), check_minimum(offset, "offset", 0, int | None)
         order, cursor = objects.sort_values(sort), None if after is None else get_valid_uuid(after)
         if uuid is None:
             name = None if class_name is None else class_name_of(class_name)

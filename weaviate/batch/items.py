@@ -24,8 +24,9 @@ from weaviate._core.arguments import (
     type_name,
     without_twin,
 )
+from weaviate._core.definitions import multi_vector_names
 from weaviate._core.objects import ColumnVector
-from weaviate._server.catalog import find_class, multi_vector_names, unless_hidden, with_rows
+from weaviate._server.catalog import find_class, unless_hidden, with_rows
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties
 from weaviate.connect.floats import is_finite, pack_floats, read_floats

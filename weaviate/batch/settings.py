@@ -6,7 +6,7 @@ import math
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
-from weaviate._core.arguments import check_type
+from weaviate._core.arguments import check_minimum, check_type
 from weaviate.util import check_batch_result
 
 if TYPE_CHECKING:
@@ -40,7 +40,7 @@ class WeaviateErrorRetryConf:
     errors_to_include: list[str] | None = None
 
     def __post_init__(self) -> None:
-        _check_minimum("number_retries", self.number_retries, 1)
+        check_minimum(self.number_retries, "number_retries", 1)
         if self.errors_to_exclude is not None and self.errors_to_include is not None:
             raise ValueError("errors_to_exclude and errors_to_include can't be combined: give one of them")
         for name in ("errors_to_exclude", "errors_to_include"):
@@ -75,11 +75,11 @@ class BatchSettings:
 
     def __post_init__(self) -> None:
         if self.batch_size is not None:
-            _check_minimum("batch_size", self.batch_size, 1)
-        _check_minimum("num_workers", self.num_workers, 1)
-        _check_minimum("max_bytes", self.max_bytes, 1)
-        _check_minimum("timeout_retries", self.timeout_retries, 0)
-        _check_minimum("connection_error_retries", self.connection_error_retries, 0)
+            check_minimum(self.batch_size, "batch_size", 1)
+        check_minimum(self.num_workers, "num_workers", 1)
+        check_minimum(self.max_bytes, "max_bytes", 1)
+        check_minimum(self.timeout_retries, "timeout_retries", 0)
+        check_minimum(self.connection_error_retries, "connection_error_retries", 0)
         check_type(self.creation_time, float, "creation_time")
         if not 0 < self.creation_time < math.inf:
             raise ValueError(f"creation_time must be above 0 seconds, {self.creation_time} was given")
@@ -105,9 +105,3 @@ class BatchSettings:
     def has_own_callback(self) -> bool:
         """True unless the callback is None or the default, which prints errors."""
         return self.callback is not None and self.callback is not check_batch_result
-
-
-def _check_minimum(name: str, value: int, minimum: int) -> None:
-    check_type(value, int, name)
-    if value < minimum:
-        raise ValueError(f"{name} must be at least {minimum}, {value} was given")

@@ -6,6 +6,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.arguments import property_name_of
+from weaviate._core.definitions import properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate._server.catalog import Catalog, find_class, is_hidden
 from weaviate.classes.record import find_property, properties_of
@@ -121,9 +122,9 @@ def _nested(value: Any, kind: type[Record], path: tuple[str, ...], unknown: list
 def _missing(unknown: Sequence[_Unknown], definition: JsonObject | None) -> list[_Unknown]:
     if definition is None:
         return []
-    return [item for item in dict.fromkeys(unknown) if not _has(definition.get("properties"), item.path)]
+    return [item for item in dict.fromkeys(unknown) if not _has(definition, item.path)]
 
 
-def _has(properties: list[JsonObject] | None, path: Sequence[str]) -> bool:
-    found = next((item for item in properties or () if item.get("name") == path[0]), None)
-    return found is not None and (len(path) == 1 or _has(found.get("nestedProperties"), path[1:]))
+def _has(owner: JsonObject, path: Sequence[str]) -> bool:
+    found = properties_by_name(owner).get(path[0])
+    return found is not None and (len(path) == 1 or _has(found, path[1:]))

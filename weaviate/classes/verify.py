@@ -11,7 +11,7 @@ from weaviate.classes.record import properties_of
 from weaviate.classes.relations import Nesting, Reference
 
 if TYPE_CHECKING:
-    from collections.abc import Coroutine, Iterable, Mapping, Sequence
+    from collections.abc import Coroutine, Iterable, Mapping
 
     from weaviate.async_client import AsyncClient
     from weaviate.classes.property import TypedProperty
@@ -61,7 +61,7 @@ def _of_class(model: type[Model], definition: JsonObject | None) -> list[str]:
     name = model.__collection__
     if definition is None:
         return [f"{name} is not on the server"]
-    lines = _of_properties(model, definition.get("properties") or [], name)
+    lines = _of_properties(model, definition, name)
     if has_tenants(definition) != model.__multi_tenant__:
         lines.append(f"{name} is {'' if has_tenants(definition) else 'not '}multi-tenant on the server")
     vectors: JsonObject = definition.get("vectorConfig") or {}
@@ -86,9 +86,8 @@ def _search_settings(definition: JsonObject) -> dict[str, str]:
     return {place: value for place, value in found.items() if value}
 
 
-def _of_properties(kind: type[Record], definitions: Sequence[JsonObject], place: str) -> list[str]:
-    there = {str(definition.get("name")): definition for definition in definitions}
-    here = properties_of(kind)
+def _of_properties(kind: type[Record], owner: JsonObject, place: str) -> list[str]:
+    there, here = properties_by_name(owner), properties_of(kind)
     lines = [f"{place}.{name} is not on the server" for name in here if name not in there]
     lines += [f"{place}.{name} is only on the server" for name in there if name not in here]
     for name, item in here.items():
@@ -107,4 +106,4 @@ def _of_property(item: TypedProperty, definition: JsonObject, place: str) -> lis
     if not isinstance(item, Nesting):
         return []
     nesting = cast("Nesting[Any, Any]", item)
-    return _of_properties(nesting.kind, definition.get("nestedProperties") or [], place)
+    return _of_properties(nesting.kind, definition, place)

@@ -8,6 +8,8 @@ from weaviate._core.definitions import (
     CHOSEN_BY_THE_SERVER,
     COMPRESSION,
     as_allowed,
+    is_multi_vector,
+    names_of_hashes,
     omit_everywhere,
     portable,
     section,
@@ -25,12 +27,6 @@ __all__ = ["as_allowed", "differences", "names_of_hashes", "portable"]
 _NOT_COMPARED = CHOSEN_BY_THE_SERVER | COMPRESSION | {"description", "replicationConfig", "vectorIndexType"}
 
 
-def names_of_hashes(definition: JsonObject) -> list[str]:
-    """Return the names of the properties that take a blob and keep its hash."""
-    properties: list[JsonObject] = definition.get("properties") or []
-    return [item["name"] for item in properties if item["dataType"] == ["blobHash"]]
-
-
 def differences(wanted: JsonObject, existing: JsonObject) -> list[str]:
     """Return what is different at the target, without the settings that its version of the server does not have."""
     stored = vectors_by_name(existing)
@@ -43,6 +39,5 @@ def _comparable(vector: JsonObject, stored: JsonObject) -> JsonObject:
     """Return a vector without the settings that another type of index lacks, or has with other defaults."""
     if vector.get("vectorIndexType") == stored.get("vectorIndexType"):
         return vector
-    index = section(vector, "vectorIndexConfig")
-    multivector = {"enabled": section(index, "multivector").get("enabled")}
-    return vector | {"vectorIndexConfig": {"distance": index.get("distance"), "multivector": multivector}}
+    distance, multivector = section(vector, "vectorIndexConfig").get("distance"), {"enabled": is_multi_vector(vector)}
+    return vector | {"vectorIndexConfig": {"distance": distance, "multivector": multivector}}

@@ -183,8 +183,7 @@ def _add_export(parser: argparse.ArgumentParser) -> None:
 
 
 def _export(args: Namespace) -> int:
-    from weaviate.cli.file_export import STANDARD_OUTPUT, FileExport, file_format
-    from weaviate.cli.object_writer import columns_of
+    from weaviate.cli.file_export import STANDARD_OUTPUT, FileExport, columns_of, file_format
     from weaviate.files.exported_schema import schema_path
 
     if file_format(args.out) != "csv" and args.spreadsheet:
@@ -243,7 +242,7 @@ def _add_copy(parser: argparse.ArgumentParser) -> None:
 
 
 def _copy(args: Namespace) -> int:
-    from weaviate.cli.object_writer import ObjectWriter
+    from weaviate.cli.object_copy import ObjectWriter
     from weaviate.cli.server_copy import ServerCopy
 
     if args.source.rstrip("/") == args.target.rstrip("/"):

@@ -15,10 +15,10 @@ from typing import IO, TYPE_CHECKING, Any
 
 import orjson
 
-from weaviate._core.definitions import properties_by_name, section
+from weaviate._core.definitions import names_of_hashes, properties_by_name, section, vectors_by_name
 from weaviate._core.imports import optional_package
+from weaviate._core.objects import as_row, vector_column
 from weaviate.cli.connection_options import UsageError
-from weaviate.cli.object_writer import new_object, row_of
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.exported_schema import METADATA_KEY, encode_classes, schema_path
 from weaviate.files.spreadsheet import escape_cell
@@ -53,6 +53,11 @@ def file_format(place: str) -> str:
     if ending not in {"csv", "jsonl", "parquet", "xlsx"}:
         raise UsageError(f"{place} must end in .parquet, .jsonl, .csv or .xlsx, or be - for JSON lines")
     return ending
+
+
+def columns_of(definition: JsonObject, *, vectors: bool) -> list[str]:
+    """Return the columns of the objects of a class."""
+    return ["id", *properties_by_name(definition), *map(vector_column, vectors_by_name(definition) if vectors else ())]
 
 
 class FileExport:
@@ -101,9 +106,8 @@ class FileExport:
             "xlsx": self._write_sheet,
         }
         write = writers[file_format(place)]
-        for name, item in properties_by_name(self._definition).items():
-            if item["dataType"] == ["blobHash"]:
-                self._report.say(f"{name} has only the hashes of its blobs, which an import can't bring back")
+        for name in names_of_hashes(self._definition):
+            self._report.say(f"{name} has only the hashes of its blobs, which an import can't bring back")
         if place == STANDARD_OUTPUT:
             write(sys.stdout.buffer)
             sys.stdout.buffer.flush()
@@ -126,7 +130,7 @@ class FileExport:
 
     def _rows(self) -> Iterator[JsonObject]:
         for batch in self._export:
-            yield from (row_of(new_object(item, None)) for item in batch.to_dicts())
+            yield from map(as_row, batch.to_dicts())
             self._report.advance(self._definition["class"], len(batch))
 
     def _cells(self) -> Iterator[list[Any]]:

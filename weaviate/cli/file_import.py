@@ -8,14 +8,14 @@ from contextlib import nullcontext
 from functools import partial
 from typing import TYPE_CHECKING
 
-from weaviate._core.objects import ColumnVector
+from weaviate._core.definitions import UNNAMED
+from weaviate._core.objects import as_row, vector_fields, with_lists
 from weaviate.batch.thread_engine import ThreadEngine
 from weaviate.cli.connection_options import UsageError
-from weaviate.cli.object_writer import NewObject, failed_row, new_object, row_of
 from weaviate.cli.run_report import json_line
 from weaviate.files.bulk import BulkImport, import_objects, read_rows, start_rows
 from weaviate.files.row_queue import refused_row
-from weaviate.types import printable
+from weaviate.types import is_mapping, printable
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -60,12 +60,10 @@ class FileImport(BulkImport):
         super().queue_rest(error)
 
     def _fail(self, failed: FailedItem) -> None:
-        was_sent = "id" in failed.item
-        row = failed_row(new_object(failed.item, failed.tenant), failed.reason) if was_sent else failed.object
-        if was_sent and self._has_ended_early and failed.status is None:
-            self._report.leave(row)
-        else:
-            self._report.fail(row, f"line {failed.line}: {failed.reason}")
+        if "id" in failed.item:
+            self._report.fail_item(failed, f"line {failed.line}", is_early=self._has_ended_early)
+        else:  # it was not sent, and is kept as the file has it
+            self._report.fail(failed.object, f"line {failed.line}: {failed.reason}")
 
     def store(self) -> None:
         """Store all objects."""
@@ -84,9 +82,9 @@ class FileImport(BulkImport):
                     self._fail(refused_row(read, position, values, is_command=True))
                     self.rows.count_failures([(name, tenant, uuid)])
                 elif (shown := shown + 1) <= _SHOWN_ROWS:
-                    row = row_of(NewObject(name, tenant, uuid, values, vector))
-                    plain = {key: it.tolist() if isinstance(it, ColumnVector) else it for key, it in row.items()}
-                    _print(json_line(plain).decode().rstrip("\n"))
+                    vectors = vector_fields(with_lists(vector if is_mapping(vector) else {UNNAMED: vector}))
+                    row = as_row({"id": uuid, "properties": values, **vectors})
+                    _print(json_line(row).decode().rstrip("\n"))
             self._report.advance("check", len(read.entries))
         self.queue.end_round()
         self.report()

@@ -2,27 +2,27 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import TYPE_CHECKING, ParamSpec, TypeVar
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import omit, reference_targets, section, vectors_by_name
+from weaviate._core.definitions import UNNAMED, names_of_hashes, omit, reference_targets, section
+from weaviate._core.objects import links_of, vectors_of
 from weaviate._server.patience import Patience
 from weaviate._server.schema_calls import read_class
-from weaviate.cli.class_definitions import names_of_hashes
 from weaviate.cli.connection_options import connection_of
-from weaviate.cli.object_writer import NewObject, failed_row, new_object
+from weaviate.cli.run_report import failed_row
 from weaviate.data.objects import delete_object
+from weaviate.exceptions import WeaviateBaseError
 from weaviate.migration.object_access import ObjectAccess, Pairs, fingerprint
 from weaviate.migration.shard_states import ReplicaError, Replicas
-from weaviate.migration.value_conversion import ObjectConverter
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
+    from collections.abc import Callable, Collection, Iterator
 
     from weaviate._core.objects import ObjectContent
-    from weaviate.cli.object_writer import ObjectWriter
+    from weaviate.batch.results import FailedItem
     from weaviate.cli.run_report import RunReport
     from weaviate.client import Client
     from weaviate.connect.flow import Flow
@@ -32,6 +32,9 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 _ROUNDS = 10
+_WORKERS = 4
+_PART, _LINKED_PART, _MOST_FAILURES = 50_000, 2_000, 1_000
+"""A `with` block of the batch ends after so many objects, objects with references, or failures."""
 
 
 @dataclass
@@ -111,14 +114,13 @@ class ObjectCopy:
         self._tenant = source.objects.tenant
         self._references = reference_targets(source.definition).keys()
         self._hashes = names_of_hashes(source.definition)
-        vectors = {name: name for name in vectors_by_name(source.definition)}
-        self._converter = ObjectConverter(source.definition, source.definition, vectors, {})
 
     def write(self, writer: ObjectWriter, *, overwrite: bool) -> None:
         """Write what the target lacks or has differently. What is newer there takes `overwrite`."""
-        name = self._target.objects.name
-        objects = self._new_objects(overwrite=overwrite)
-        writer.write(objects, name if self._tenant is None else f"{name}, tenant {self._tenant}")
+        name, objects = self._target.objects.name, self._new_objects(overwrite=overwrite)
+        activity = name if self._tenant is None else f"{name}, tenant {self._tenant}"
+        while writer.write_part(objects, reference_targets(self._target.definition), activity):
+            pass
 
     def check(self, result: CopyCheck, *, delete: bool) -> None:
         """Compare both sides, and complete references, whose targets are all there by now.
@@ -147,7 +149,7 @@ class ObjectCopy:
                 equal = contents.keys() - unequal.keys()
                 result.dangling += sum(bool(target.differences(stored[uuid], contents[uuid])) for uuid in equal)
 
-    def _new_objects(self, *, overwrite: bool) -> Iterator[NewObject]:
+    def _new_objects(self, *, overwrite: bool) -> Iterator[JsonObject]:
         for end in (self._source, self._target):
             end.replica_problem()  # `check` reports what stays
         for pairs, contents in self._pages():
@@ -177,7 +179,7 @@ class ObjectCopy:
         known, outdated = self._written.fingerprints, dict[str, "ObjectContent"]()
         for uuid, item in pairs.originals.items():
             if uuid in known and known[uuid] != fingerprint(item):
-                content = self._converter.convert(item)
+                content = self._source.objects.content(item)
                 if self._is_newer(pairs, uuid, content):
                     known[uuid], outdated[uuid] = fingerprint(item), content
         if outdated:
@@ -198,8 +200,8 @@ class ObjectCopy:
             self._report.fail(row, f"{target.name} {uuid}: {reason}")
         return stored
 
-    def _new_object(self, item: JsonObject, content: ObjectContent) -> NewObject:
-        return new_object(item | {"class": self._target.objects.name, "properties": content.properties}, self._tenant)
+    def _new_object(self, item: JsonObject, content: ObjectContent) -> JsonObject:
+        return item | {"class": self._target.objects.name, "tenant": self._tenant, "properties": content.properties}
 
     def _pages(self, *, catch_up: bool = False) -> Iterator[tuple[Pairs, dict[str, ObjectContent]]]:
         after, limit, rounds = "", self._source.objects.limit, 0
@@ -207,7 +209,7 @@ class ObjectCopy:
             if catch_up and rounds < _ROUNDS and self._catch_up(pairs):
                 rounds += 1
                 continue
-            yield pairs, {uuid: self._converter.convert(item) for uuid, item in pairs.originals.items()}
+            yield pairs, {uuid: self._source.objects.content(item) for uuid, item in pairs.originals.items()}
             after, rounds = pairs.last, 0
 
     def _page(self, end: ClassEnd, after: str) -> dict[str, JsonObject]:
@@ -220,3 +222,65 @@ class ObjectCopy:
 def _delete(objects: ObjectAccess, uuid: str) -> Flow[None]:
     if (yield from objects.read([uuid])):  # an earlier attempt may have deleted it
         yield from delete_object(uuid, objects.name, consistency_level=objects.level, tenant=objects.tenant)
+
+
+class ObjectWriter:
+    """Writes objects in batches. An object that exists is replaced, so that writing twice does no harm.
+
+    References are sent after the object that they start from. The object that they lead to may come later, except
+    with tenants: their references are left to `ObjectCopy.check`.
+    """
+
+    def __init__(self, client: Client, report: RunReport, objects_per_minute: float | None = None) -> None:
+        self._batch = client.batch.configure(
+            batch_size=100, num_workers=_WORKERS, callback=None, objects_per_minute=objects_per_minute
+        )
+        self._report = report
+
+    def write_part(self, objects: Iterator[JsonObject], references: Collection[str], activity: str) -> int:
+        """Store some of the objects and return their number. Failed and linked ones stay in memory until the end."""
+        linked: dict[str, JsonObject] = {}
+        count = 0
+        try:
+            with self._batch as batch:
+                batch._engine.wait_as_import()  # pyright: ignore[reportPrivateUsage]
+                for item in objects:
+                    self._add(item, references, linked)
+                    self._report.advance(activity)
+                    count += 1
+                    if count == _PART or len(linked) == _LINKED_PART:
+                        break
+                    if count % _MOST_FAILURES == 0 and batch.number_errors >= _MOST_FAILURES:
+                        break
+                batch.flush()
+                self._report_failures(linked)
+        except BaseException:
+            self._report_failures(linked, is_early=True)
+            raise
+        return count
+
+    def _add(self, item: JsonObject, references: Collection[str], linked: dict[str, JsonObject]) -> None:
+        """Add an object to the batch, and its references."""
+        name, uuid, tenant, vectors = item["class"], item["id"], item["tenant"], vectors_of(item)
+        vector = vectors.get(UNNAMED) if vectors.keys() <= {UNNAMED} else vectors
+        try:
+            links = links_of(item["properties"], references)
+            self._batch.add_data_object(omit(item["properties"], *references), name, uuid, vector, tenant)
+        except (TypeError, ValueError) as error:
+            if isinstance(error, WeaviateBaseError):  # an earlier request failed for good
+                raise
+            self._report.fail(failed_row(item, str(error)), f"{name} {uuid}: {error}")
+            return
+        if links:
+            linked[uuid] = item
+        for reference, to_class, to_uuid in links if tenant is None else ():
+            self._batch.add_reference(uuid, name, reference, to_uuid, to_class)
+
+    def _report_failures(self, linked: dict[str, JsonObject], *, is_early: bool = False) -> None:
+        """Report each object that was not stored, or not with all of its references."""
+        first: dict[str, FailedItem] = {}
+        for failed in [*self._batch.failed_objects, *self._batch.failed_references]:
+            first.setdefault(failed.uuid, failed)
+        for uuid, failed in first.items():
+            whole = replace(failed, payload=linked.get(uuid, failed.payload))
+            self._report.fail_item(whole, f"{failed.class_name} {uuid}", is_early=is_early)

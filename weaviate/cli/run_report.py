@@ -11,11 +11,14 @@ from typing import IO, TYPE_CHECKING, Any, Self
 import orjson
 
 from weaviate._core.arguments import count_text
-from weaviate.types import is_list, is_object, printable
+from weaviate._core.definitions import ABOUT
+from weaviate._core.objects import as_row
+from weaviate.types import JsonObject, is_list, is_object, printable
 
 if TYPE_CHECKING:
     from types import TracebackType
 
+    from weaviate.batch.results import FailedItem
     from weaviate.files.import_report import Tally
 
 _SHOWN_FAILURES = 5
@@ -36,6 +39,11 @@ def _with_text_keys(value: Any) -> Any:
     if is_object(value):
         return {str(key): _with_text_keys(item) for key, item in value.items()}
     return [_with_text_keys(item) for item in value] if is_list(value) else value
+
+
+def failed_row(item: JsonObject, error: str) -> JsonObject:
+    """Return a row for an object that was not stored. `weaviate import` takes its class and tenant from it."""
+    return as_row(item) | {ABOUT: {"class": item["class"], "tenant": item.get("tenant"), "error": error}}
 
 
 class RunReport:
@@ -84,10 +92,14 @@ class RunReport:
             self.say(f"not stored: {' '.join(reason.split())}")
         self._keep(line)
 
-    def leave(self, line: Any) -> None:
-        """Report that the command ended early, before the server confirmed an object."""
-        self._unconfirmed += 1
-        self._keep(line)
+    def fail_item(self, failed: FailedItem, place: str, *, is_early: bool) -> None:
+        """Report an item of a batch. If the command ends early, those that waited for a response have no status."""
+        row = failed_row(failed.item, failed.reason)
+        if is_early and failed.status is None:
+            self._unconfirmed += 1
+            self._keep(row)
+        else:
+            self.fail(row, f"{place}: {failed.reason}")
 
     def _keep(self, line: Any) -> None:
         if self._path is not None:

@@ -8,9 +8,11 @@ from typing import TYPE_CHECKING, NamedTuple
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import (
     has_tenants,
+    names_of_hashes,
     portable,
     properties_by_name,
     reference_targets,
+    referred_classes,
     replication_factor,
     section,
     vectorizers,
@@ -19,9 +21,9 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.marks import is_later_version, marked_alias, split_version
 from weaviate._server import aliases, catalog, schema_calls
-from weaviate.cli.class_definitions import differences, names_of_hashes
+from weaviate.cli.class_definitions import differences
 from weaviate.cli.connection_options import UsageError
-from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, Side, Written
+from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, ObjectWriter, Side, Written
 from weaviate.connect.flow import respond
 from weaviate.connect.operations import decode_object
 from weaviate.connect.startup import META
@@ -31,7 +33,6 @@ from weaviate.migration.gate import delete_if_half_created
 if TYPE_CHECKING:
     from collections.abc import Collection, Generator, Mapping, Sequence
 
-    from weaviate.cli.object_writer import ObjectWriter
     from weaviate.cli.run_report import RunReport
     from weaviate.client import Client
     from weaviate.connect.flow import Flow
@@ -114,7 +115,7 @@ class ServerCopy:
                 else item
                 for name, item in known.items()
             }
-        referenced = {name for item in known.values() for names in reference_targets(item).values() for name in names}
+        referenced = referred_classes(*known.values())
         chosen: dict[str, JsonObject] = {}
         for given in map(class_name_of, class_names):
             name = given if given in known else self._source.run(aliases.resolve, given)
@@ -186,7 +187,7 @@ class ServerCopy:
                 elif (part.target, tenant) in self._inactive:
                     self._target.run(schema_calls.update_tenants, target.objects.name, [tenant], "HOT")
                     self._inactive.remove((part.target, tenant))
-                for name in {part.target}.union(*reference_targets(target.definition).values()):
+                for name in {part.target, *referred_classes(target.definition)}:
                     if (name, tenant) in self._inactive:
                         stored = target.objects.name if name == part.target else name
                         stack.enter_context(_activated(self._target, stored, tenant))

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate._core.arguments import is_at_least
 from weaviate.connect.flow import Pause
 from weaviate.connect.operations import decode_object, expect, object_or_none
 from weaviate.connect.transport import Request, Timeouts, connection_error
@@ -63,7 +62,7 @@ def start(
         raise connection_error(problem, "ConnectionError")
     context = f"Connecting to Weaviate at {connection.url}, GET /meta"
     connection.server_version = str(decode_object(expect(response, context, 200), context).get("version") or "")
-    if not is_at_least(connection.server_version, (1, 14)):
+    if () < connection.apis.release < (1, 14):
         raise WeaviateStartUpError(
             f"Weaviate at {connection.url} has version {connection.server_version}, and this client needs 1.14 or "
             "newer: upgrade the server"

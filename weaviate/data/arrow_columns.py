@@ -9,7 +9,7 @@ from itertools import accumulate
 from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
 from weaviate._core.arguments import PRIMITIVE_TYPES
-from weaviate._core.definitions import section
+from weaviate._core.definitions import multi_vector_names, properties_by_name, section
 from weaviate._core.imports import optional_package
 from weaviate._core.objects import vector_column, vectors_of
 from weaviate.connect.floats import read_all_floats
@@ -41,11 +41,7 @@ class ArrowColumns:
         self.vectors = vectors
         self.has_twin = False
         self._dimensions: dict[str, int] = {}
-        self._multi = {
-            name
-            for name, vector in section(definition or {}, "vectorConfig").items()
-            if section(section(vector, "vectorIndexConfig"), "multivector").get("enabled")
-        }
+        self._multi = multi_vector_names(definition)
         self._is_fixed = False
 
     def learn_dimensions(self, objects: Iterable[JsonObject]) -> None:
@@ -176,8 +172,7 @@ def _converted(definition: JsonObject, value: Any) -> Any:
     if kind == "geoCoordinates":
         return {key: float(coordinate) for key, coordinate in value.items()}
     if kind == "object":
-        nested: list[JsonObject] = definition.get("nestedProperties") or []
-        return {field["name"]: _converted(field, value.get(field["name"])) for field in nested}
+        return {name: _converted(field, value.get(name)) for name, field in properties_by_name(definition).items()}
     return value
 
 
@@ -196,8 +191,7 @@ def _type(pa: Any, definition: JsonObject, date: Any) -> Any:
         return pa.list_(pa.string())  # the beacons of references
     kind = name.removesuffix("[]")
     if kind == "object":
-        nested: list[JsonObject] = definition.get("nestedProperties") or []
-        result = pa.struct([(field["name"], _type(pa, field, date)) for field in nested])
+        result = pa.struct([(key, _type(pa, field, date)) for key, field in properties_by_name(definition).items()])
     else:
         result = {
             "boolean": pa.bool_(),

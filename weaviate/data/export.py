@@ -6,7 +6,7 @@ import weakref
 from contextlib import ExitStack
 from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast
 
-from weaviate._core.arguments import check_count, check_type, count_text
+from weaviate._core.arguments import check_minimum, check_type, count_text
 from weaviate._core.imports import optional_package
 from weaviate._core.objects import with_arrays, with_twin
 from weaviate._core.terminal import is_shown, progress_bar
@@ -88,7 +88,7 @@ class BaseExport(Generic[T, B]):
     def __init__(
         self, background: B, reader: ObjectReader, parallel: int, resume: str | None, progress: bool | None
     ) -> None:
-        check_count(check_type(parallel, int, "parallel"), "parallel", 1)
+        check_minimum(parallel, "parallel", 1)
         self._background = background
         self._reader = reader
         self._ranges = UuidRanges(parallel) if resume is None else _resumed(reader.name, resume, parallel)

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Unpack, cast
 
 import orjson
 
-from weaviate._core.arguments import PRIMITIVE_TYPES, check_count, check_type, class_name_of
-from weaviate._core.definitions import UNNAMED, has_only_default_vector, properties_by_name
+from weaviate._core.arguments import PRIMITIVE_TYPES, check_minimum, check_type, class_name_of
+from weaviate._core.definitions import UNNAMED, has_only_default_vector, properties_by_name, vectors_by_name
 from weaviate._server.catalog import read_class
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.objects import Pager
@@ -83,7 +83,7 @@ class ObjectReader:
         consistency_level: str | None = None,
         patience: Patience | None = None,
     ) -> None:
-        check_count(check_type(batch_size, int, "batch_size"), "batch_size", 1)
+        check_minimum(batch_size, "batch_size", 1)
         self.columns: ArrowColumns | None = None
         self.class_name = class_name
         self.name = self._stored_name = class_name_of(class_name)
@@ -179,8 +179,7 @@ class ObjectReader:
         definition = yield from read_class(self.name)
         self._stored_name = definition["class"]  # objects have that of their class, also behind an alias
         properties = properties_by_name(definition)
-        vectors: list[str] = [UNNAMED] if definition.get("vectorIndexType") else []
-        vectors += definition.get("vectorConfig") or ()
+        vectors = list(vectors_by_name(definition))
         if self._properties is not None:
             self._check_known(self._properties, properties, "property")
             properties = {name: properties[name] for name in self._properties}

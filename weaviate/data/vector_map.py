@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Protocol, TypeAlias, TypedDict
 
-from weaviate._core.arguments import check_count, check_type, count_text
+from weaviate._core.arguments import check_minimum, check_type, count_text
 from weaviate._core.definitions import UNNAMED, section
 from weaviate._core.imports import optional_package
 from weaviate.display.html_tables import value_html
@@ -45,7 +45,7 @@ class VectorMap:
             self._plotly = optional_package("plotly.graph_objects")
         except ImportError as error:
             raise ImportError(f"plot needs the packages plotly and numpy: {install_command('plot')}") from error
-        check_count(check_type(limit, int, "limit"), "limit", 1)
+        check_minimum(limit, "limit", 1)
         if reducer is not None and not hasattr(reducer, "fit_transform"):
             raise TypeError(f"reducer must have fit_transform, as TSNE() of scikit-learn has, {reducer!r} was given")
         self._color = None if color is None else check_type(color, str, "color")

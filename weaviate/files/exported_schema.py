@@ -8,7 +8,14 @@ from typing import TYPE_CHECKING, Any
 
 import orjson
 
-from weaviate._core.definitions import creatable, has_tenants, omit, properties_by_name, reference_targets
+from weaviate._core.definitions import (
+    creatable,
+    has_tenants,
+    omit,
+    properties_by_name,
+    reference_targets,
+    referred_classes,
+)
 from weaviate.files.import_report import FileError
 from weaviate.types import is_list, is_object
 
@@ -41,7 +48,7 @@ def needed_classes(classes: Sequence[JsonObject], class_name: str) -> list[JsonO
 def _with_referred(definition: JsonObject, find: Callable[[str], JsonObject | None]) -> list[JsonObject]:
     classes, names = [definition], {definition["class"]}
     for item in classes:
-        targets = {name for names in reference_targets(item).values() for name in names} - names
+        targets = referred_classes(item) - names
         names |= targets
         classes.extend(filter(None, map(find, sorted(targets))))  # they are visited too
     return classes

@@ -7,9 +7,9 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
-from weaviate._core.arguments import get_valid_uuid
+from weaviate._core.arguments import CANONICAL_UUID, get_valid_uuid
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR, omit, properties_by_name
-from weaviate._core.uuids import CANONICAL_UUID, CONTENT, is_uuid
+from weaviate._core.uuids import CONTENT, is_uuid
 from weaviate.files.column_names import (
     KEPT_ID,
     UUID_COLUMN,

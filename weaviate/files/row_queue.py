@@ -7,10 +7,11 @@ from array import array
 from dataclasses import replace
 from itertools import chain, islice
 from tempfile import SpooledTemporaryFile
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate._core.arguments import beacon_of, target_of
+from weaviate._core.arguments import beacon_of
 from weaviate._core.definitions import ABOUT, omit
+from weaviate._core.objects import links_of
 from weaviate.batch.items import encode_object, encode_reference, item_of
 from weaviate.batch.results import FailedItem
 from weaviate.data.object_origin import mark_stored, warn_of_copy
@@ -94,7 +95,7 @@ class RowQueue:
             try:
                 if values.__class__ is not dict:
                     raise values
-                links = _links(values, later) if later else None
+                links = links_of(values, later) if later else None
                 own = omit(values, *(link[0] for link in links)) if links else values
                 payload, plain = encode_object(own, name, uuid, vector, tenant, "properties", as_message=as_message)
             except (*ROW_ERRORS, InterruptedError) as error:
@@ -230,13 +231,6 @@ def refused_row(read: ReadPart, position: int, error: Exception, *, is_command: 
             given = given | {ABOUT: about | assigned | {"error": reason}}
     name, payload = destination.class_name, {"class": destination.class_name, "properties": given}
     return FailedItem("object", name, uuid, destination.tenant, payload, reason, None, 0, False, index, line)
-
-
-def _links(values: JsonObject, names: Any) -> list[tuple[str, str | None, str]]:
-    links = [(name, *target_of(each["beacon"])) for name in names for each in values.get(name, ())]
-    for _, class_name, uuid in links:
-        beacon_of(uuid, class_name)  # raises for an invalid class now, when it fails only this row
-    return links
 
 
 def _whole(row: LinkedRow) -> JsonObject:

@@ -9,18 +9,10 @@ from itertools import repeat
 from types import NoneType
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate._core.arguments import PRIMITIVE_TYPES, PROPERTY_NAME, get_valid_uuid
+from weaviate._core.arguments import CANONICAL_UUID, PRIMITIVE_TYPES, PROPERTY_NAME, get_valid_uuid
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR
 from weaviate._core.objects import ColumnVector
-from weaviate._core.uuids import (
-    CANONICAL_UUID,
-    CONTENT,
-    are_canonical,
-    derived_uuid,
-    is_uuid,
-    random_uuid_stream,
-    read_uuid,
-)
+from weaviate._core.uuids import CONTENT, are_canonical, derived_uuid, is_uuid, random_uuid_stream, read_uuid
 from weaviate.connect.encoding import encode_json
 from weaviate.files.cell_formats import decimal_mark
 from weaviate.files.column_names import UUID_COLUMN, is_pandas_index, property_name

@@ -14,7 +14,7 @@ from dataclasses import dataclass, field, fields
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.arguments import check_count, check_type, class_name_of, count_text, type_name
+from weaviate._core.arguments import check_minimum, check_type, class_name_of, count_text, type_name
 from weaviate._core.hints import did_you_mean
 from weaviate._core.terminal import is_shown, progress_bar
 from weaviate._core.uuids import random_uuid
@@ -84,7 +84,7 @@ class UpdateArguments:
     def __post_init__(self) -> None:
         for name in ("all_objects", "upsert", "dry_run"):
             check_type(getattr(self, name), bool, name)
-        check_count(check_type(self.parallel, int, "parallel"), "parallel", 1)
+        check_minimum(self.parallel, "parallel", 1)
         check_type(self.tenant, str | None, "tenant")
         known = [*FileOptions.__annotations__, *(each.name for each in fields(self))]
         for name in self.options.keys() - FileOptions.__annotations__.keys():  # it may be dry_run

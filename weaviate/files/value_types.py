@@ -15,9 +15,8 @@ from types import NoneType
 from typing import TYPE_CHECKING, Any
 from uuid import UUID
 
-from weaviate._core.arguments import PROPERTY_NAME, is_uuid, rfc3339
+from weaviate._core.arguments import CANONICAL_UUID, PROPERTY_NAME, is_uuid, rfc3339
 from weaviate._core.definitions import properties_by_name
-from weaviate._core.uuids import CANONICAL_UUID
 from weaviate.files.cell_formats import LARGEST_INT, is_instant, loses_digits
 from weaviate.files.tables import Base64
 from weaviate.types import is_list_or_tuple, is_mapping, is_object

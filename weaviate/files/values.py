@@ -11,9 +11,8 @@ from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
 import orjson
 
-from weaviate._core.arguments import PRIMITIVE_TYPES, beacon_of
+from weaviate._core.arguments import CANONICAL_UUID, PRIMITIVE_TYPES, beacon_of
 from weaviate._core.definitions import properties_by_name
-from weaviate._core.uuids import CANONICAL_UUID
 from weaviate.files.cell_formats import (
     LARGEST_INT,
     TooLargeError,

@@ -12,8 +12,9 @@ from typing import TYPE_CHECKING, Any, ClassVar, Generic, NoReturn, Self, TypeVa
 from graphql import ListValueNode, ObjectValueNode, value_from_ast_untyped
 
 from weaviate._core.arguments import class_name_of
+from weaviate._core.definitions import multi_vector_names
 from weaviate._core.pickles import upgrade_pickles
-from weaviate._server.catalog import Catalog, multi_vector_names
+from weaviate._server.catalog import Catalog
 from weaviate.connect.flow import OneDeadline
 from weaviate.exceptions import QueryAttributeError, QueryValueError, WeaviateQueryError
 from weaviate.gql import searches

@@ -9,7 +9,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING
 
-from weaviate._core.definitions import has_tenants, reference_targets
+from weaviate._core.definitions import has_tenants, reference_targets, referred_classes
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
 from weaviate.connect.flow import concurrently
@@ -185,7 +185,7 @@ class ClassRefill:
 
     def _link_within(self, tenant: str) -> Flow[None]:
         """Add the references between the objects of a tenant that were refused, because their target was not back."""
-        if not any(self._order.name in targets for targets in self._references.values()):
+        if self._order.name not in referred_classes(self._copy):
             return
         copy, target = ObjectAccess(self._copy, tenant), ObjectAccess(self._target, tenant)
         while page := (yield from copy.next_page(vectors=False)):

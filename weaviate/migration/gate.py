@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from weaviate._core.definitions import has_tenants, reference_targets
+from weaviate._core.definitions import has_tenants, referred_classes
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
 from weaviate.connect import operations
@@ -64,9 +64,7 @@ class Gate:
                 f"{order.copy} has settings that the plan does not name ({unplanned}): put them into the wanted schema"
             )
         for name, definition in catalog.classes.items():
-            if order.source != order.successor and any(
-                order.source in each for each in reference_targets(definition).values()
-            ):
+            if order.source != order.successor and order.source in referred_classes(definition):
                 raise MigrationError(f"{name} refers to {order.source} now: apply the schema again for a new plan")
         return copy
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 import orjson
 
@@ -23,6 +23,7 @@ from weaviate._server.objects import Pager
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object, expect
 from weaviate.data.uuid_ranges import uuid_number, uuid_text
+from weaviate.exceptions import item_error
 from weaviate.migration.value_conversion import ObjectConverter
 
 if TYPE_CHECKING:
@@ -210,7 +211,7 @@ class ObjectAccess:
             for uuid, name, beacon in missing
         ]
         response = yield operations.batch_references_create.build(body=body, consistency_level=self.level)
-        errors = map(_error_of, decode_list(response, f"Add references to class {self.name}"))
+        errors = map(item_error, decode_list(response, f"Add references to class {self.name}"))
         return {
             uuid: f"{name}: {error}"
             for (uuid, name, beacon), error in zip(missing, errors, strict=True)
@@ -260,7 +261,7 @@ class ObjectAccess:
         response = yield operations.batch_objects_create.build(body=body, consistency_level=self.level)
         if response.status_code == 413 and (half := len(bodies) // 2):
             return (yield from self._write_batch(bodies[:half])) | (yield from self._write_batch(bodies[half:]))
-        errors = map(_error_of, decode_list(response, f"Write objects to class {self.name}"))
+        errors = map(item_error, decode_list(response, f"Write objects to class {self.name}"))
         return {item["id"]: error for item, error in zip(bodies, errors, strict=True) if error}
 
     def _body(self, uuid: str, content: ObjectContent) -> JsonObject:
@@ -297,8 +298,3 @@ def _without(beacons: list[str], removed: list[str]) -> list[str]:
         if left[beacon] < 0:
             rest.append(beacon)
     return rest
-
-
-def _error_of(result: JsonObject) -> str:
-    errors: list[Any] = section(section(result, "result"), "errors").get("error") or []
-    return "; ".join(str(error.get("message")) for error in errors)

@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING
 
 import orjson
 
-from weaviate._core.definitions import ABOUT, UNNAMED, has_tenants, reference_targets, section
+from weaviate._core.definitions import ABOUT, UNNAMED, has_tenants, referred_classes, section
 from weaviate._core.marks import under_alias
-from weaviate._core.objects import vector_column, vectors_of
+from weaviate._core.objects import as_row, vectors_of
 from weaviate._core.terminal import progress_bar
 from weaviate._server import schema_calls
 from weaviate._server.catalog import read_inventory
@@ -228,8 +228,7 @@ class _Execution:
 
     def _create_classes(self, plans: Sequence[ClassPlan]) -> Flow[None]:
         """Create the new classes. A run without a switch needs only those that its copies refer to."""
-        copies = [plan.order.definition for plan in plans if plan.order]
-        needed = {name for copy in copies for names in reference_targets(copy).values() for name in names}
+        needed = referred_classes(*(plan.order.definition for plan in plans if plan.order))
         for plan in plans:
             is_new = plan.order is None and plan.stored_as not in self._catalog.classes
             if is_new and (self._options.switch or plan.name in needed):
@@ -317,10 +316,7 @@ def _append(part: Path, rows: list[JsonObject]) -> None:
 
 
 def _row(item: JsonObject, name: str, tenant: str | None) -> JsonObject:
-    row = {"id": item["id"], **section(item, "properties")}
-    vectors = vectors_of(item)
-    if UNNAMED in vectors and "vector" in row:
+    if UNNAMED in vectors_of(item) and "vector" in section(item, "properties"):
         raise MigrationError(f"a backup can't save {name}, which has a property called vector: use `weaviate copy`")
-    row |= {vector_column(key): vector for key, vector in vectors.items()}
     times = {key: item.get(key) for key in ("creationTimeUnix", "lastUpdateTimeUnix")}
-    return row | {ABOUT: {"class": name, "tenant": tenant, **times}}
+    return as_row(item) | {ABOUT: {"class": name, "tenant": tenant, **times}}

@@ -10,8 +10,10 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import (
     has_tenants,
+    names_of_hashes,
     properties_by_name,
     reference_targets,
+    referred_classes,
     section,
     vectors_by_name,
     without_properties,
@@ -108,7 +110,7 @@ def under_aliases(classes: Sequence[WantedClass], catalog: Inventory) -> list[Wa
 
     A class keeps its name if references need it, or if the user has taken the alias from it.
     """
-    referenced = {name for each in classes for names in reference_targets(each.definition).values() for name in names}
+    referenced = referred_classes(*(each.definition for each in classes))
     result: list[WantedClass] = []
     for wanted in classes:
         alias = marked_alias(catalog.classes.get(wanted.name, {}))
@@ -128,10 +130,7 @@ class _Planner:
         self._classes = classes
         self._options = options
         self._catalog = catalog
-        definitions = [*catalog.classes.values(), *(each.definition for each in classes)]
-        self._referenced = {
-            name for item in definitions for names in reference_targets(item).values() for name in names
-        }
+        self._referenced = referred_classes(*catalog.classes.values(), *(each.definition for each in classes))
         self._taken = {name.lower() for name in (*catalog.classes, *catalog.aliases, *(each.name for each in classes))}
 
     def plan(self, wanted: WantedClass) -> Flow[ClassPlan]:
@@ -272,8 +271,8 @@ def _copy_obstacles(wanted: WantedClass, order: CopyOrder, catalog: Inventory) -
     ttl = section(order.definition, "objectTtlConfig")
     if ttl.get("enabled") and ttl.get("deleteOn") in wanted.drops:
         yield f"the time to live counts from {ttl['deleteOn']}: keep that property, or change objectTtlConfig"
-    for name, item in properties_by_name(catalog.classes[catalog.resolve(wanted.name)]).items():
-        if item["dataType"] == ["blobHash"] and name not in wanted.drops:
+    for name in names_of_hashes(order.source_definition):
+        if name not in wanted.drops:
             yield f"{name} can't be copied, because the server has only the hashes of its blobs: drop it"
     if checkpoint_class(wanted.name) in catalog.classes and not has_checkpoint_class(wanted.name, catalog):
         yield f"a class has the name {checkpoint_class(wanted.name)}, which the migration needs for its state"

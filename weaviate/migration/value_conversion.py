@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.arguments import PRIMITIVE_TYPES, beacon_of, target_of
+from weaviate._core.arguments import CANONICAL_UUID, PRIMITIVE_TYPES, beacon_of, target_of
 from weaviate._core.definitions import properties_by_name, section
 from weaviate._core.objects import ObjectContent, stored_date, vectors_of
 from weaviate.types import is_list
@@ -23,7 +23,6 @@ _LARGEST_INT = 2**53
 # Without zeros or a plus in front: they belong to postal codes and phone numbers.
 _NUMBER = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d{1,3})?", re.ASCII)
 _BASE64 = re.compile(r"[A-Za-z0-9+/]*={0,2}")
-_UUID = re.compile(r"[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
 
 
 class LossyValueError(ValueError):
@@ -133,7 +132,7 @@ def _boolean(value: object) -> bool | None:
 
 
 def _uuid(value: object) -> str | None:
-    return value.lower() if isinstance(value, str) and _UUID.fullmatch(value) else None
+    return value.lower() if isinstance(value, str) and CANONICAL_UUID.fullmatch(value.lower()) else None
 
 
 def _blob(value: object) -> str | None:

@@ -7,7 +7,7 @@ from enum import Enum
 from functools import partial
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate._core.arguments import DEFAULT_VECTOR, check_type, class_name_of, is_at_least, release_numbers
+from weaviate._core.arguments import DEFAULT_VECTOR, check_type, class_name_of, release_numbers
 from weaviate._core.definitions import (
     VECTOR_KEYS,
     checked_class,
@@ -420,7 +420,7 @@ def _get_tenants(class_name: str) -> Flow[list[Tenant]]:
 
 
 def _get_tenant(class_name: str, name: str, server_version: str) -> Flow[Tenant | None]:
-    if not is_at_least(server_version, (1, 28)):  # which can only list all
+    if () < release_numbers(server_version) < (1, 28):  # which can only list all
         tenants = yield from _get_tenants(class_name)
         return next((tenant for tenant in tenants if tenant.name == name), None)
     response = yield from send_to_class(class_name, lambda stored: operations.tenants_get_one.build(stored, name))

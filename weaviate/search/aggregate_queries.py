@@ -6,12 +6,13 @@ import json
 from math import isnan
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import section
 from weaviate.connect.message_api import call
 from weaviate.exceptions import GraphQLRequiredError, QueryTypeError, QueryValueError
 from weaviate.search.fields import Content, select, select_from
 from weaviate.search.filters import filter_message
 from weaviate.search.new_fields import completed, value_reader
-from weaviate.search.replies import inner, inner_list, number_text
+from weaviate.search.replies import inner_list, number_text
 from weaviate.search.search_messages import take_searches
 
 if TYPE_CHECKING:
@@ -74,8 +75,8 @@ class AggregateTranslation:
         if len(searches) > 1:
             raise QueryValueError(f"{self._class_name} has the searches {', '.join(searches)}: give one of them")
         for search in searches.values():
-            for part in (search, inner(search, "nearVector"), inner(search, "nearText")):
-                if len(inner_list(inner(part, "targets"), "targetVectors")) > 1:
+            for part in (search, section(search, "nearVector"), section(search, "nearText")):
+                if len(inner_list(section(part, "targets"), "targetVectors")) > 1:
                     raise GraphQLRequiredError("Aggregate with several target vectors")
         self._message.update(searches)
         if (limit := arguments.take_int("objectLimit")) is not None:
@@ -107,10 +108,10 @@ class AggregateTranslation:
         reply = yield from call("Aggregate", message, _UNREAD, self._tables)
         if reply.get("singleResult") is not None:
             return [self._read(reply["singleResult"])]
-        return [self._read(group) for group in inner_list(inner(reply, "groupedResults"), "groups")]
+        return [self._read(group) for group in inner_list(section(reply, "groupedResults"), "groups")]
 
     def _read(self, group: JsonObject) -> JsonObject:
-        found = inner_list(inner(group, "aggregations"), "aggregations")
+        found = inner_list(section(group, "aggregations"), "aggregations")
         properties = {item["property"]: item for item in found}
         return select(self._fields, self._type, lambda field: self._value(field, group, properties))
 
@@ -159,7 +160,7 @@ def _with_new_figures(tables: MessageTables) -> dict[str, frozenset[str]]:
 
 def _figure(field: Field, type_name: str, kind: str, figures: JsonObject) -> Any:
     if field.name == "topOccurrences":
-        items = inner_list(inner(figures, "topOccurences"), "items")
+        items = inner_list(section(figures, "topOccurences"), "items")
         type_name = f"{type_name}TopOccurrencesObj"
         return [select_from(item, field.fields, type_name) for item in items[: _occurrences(field)]]
     value = figures.get(field.name)

@@ -6,7 +6,7 @@ import re
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import properties_by_name, vectors_by_name
+from weaviate._core.definitions import properties_by_name, section, vectors_by_name
 from weaviate._server.catalog import Catalog, find_class, unless_hidden
 from weaviate._server.error_texts import lower_limit
 from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
@@ -29,7 +29,6 @@ from weaviate.search.filter_repairs import (
     with_uuids_for_areas,
 )
 from weaviate.search.query_nodes import calls_models, fields_of, key_of, selections, with_arguments, with_selections
-from weaviate.search.replies import inner
 from weaviate.search.thresholds import MOST_RESULTS, has_threshold, needs_embedding
 
 if TYPE_CHECKING:
@@ -107,7 +106,7 @@ class ClassRepair:
         answer = yield from self._send(QueryDocument(document), None)
         if answer.get("errors"):
             raise WeaviateGraphQLError(answer["errors"], answer.get("data"))
-        return listed(inner(answer.get("data"), root).get(key_of(node)))
+        return listed(section(answer.get("data"), root).get(key_of(node)))
 
     def _find(self, area: JsonObject, limit: int = MOST_RESULTS) -> Flow[list[str] | None]:
         """Return the uuids of the objects in an area. None if there are too many for a search of local mode."""
@@ -162,7 +161,7 @@ class GetRepair(ClassRepair):
     def _has_shards(self, fault: Fault) -> Flow[bool]:
         """Return True if the query reads several shards, and the server has this fault for them."""
         definition = (yield from self._definition()) if self._may_have_shards(fault) else None
-        return bool(inner(definition, "shardingConfig").get("actualCount", 1) > 1)
+        return bool(section(definition, "shardingConfig").get("actualCount", 1) > 1)
 
     def _select_keys(self, keys: list[JsonObject]) -> Flow[None]:
         """A server merges shards by the returned properties. Selecting more is cheaper than asking for the class."""
@@ -204,7 +203,7 @@ class GetRepair(ClassRepair):
             return False
         if name in _METADATA or lone.keys().isdisjoint({"valueDate", "valueInt", "valueNumber"}):
             return name in _METADATA
-        item = inner(properties_by_name((yield from self._definition())), name)
+        item = section(properties_by_name((yield from self._definition())), name)
         return item.get("dataType") in (["date"], ["int"], ["number"])
 
     def complete(self, rows: list[JsonObject]) -> Flow[None]:
@@ -289,8 +288,8 @@ class AggregateRepair(ClassRepair):
         if self._connection.is_in_process or (near.get("distance") or 0) >= 2:
             return False
         vectors = vectors_by_name((yield from self._definition(fresh=True)))
-        targets = listed(near.get("targetVectors") or inner(near, "targets").get("targetVectors")) or vectors
-        return not targets or any(inner(vectors, name).get("vectorIndexType") != "hnsw" for name in targets)
+        targets = listed(near.get("targetVectors") or section(near, "targets").get("targetVectors")) or vectors
+        return not targets or any(section(vectors, name).get("vectorIndexType") != "hnsw" for name in targets)
 
     def complete(self, rows: list[JsonObject]) -> Flow[None]:
         """Warn if the limit that the client has set was reached."""

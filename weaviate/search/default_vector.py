@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 from graphql import FieldNode, GraphQLError, InlineFragmentNode
 
 from weaviate._core.arguments import DEFAULT_VECTOR
-from weaviate._core.definitions import has_only_default_vector
+from weaviate._core.definitions import has_only_default_vector, section
 from weaviate._server.catalog import Catalog, find_class, unless_hidden
 from weaviate.exceptions import WeaviateQueryError
 from weaviate.gql.document import field_node, fragment_node, query_document
@@ -25,7 +25,6 @@ from weaviate.search.query_nodes import (
     with_selections,
     written_text,
 )
-from weaviate.search.replies import inner
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
@@ -113,7 +112,7 @@ class _Query:
         ]
         answer = yield from self._send(QueryDocument(query_document(*roots)), None)
         for _, (*keys, last) in self._places:
-            for owner in objects_at(inner(answer, "data"), keys):
+            for owner in objects_at(section(answer, "data"), keys):
                 vectors: JsonObject = owner.pop(_ALIAS + last, None) or {}
                 if vectors.get(DEFAULT_VECTOR) is not None:
                     owner[last] = vectors[DEFAULT_VECTOR]
@@ -123,7 +122,7 @@ class _Query:
         """Return the classes of which an answer has objects, but no vector. A reference may lead to several."""
         found: set[str] = set()
         for name, (*keys, last) in self._places:
-            vectors = (owner.get(last) for owner in objects_at(inner(answer, "data"), keys))
+            vectors = (owner.get(last) for owner in objects_at(section(answer, "data"), keys))
             gaps = [vector is None or not len(vector) for vector in vectors]
             is_reference = len(keys) > 3
             found |= {name} if any(gaps) and (is_reference or all(gaps)) else set()

@@ -6,9 +6,10 @@ import re
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.definitions import section
 from weaviate.exceptions import GraphQLRequiredError, QueryValueError
 from weaviate.search.fields import Content, select
-from weaviate.search.replies import inner, inner_list
+from weaviate.search.replies import inner_list
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -134,7 +135,7 @@ def generate_reader(fields: Sequence[Field], class_name: str) -> Callable[[AnyDi
             "error": generated.get("error"),
             "groupedResult": grouped.get("result"),
             "singleResult": single.get("result"),
-            **_call_metadata(inner(call, "metadata")),
+            **_call_metadata(section(call, "metadata")),
         }
         return select(
             fields,

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from graphql import FieldNode, NamedTypeNode, Visitor, visit
 
-from weaviate._core.definitions import reference_targets
+from weaviate._core.definitions import referred_classes
 from weaviate._server.catalog import Catalog, find_class, read_classes
 from weaviate.connect.operations import decode_object
 from weaviate.connect.startup import META
@@ -37,8 +37,7 @@ class _Classes:
     @property
     def targets(self) -> list[str]:
         """The other classes that references lead to."""
-        lists = [names for item in self.definitions.values() for names in reference_targets(item).values()]
-        return sorted({name for names in lists for name in names} - self.definitions.keys())
+        return sorted(referred_classes(*self.definitions.values()) - self.definitions.keys())
 
     @cached_property
     def schema(self) -> GraphQLSchema | None:

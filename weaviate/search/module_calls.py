@@ -8,13 +8,13 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate._core.definitions import properties_by_name, reference_targets
+from weaviate._core.definitions import properties_by_name, reference_targets, section
 from weaviate._server.catalog import read_class
 from weaviate.connect.flow import concurrently
 from weaviate.connect.message_api import RefusedCall
 from weaviate.search.filters import uuid_filter
 from weaviate.search.generative import add_generated, prompt_properties
-from weaviate.search.replies import inner, inner_list, search
+from weaviate.search.replies import inner_list, search
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Sequence
@@ -94,7 +94,7 @@ class ModuleCalls:
         """Return the fields of a message for a grouped task: `generative`, and the `properties` that it reads."""
         if plain is None:
             plain = yield from self._plain_names()
-        given = inner_list(inner(grouped, "properties"), "values")
+        given = inner_list(section(grouped, "properties"), "values")
         properties, unknown = yield from self._inputs(given or sorted(plain), plain)
         if known := [name for name in given if name not in unknown]:  # GraphQL ignores the others
             grouped, unknown = {**grouped, "properties": {"values": known}}, []

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 
 from graphql import EnumValueNode, GraphQLError, ListValueNode, ObjectValueNode
 
+from weaviate._core.definitions import section
 from weaviate._core.server_faults import DATE_KEYS, may_have_far_date, warn_of_far_dates
 from weaviate.exceptions import WeaviateGraphQLError, WeaviateQueryError
 from weaviate.gql.document import query_document
@@ -16,7 +17,6 @@ from weaviate.gql.execute import QueryDocument
 from weaviate.search.class_repairs import AggregateRepair, GetRepair
 from weaviate.search.filter_repairs import NEGATIONS, listed, repaired_operators
 from weaviate.search.query_nodes import ParsedQuery, fields_of, key_of, with_selections, written_text
-from weaviate.search.replies import inner
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -73,7 +73,7 @@ def _answer(
                 repair.added.clear()
             answer = yield from _send_changed(query, operation_name, send, [repair for _, repair in repairs])
         for root, repair in repairs:
-            if is_list(rows := inner(answer.get("data"), key_of(root)).get(key_of(repair.given))):
+            if is_list(rows := section(answer.get("data"), key_of(root)).get(key_of(repair.given))):
                 yield from repair.complete(rows)
     except WeaviateGraphQLError as failed:  # of a further query, without which the answer would be wrong
         if not failed.data:

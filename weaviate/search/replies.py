@@ -205,12 +205,6 @@ def _shortcuts_for(tables: MessageTables) -> Shortcuts:
     return shortcuts
 
 
-def inner(message: Mapping[str, Any] | None, key: str) -> JsonObject:
-    """Return a nested message, or an empty dict if it is missing or null."""
-    found: JsonObject | None = None if message is None else message.get(key)
-    return found or {}
-
-
 def inner_list(message: Mapping[str, Any] | None, key: str) -> list[Any]:
     """Return a nested list, or an empty one if it is missing or null."""
     found: list[Any] | None = None if message is None else message.get(key)

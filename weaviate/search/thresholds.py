@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from graphql import GraphQLError
 
+from weaviate._core.definitions import section
 from weaviate._server.error_texts import lower_limit
 from weaviate.connect.message_api import FIRST_WITH_MESSAGES
 from weaviate.connect.repeatable import PAID_FIELDS
@@ -21,7 +22,6 @@ from weaviate.gql.execute import QueryDocument
 from weaviate.search.argument_types import check_query
 from weaviate.search.fields import EnumName, Field, Selection, document_of, selected_fields
 from weaviate.search.generative import with_shared_settings
-from weaviate.search.replies import inner
 from weaviate.types import is_object
 from weaviate.warnings import Warnings
 
@@ -91,7 +91,7 @@ class LaterModules:
 
     def has_uuids(self, rows: list[JsonObject]) -> bool:
         """Return False if rows are not those of `search`, as from a mock that has one answer for all queries."""
-        return all(UUID.key in inner(row, self._additional.key) for row in rows)
+        return all(UUID.key in section(row, self._additional.key) for row in rows)
 
     def query_for(self, rows: list[JsonObject]) -> Field:
         """Return the query that runs the modules for the rows of the search."""
@@ -224,7 +224,7 @@ class _Search:
 
     def update(self, answer: JsonObject, step: Callable[[_Search, _Rows], Flow[_Rows]]) -> Flow[JsonObject]:
         """Return an answer with the rows of this query after a step, or with the errors of a request that failed."""
-        data = inner(answer["data"], self.root.key)
+        data = section(answer["data"], self.root.key)
         rows = data.get(self.field.key)
         if not self.is_apart and (rows is None or not self._is_open):
             return answer
@@ -281,4 +281,4 @@ class _Search:
         answer = yield from self._send(QueryDocument(document_of([root])), None)
         if answer.get("errors"):
             raise _FailedRequestError(answer)
-        return list(inner(answer.get("data"), root.key).get(field.key) or ())
+        return list(section(answer.get("data"), root.key).get(field.key) or ())

@@ -8,10 +8,10 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import has_tenants, is_reference
+from weaviate._core.definitions import has_tenants, is_multi_vector, is_reference, properties_by_name
 from weaviate._core.tokenization import Analyzer, stopwords_of
 from weaviate.local.exchange import Refusal
-from weaviate.local.json_values import mapping, objects
+from weaviate.local.json_values import mapping
 from weaviate.local.modules import TEXT_VECTORIZERS
 from weaviate.local.storage.columns import MultiVector, float32s
 from weaviate.local.storage.partition import tokens_of
@@ -74,7 +74,7 @@ class Collection:
     @cached_property
     def properties(self) -> dict[str, dict[str, Any]]:
         """The properties by name."""
-        return {each["name"]: each for each in objects(self.document.get("properties"))}
+        return properties_by_name(self.document)
 
     def require_property(self, name: str) -> dict[str, Any]:
         """Return a property, or refuse the request."""
@@ -142,8 +142,7 @@ class Collection:
 
     def is_multi_vector(self, name: str) -> bool:
         """Return True if objects have several vectors under a name."""
-        settings = mapping(self.vector_indexes.get(name, {}).get("vectorIndexConfig"))
-        return bool(mapping(settings.get("multivector")).get("enabled"))
+        return is_multi_vector(self.vector_indexes.get(name, {}))
 
     def checked_vector(self, name: str, given: Sequence[Any]) -> array[float]:
         """Convert a vector or a multi-vector that is not empty. It must be of the kind that its index takes."""
