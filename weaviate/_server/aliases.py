@@ -1,66 +1,43 @@
-"""Find the class behind an alias. Servers do that for objects and reads, but not for changes of a class or backups.
+"""Changes and deletes by the name of an alias, which servers follow only for objects and reads.
 
-Nothing is remembered, because an alias can move at any time. Only this module reads the marks of `schema.apply` for
-the resources: they say which aliases are its own, and which classes are unfinished copies.
+Only this module reads the marks of `schema.apply` for the resources: they say which aliases are its own, and which
+classes are unfinished copies.
 """
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, TypeVar
 
 import orjson
 
 from weaviate._core.definitions import has_tenants, referred_classes, section
 from weaviate._core.marks import CHECKPOINT_MARK, CHECKPOINT_UUID, copy_mark, marked_alias, marks_of, under_alias
-from weaviate._server.catalog import find_class, read_classes, unless_hidden
+from weaviate._server import schema_calls
+from weaviate._server.catalog import FIRST_WITH_ALIASES, find_class, is_hidden, read_classes, resolve
 from weaviate._server.error_texts import is_unknown_class
 from weaviate.connect import operations
-from weaviate.connect.operations import decode_object, expect, object_or_none, unexpected_status
+from weaviate.connect.operations import decode_object, expect
+from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping, Sequence
+    from collections.abc import Callable, Sequence
 
     from weaviate.connect.flow import Flow
-    from weaviate.connect.operations import Operation
-    from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
 
-def resolve(name: str) -> Flow[str]:
-    """Return the class that an alias leads to. Any other name is returned as it is."""
-    response = yield operations.aliases_get_alias.build(name)
-    if response.status_code == 403:  # a role that may read the class learns its name from the definition
-        return ((yield from unless_hidden(find_class(name))) or {}).get("class") or name
-    if response.status_code == 429 or response.status_code >= 500:
-        raise unexpected_status(response, f"Check if {name} is an alias")
-    found = object_or_none(response) if response.status_code == 200 else None
-    return (found or {}).get("class") or name
+T = TypeVar("T")
 
 
-def resolve_all(names: Iterable[str]) -> Flow[dict[str, str]]:
-    """Return the class for each name."""
-    classes: dict[str, str] = {}
-    for name in dict.fromkeys(names):
-        classes[name] = yield from resolve(name)
-    return classes
-
-
-def send_to_class(name: str, build: Callable[[str], Operation[Any]]) -> Flow[Response]:
-    """Send the operation for a class. If the server does not find an alias, send it for the class behind that."""
-    response = yield build(name)
-    if not is_unknown_class(response) or (stored := (yield from resolve(name))) == name:
-        return response
-    return (yield build(stored))
-
-
-def with_aliases(schema: Mapping[str, Any], names: Iterable[str]) -> Flow[JsonObject]:
-    """Return a schema that also lists those of `names` that are aliases."""
-    classes: dict[str, JsonObject] = {item.get("class", ""): item for item in schema.get("classes") or ()}
-    for name, stored in (yield from resolve_all([name for name in names if name not in classes])).items():
-        if stored in classes:
-            classes[name] = classes[stored] | {"class": name}
-    return {"classes": list(classes.values())}
+def through_alias(call: Callable[..., Flow[T]], name: str, *arguments: object) -> Flow[T]:
+    """Run a call for a class. If the server does not find an alias, run it for the class behind that."""
+    try:
+        return (yield from call(name, *arguments))
+    except UnexpectedStatusCodeException as error:
+        if not is_unknown_class(error.response) or (stored := (yield from resolve(name))) == name:
+            raise
+    return (yield from call(stored, *arguments))
 
 
 def as_programs_know(classes: Sequence[JsonObject]) -> Flow[dict[str, JsonObject]]:
@@ -92,8 +69,12 @@ def class_to_ask(uuid: str, tenant: str | None) -> Flow[str | None]:
     any_checkpoint = operations.amended(operations.objects_class_head.build("", CHECKPOINT_UUID), path="/objects/{id}")
     if (yield any_checkpoint).status_code == 404:
         return None
-    visible = (yield from unless_hidden(read_classes())) or {}
-    classes = {name: item for name, item in visible.items() if not has_tenants(item)}
+    try:
+        classes = {name: item for name, item in (yield from read_classes()).items() if not has_tenants(item)}
+    except UnexpectedStatusCodeException as error:
+        if is_hidden(error):
+            return None
+        raise
     originals = yield from _originals(classes)
     if not originals:
         return None
@@ -126,14 +107,14 @@ def _originals(classes: dict[str, JsonObject]) -> Flow[dict[str, str]]:
 # Deletes by the name of an alias. They reach its class only if `schema.apply` made that alias.
 
 
-def delete_behind_alias(name: str) -> Flow[None]:
-    """Finish the delete of a name that may be an alias. Servers ignore that delete, and answer as for a class."""
-    stored = yield from resolve(name)
-    if stored == name:
+def delete_class(name: str, release: tuple[int, ...]) -> Flow[None]:
+    """Delete a class by any name. Servers ignore the delete of an alias, and answer as for a class."""
+    yield from schema_calls.delete_class(name)
+    if release < FIRST_WITH_ALIASES or (stored := (yield from resolve(name))) == name:
         return
     definition = (yield from find_class(stored)) or {}
     if marked_alias(definition) == name:
-        expect((yield operations.schema_objects_delete.build(stored)), f"Delete class {stored}", 200)
+        yield from schema_calls.delete_class(stored)
         yield from delete_own_alias(definition)
     else:
         Warnings.alias_not_deleted(name, stored)
@@ -143,7 +124,7 @@ def delete_own_alias(definition: JsonObject) -> Flow[None]:
     """Delete the alias that `schema.apply` made for a class, if it still leads there."""
     alias = marked_alias(definition)
     if alias is not None and (yield from resolve(alias)) == definition["class"]:
-        expect((yield operations.aliases_delete.build(alias)), f"Delete alias {alias}", 204, 404)
+        yield from schema_calls.delete_alias(alias)
 
 
 def delete_tenants(name: str, tenants: list[str]) -> Flow[None]:

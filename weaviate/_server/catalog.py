@@ -1,6 +1,7 @@
 """The server's classes, aliases and nodes. Every call that needs to know one of them asks here.
 
-The functions read afresh. `Catalog` remembers for the callers that can bear an old answer.
+The functions read afresh. `Catalog` remembers classes for the callers that can bear an old answer, but no alias, which
+can move at any time.
 """
 
 from __future__ import annotations
@@ -12,12 +13,12 @@ from weaviate._core.arguments import SingleRow, release_numbers
 from weaviate._core.definitions import multi_vector_names
 from weaviate._core.hints import did_you_mean
 from weaviate.connect import operations
-from weaviate.connect.operations import decode_object, expect, unexpected_status
+from weaviate.connect.operations import decode_object, expect, object_or_none, unexpected_status
 from weaviate.connect.startup import META, READY
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Hashable, Mapping
+    from collections.abc import Collection, Hashable, Iterable, Mapping
 
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -50,10 +51,10 @@ def read_class(name: str, *, suggest: bool = True) -> Flow[JsonObject]:
     return decode_object(response, f"Get class {name}{', which does not exist' * (response.status_code == 404)}")
 
 
-def unless_hidden(look_up: Flow[T]) -> Flow[T | None]:
-    """Return the result of a look-up, or None if the client may not know it. For calls that can do without."""
+def visible_class(name: str) -> Flow[JsonObject | None]:
+    """`find_class` for calls that can do without. The result is {} for a missing class, and None for a hidden one."""
     try:
-        return (yield from look_up)
+        return (yield from find_class(name)) or {}
     except UnexpectedStatusCodeException as error:
         if not is_hidden(error):
             raise
@@ -103,9 +104,14 @@ class Inventory:
         return self.aliases.get(name, name)
 
 
+def read_meta() -> Flow[JsonObject]:
+    """Return the server's version and modules."""
+    return decode_object((yield META), "Get meta")
+
+
 def read_inventory(version: tuple[int, ...] = ()) -> Flow[Inventory]:
     """Read the classes and aliases, and the version unless it is given."""
-    version = version or release_numbers(decode_object((yield META), "Get meta")["version"])
+    version = version or release_numbers((yield from read_meta())["version"])
     aliases = yield from read_aliases(version)
     return Inventory(version, (yield from read_classes()), aliases)
 
@@ -115,6 +121,34 @@ def read_aliases(version: tuple[int, ...]) -> Flow[dict[str, str]]:
     if version < FIRST_WITH_ALIASES or (response := (yield operations.aliases_get.build())).status_code in {403, 404}:
         return {}
     return {item["alias"]: item["class"] for item in decode_object(response, "Get aliases").get("aliases") or ()}
+
+
+def resolve(name: str) -> Flow[str]:
+    """Return the class that an alias leads to. Any other name is returned as it is."""
+    response = yield operations.aliases_get_alias.build(name)
+    if response.status_code == 403:  # a role that may read the class learns its name from the definition
+        return ((yield from visible_class(name)) or {}).get("class") or name
+    if response.status_code == 429 or response.status_code >= 500:
+        raise unexpected_status(response, f"Check if {name} is an alias")
+    found = object_or_none(response) if response.status_code == 200 else None
+    return (found or {}).get("class") or name
+
+
+def resolve_all(names: Iterable[str]) -> Flow[dict[str, str]]:
+    """Return the class for each name."""
+    classes: dict[str, str] = {}
+    for name in dict.fromkeys(names):
+        classes[name] = yield from resolve(name)
+    return classes
+
+
+def with_aliases(schema: Mapping[str, Any], names: Iterable[str]) -> Flow[JsonObject]:
+    """Return a schema that also lists those of `names` that are aliases."""
+    classes: dict[str, JsonObject] = {item.get("class", ""): item for item in schema.get("classes") or ()}
+    for name, stored in (yield from resolve_all([name for name in names if name not in classes])).items():
+        if stored in classes:
+            classes[name] = classes[stored] | {"class": name}
+    return {"classes": list(classes.values())}
 
 
 # Nodes
@@ -141,7 +175,7 @@ def is_loading(name: str) -> Flow[bool | None]:
         status = (yield operations.nodes_get_class.build(name, output="minimal")).status_code
         if status != 404:
             return status != 200 and (yield READY).status_code >= 500
-        if (definition := (yield from unless_hidden(find_class(name)))) is None:
+        if not (definition := (yield from visible_class(name))):
             return None
         return definition["class"] == name or (yield from is_loading(definition["class"]))  # behind an alias
     except WeaviateBaseError:
@@ -186,19 +220,19 @@ class Catalog:
         return Recalled() if entry is None else Recalled(entry[1], self.apis.is_current(entry[0]))
 
     def learn(self, key: Hashable, look_up: Flow[T]) -> Flow[T]:
-        """Run a look-up, and keep its result under a key. A result of None, or an error, leaves nothing there."""
+        """Run a look-up, and keep its result under a key. An empty result, or an error, leaves nothing there."""
         stamp = self.apis.stamp()
         self._entries.pop(key, None)
-        if (value := (yield from look_up)) is not None:
+        if value := (yield from look_up):
             if len(self._entries) >= _MOST_ENTRIES:
                 self._entries.clear()
             self._entries[key] = stamp, value
         return value
 
-    def recent_class(self, name: str) -> Flow[JsonObject | None]:
-        """Return a definition that may be a minute old, and must not be changed. None if it is missing or hidden."""
+    def recent_class(self, name: str, *, fresh: bool = False) -> Flow[JsonObject | None]:
+        """`visible_class`, but unless it is `fresh`, the definition may be a minute old. It must not be changed."""
         known = self.recall(name)
-        return known.value if known.is_current else (yield from self.learn(name, unless_hidden(find_class(name))))
+        return known.value if known.is_current and not fresh else (yield from self.learn(name, visible_class(name)))
 
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (self.apis,)
@@ -218,5 +252,5 @@ def with_rows(body: JsonObject, names: Collection[str]) -> JsonObject:
 def fit_vectors(body: JsonObject) -> Flow[JsonObject]:
     """Turn each `SingleRow` of an object into a multi-vector if its class needs one. Only these cost a request."""
     if "vectors" in body and SingleRow in map(type, body["vectors"].values()):
-        return with_rows(body, multi_vector_names((yield from unless_hidden(find_class(body["class"])))))
+        return with_rows(body, multi_vector_names((yield from visible_class(body["class"]))))
     return body

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING
 
 if TYPE_CHECKING:
     from weaviate.connect.transport import Response
+    from weaviate.exceptions import HasStatusAndBody
 
 LONG_WAITS = 8
 """Retries for a rate limit or a restart. By default they take about two minutes, twice the window of most limits."""
@@ -38,7 +39,7 @@ def is_name_taken(text: str) -> bool:
     return _has(r"\b(class|tenant)( name)?( \S+)? already exists", text)
 
 
-def is_unknown_class(response: Response) -> bool:
+def is_unknown_class(response: HasStatusAndBody) -> bool:
     """Return True if a change of a class did not find it, as happens for the name of an alias."""
     return response.status_code == 404 or (response.status_code == 422 and _has("not found|not exist", response.text))
 

@@ -10,7 +10,7 @@ from weaviate._core.arguments import check_minimum
 from weaviate._core.marks import split_version
 from weaviate._core.objects import ObjectContent, differences
 from weaviate._server.aliases import class_to_ask
-from weaviate._server.catalog import find_class, reading_context, unless_hidden
+from weaviate._server.catalog import reading_context, visible_class
 from weaviate._server.error_texts import lower_limit
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
@@ -85,7 +85,7 @@ def is_stored(sent: JsonObject, consistency_level: str | None) -> Flow[bool]:
     wanted, found = ObjectContent.of(orjson.loads(encode_json(sent, "object"))), ObjectContent.of(stored)
     if not differences(wanted, found, {}):
         return True
-    definition = yield from unless_hidden(find_class(stored.get("class") or sent["class"]))
+    definition = yield from visible_class(stored.get("class") or sent["class"])
     return definition is not None and not differences(wanted, found, definition)
 
 

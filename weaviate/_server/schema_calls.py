@@ -3,25 +3,27 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Literal, TypeAlias
+from typing import TYPE_CHECKING, Any, Literal, TypeAlias
 
 from weaviate._core.definitions import (
     as_allowed,
     creatable,
     has_tenants,
     is_reference,
+    portable,
     properties_by_name,
     references_of,
+    replication_factor,
     section,
+    vectorizers,
     without_named_vectors,
     without_references,
 )
 from weaviate._server import catalog
-from weaviate._server.aliases import resolve
 from weaviate._server.error_texts import has_no_index, has_too_many_classes, is_name_taken
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
-from weaviate.connect.operations import decode_list, expect, expect_success
+from weaviate.connect.operations import decode_list, decode_object, expect, expect_success
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.types import is_object
 
@@ -36,13 +38,15 @@ if TYPE_CHECKING:
 IndexName: TypeAlias = Literal["filterable", "rangeFilters", "searchable"]
 
 _TENANTS_PER_REQUEST = 100
+"""The most tenants that servers from 1.26 on change with one request."""
+
 _INDEX_PAUSES = (0.02, 0.1, 0.5, 2.0, 5.0)
 
 
 def read_class(name: str) -> Flow[JsonObject]:
     """Read a class, also by an alias that the leader has and this node does not know yet."""
     return (yield from catalog.find_class(name)) or (
-        yield from catalog.read_class((yield from resolve(name)), suggest=False)
+        yield from catalog.read_class((yield from catalog.resolve(name)), suggest=False)
     )
 
 
@@ -59,6 +63,20 @@ def create_class(definition: JsonObject) -> Flow[None]:
             "if an alias becomes a class"
         )
     expect(response, f"Create class {definition['class']}", 200)
+
+
+def fitted_classes(classes: Sequence[JsonObject], say: Callable[[str, str], None]) -> Flow[list[JsonObject]]:
+    """Return the classes of another server without the modules and replicas that this one lacks, and `say` that."""
+    modules, nodes = section((yield from catalog.read_meta()), "modules"), 1
+    if (factor := max(map(replication_factor, classes), default=1)) > 1:
+        nodes = len((yield from catalog.read_nodes()) or ()) or factor
+    for item in classes:
+        for module in vectorizers(item):
+            if module not in modules:
+                say(item["class"], f"has no {module}, so new objects there need to bring their vectors")
+        if replication_factor(item) > nodes:
+            say(item["class"], f"has no more nodes, so the replication factor is {nodes}")
+    return [portable(item, nodes, modules) for item in classes]
 
 
 def create_classes(
@@ -108,17 +126,22 @@ def update_class(definition: JsonObject) -> Flow[None]:
     expect((yield operations.schema_objects_update.build(name, body=definition)), f"Update class {name}", 200)
 
 
+def add_property(name: str, definition: Mapping[str, Any]) -> Flow[None]:
+    response = yield operations.schema_objects_properties_add.build(name, body=definition)
+    expect(response, f"Add property {definition.get('name')} to class {name}", 200)
+
+
 def add_properties(name: str, properties: Iterable[JsonObject]) -> Flow[None]:
+    """Add properties as a server has reported them."""
     for item in properties:
-        response = yield operations.schema_objects_properties_add.build(name, body=creatable(item))
-        expect(response, f"Add property {item['name']} to class {name}", 200)
+        yield from add_property(name, creatable(item))
 
 
 def add_missing_properties(name: str, properties: Sequence[JsonObject]) -> Flow[None]:
     """Add the properties that a class lacks, unless it is hidden. References, whose class may be missing, are last."""
-    definition = (yield from catalog.unless_hidden(catalog.find_class(name))) if properties else None
+    definition = (yield from catalog.visible_class(name)) if properties else None
     for item in sorted(properties, key=is_reference):
-        if definition is not None and item["name"] not in properties_by_name(definition):
+        if definition and item["name"] not in properties_by_name(definition):
             try:
                 yield from add_properties(definition["class"], [item])
             except UnexpectedStatusCodeException:  # another program may have been faster
@@ -133,6 +156,12 @@ def create_alias(alias: str, name: str) -> Flow[None]:
 
 def move_alias(alias: str, name: str) -> Flow[None]:
     expect_success((yield operations.aliases_update.build(alias, body={"class": name})), f"Move alias {alias}")
+
+
+def list_shards(name: str, tenant: str | None = None) -> Flow[list[Any]]:
+    """Return the shards of a class as the server lists them."""
+    response = yield operations.schema_objects_shards_get.build(name, tenant=tenant)
+    return decode_list(response, f"Get shards of class {name}")
 
 
 def read_shards(name: str) -> Flow[dict[str, str]]:
@@ -168,19 +197,25 @@ def may_have_several_nodes() -> Flow[bool]:
     return len((yield from catalog.read_nodes()) or ()) != 1
 
 
+def set_shard(name: str, shard: str, status: str) -> Flow[JsonObject]:
+    response = yield operations.schema_objects_shards_update.build(name, shard, body={"status": status})
+    return decode_object(response, f"Update shard {shard} of class {name}")
+
+
 def set_shards(name: str, shards: Iterable[str], status: str) -> Flow[None]:
     for shard in shards:
-        response = yield operations.schema_objects_shards_update.build(name, shard, body={"status": status})
-        expect(response, f"Set shard {shard} of class {name} to {status}", 200)
+        yield from set_shard(name, shard, status)
+
+
+def list_tenants(name: str) -> Flow[dict[str, str]]:
+    """Return the status of each tenant: "HOT", "COLD", or one of offloading."""
+    items = decode_list((yield operations.tenants_get.build(name)), f"Get tenants of class {name}")
+    return {item["name"]: item.get("activityStatus") or "HOT" for item in items}
 
 
 def read_tenants(definition: JsonObject) -> Flow[dict[str, str]]:
-    """Return the status of each tenant: "HOT", "COLD", or one of offloading."""
-    if not has_tenants(definition):
-        return {}
-    name = definition["class"]
-    items = decode_list((yield operations.tenants_get.build(name)), f"Get tenants of class {name}")
-    return {item["name"]: item.get("activityStatus") or "HOT" for item in items}
+    """`list_tenants`, also for a class that has none."""
+    return (yield from list_tenants(definition["class"])) if has_tenants(definition) else {}
 
 
 def active_tenants(definition: JsonObject) -> Flow[list[str | None]]:
@@ -192,23 +227,43 @@ def active_tenants(definition: JsonObject) -> Flow[list[str | None]]:
 
 def set_tenants(definition: JsonObject, tenants: Iterable[str], status: str) -> Flow[None]:
     """Give tenants a status. Missing ones are created if they are to be active."""
-    name, existing = definition["class"], (yield from read_tenants(definition))
-    changed = [tenant for tenant in tenants if existing.get(tenant) != status]
-    yield from update_tenants(name, [tenant for tenant in changed if tenant in existing], status)
-    if status == "HOT":
-        yield from add_tenants(name, {tenant: status for tenant in changed if tenant not in existing})
+    wanted = dict.fromkeys(tenants, status)
+    existing = yield from ensure_tenants(definition, wanted if status == "HOT" else {})
+    if changed := {tenant: status for tenant in wanted if existing.get(tenant, status) != status}:
+        yield from update_tenants(definition["class"], changed)
+
+
+def ensure_tenants(definition: JsonObject, statuses: Mapping[str, str]) -> Flow[dict[str, str]]:
+    """Add the tenants that a class lacks, and return the statuses of all."""
+    existing = yield from read_tenants(definition)
+    missing = [(tenant, status) for tenant, status in statuses.items() if tenant not in existing]
+    for start in range(0, len(missing), _TENANTS_PER_REQUEST):
+        yield from add_tenants(definition["class"], dict(missing[start : start + _TENANTS_PER_REQUEST]))
+    return {**statuses, **existing}
 
 
 def add_tenants(name: str, statuses: Mapping[str, str]) -> Flow[None]:
-    for body in _tenant_bodies(statuses):
-        expect((yield operations.tenants_create.build(name, body=body)), f"Add tenants to class {name}", 200)
+    expect((yield operations.tenants_create.build(name, body=_tenants(statuses))), f"Add tenants to class {name}", 200)
 
 
-def update_tenants(name: str, tenants: Iterable[str], status: str) -> Flow[None]:
-    for body in _tenant_bodies(dict.fromkeys(tenants, status)):
-        expect((yield operations.tenants_update.build(name, body=body)), f"Update tenants of class {name}", 200)
+def update_tenants(name: str, statuses: Mapping[str, str]) -> Flow[None]:
+    """Set the status of tenants. An empty list is sent too, so that the server reports a class without tenants."""
+    tenants = _tenants(statuses)
+    for start in range(0, len(tenants) or 1, _TENANTS_PER_REQUEST):
+        response = yield operations.tenants_update.build(name, body=tenants[start : start + _TENANTS_PER_REQUEST])
+        expect(response, f"Update tenants of class {name}", 200)
 
 
-def _tenant_bodies(statuses: Mapping[str, str]) -> list[list[JsonObject]]:
-    items = [{"name": tenant, "activityStatus": status} for tenant, status in statuses.items()]
-    return [items[start : start + _TENANTS_PER_REQUEST] for start in range(0, len(items), _TENANTS_PER_REQUEST)]
+def _tenants(statuses: Mapping[str, str]) -> list[JsonObject]:
+    return [{"activityStatus": status, "name": tenant} for tenant, status in statuses.items()]
+
+
+# Deletes. In a migration, only the gate calls them.
+
+
+def delete_class(name: str) -> Flow[None]:
+    expect((yield operations.schema_objects_delete.build(name)), f"Delete class {name}", 200)
+
+
+def delete_alias(alias: str) -> Flow[None]:
+    expect((yield operations.aliases_delete.build(alias)), f"Delete alias {alias}", 204, 404)

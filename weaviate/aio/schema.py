@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate._core.arguments import DEFAULT_VECTOR, check_type, class_name_of, release_numbers
+from weaviate._core.arguments import DEFAULT_VECTOR, check_type, class_name_of
 from weaviate._core.definitions import (
     VECTOR_KEYS,
     checked_class,
@@ -20,24 +20,14 @@ from weaviate._core.definitions import (
     without_references,
 )
 from weaviate._core.marks import marks_of, with_marks
-from weaviate._server.aliases import delete_behind_alias, delete_own_alias, delete_tenants, update_class, with_aliases
-from weaviate._server.catalog import FIRST_WITH_ALIASES, find_class, read_class, read_schema
+from weaviate._server import schema_calls
+from weaviate._server.aliases import delete_class, delete_own_alias, delete_tenants, through_alias, update_class
+from weaviate._server.catalog import FIRST_WITH_ALIASES, find_class, read_class, read_schema, with_aliases
+from weaviate._server.schema_calls import add_property
 from weaviate.connect.json_source import json_object_async
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
-from weaviate.schema.crud_schema import (
-    Tenant,
-    _create_class,
-    _create_tenants,
-    _delete_class,
-    _get_shards,
-    _get_tenant,
-    _get_tenants,
-    _listed,
-    _tenant_bodies,
-    _update_shard,
-    _update_tenants,
-)
-from weaviate.schema.properties.crud_properties import add_property, check_data_types
+from weaviate.schema.crud_schema import Tenant, TenantActivityStatus, _create_class, _get_tenant, _listed, _statuses
+from weaviate.schema.properties.crud_properties import check_data_types
 from weaviate.schema.unknown_keys import warn_of_unknown_keys
 from weaviate.types import resource
 
@@ -76,7 +66,7 @@ class AsyncProperty:
                 definition, "Property", f"property {name}.{definition.get('name')}", only_misspelled=True
             )
         await self._connection.run(check_data_types([definition]))
-        await self._connection.run(add_property(name, definition))
+        await self._connection.run(through_alias(add_property, name, definition))
 
 
 class AsyncSchema:
@@ -120,10 +110,7 @@ class AsyncSchema:
 
         An alias that `apply` made is deleted with its class. For any other alias, this warns and deletes nothing.
         """
-        name = class_name_of(class_name)
-        await self._connection.run(_delete_class(name))
-        if release_numbers(self._connection.server_version) >= FIRST_WITH_ALIASES:
-            await self._connection.run(delete_behind_alias(name))
+        await self._connection.run(delete_class(class_name_of(class_name), self._connection.apis.release))
 
     async def delete_all(self) -> None:
         """Delete all classes with all their objects, and the aliases that `apply` made for them."""
@@ -144,7 +131,7 @@ class AsyncSchema:
         stored = await self.get()
         if wanted is None:
             return bool(stored.get("classes"))
-        if release_numbers(self._connection.server_version) >= FIRST_WITH_ALIASES and not is_contained(wanted, stored):
+        if self._connection.apis.release >= FIRST_WITH_ALIASES and not is_contained(wanted, stored):
             names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
             stored = await self._connection.run(with_aliases(stored, names))
         return is_contained(wanted, stored)
@@ -241,7 +228,7 @@ class AsyncSchema:
         """Return the shards of a class with their names and statuses."""
         return cast(
             "responses.ListOf[responses.ShardStatusGetResponse]",
-            await self._connection.run(_get_shards(class_name_of(class_name))),
+            await self._connection.run(schema_calls.list_shards(class_name_of(class_name))),
         )
 
     async def update_class_shard(
@@ -254,17 +241,16 @@ class AsyncSchema:
         name = class_name_of(class_name)
         check_type(status, str, "status")
         check_type(shard_name, str | None, "shard_name")
-        if shard_name is not None:
-            return await self._connection.run(_update_shard(name, shard_name, status))
-        return [
-            await self._connection.run(_update_shard(name, shard["name"], status))
-            for shard in await self.get_class_shards(name)
+        shards = [shard["name"] for shard in await self.get_class_shards(name)] if shard_name is None else [shard_name]
+        answers = [
+            await self._connection.run(through_alias(schema_calls.set_shard, name, shard, status)) for shard in shards
         ]
+        return answers if shard_name is None else answers[0]
 
     async def add_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant | str]) -> None:
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are."""
         given = [Tenant(item) if isinstance(item, str) else item for item in _listed(tenants, "Tenant or str")]
-        await self._connection.run(_create_tenants(class_name_of(class_name), _tenant_bodies(given)))
+        await self._connection.run(through_alias(schema_calls.add_tenants, class_name_of(class_name), _statuses(given)))
 
     async def remove_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant | str]) -> None:
         """Delete tenants with all their objects. Unknown names are no error. Follows only aliases of `apply`."""
@@ -274,12 +260,13 @@ class AsyncSchema:
 
     async def get_class_tenants(self, class_name: ClassName) -> list[Tenant]:
         """Return the tenants of a class."""
-        return await self._connection.run(_get_tenants(class_name_of(class_name)))
+        statuses = await self._connection.run(schema_calls.list_tenants(class_name_of(class_name)))
+        return [Tenant(name, TenantActivityStatus(status)) for name, status in statuses.items()]
 
     async def get_class_tenant(self, class_name: ClassName, tenant: Tenant | str) -> Tenant | None:
         """Return one tenant of a class, or None if the class has no such tenant."""
         name = tenant.name if isinstance(tenant, Tenant) else check_type(tenant, str, "tenant")
-        return await self._connection.run(_get_tenant(class_name_of(class_name), name, self._connection.server_version))
+        return await self._connection.run(_get_tenant(class_name_of(class_name), name, self._connection.apis.release))
 
     async def tenant_exists(self, class_name: ClassName, tenant: Tenant | str) -> bool:
         """Return True if a class has this tenant, whatever its activity status."""
@@ -287,7 +274,9 @@ class AsyncSchema:
 
     async def update_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant]) -> None:
         """Set the activity status of tenants."""
-        await self._connection.run(_update_tenants(class_name_of(class_name), _tenant_bodies(tenants)))
+        await self._connection.run(
+            through_alias(schema_calls.update_tenants, class_name_of(class_name), _statuses(tenants))
+        )
 
     async def _run_flow(self, flow: Flow[Any]) -> Any:
         """Run a flow for `verify` of generated modules, which gets either kind of client."""
@@ -338,7 +327,7 @@ class AsyncSchema:
         references = references_of(schema_class)
         for index, reference in enumerate(references):
             try:
-                await self._connection.run(add_property(schema_class["class"], reference))
+                await self._connection.run(through_alias(add_property, schema_class["class"], reference))
             except UnexpectedStatusCodeException as error:
                 names = ", ".join(str(item.get("name")) for item in references[index:])
                 context = f"{error.context}, which stays without the cross-references {names}"

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, Unpack, cast
 
 from weaviate._core.arguments import check_type, class_name_of
 from weaviate._core.marks import is_later_version
-from weaviate._server.aliases import resolve, resolve_all
+from weaviate._server.catalog import resolve, resolve_all
 from weaviate.backup.backup_options import BackupLocation, BackupOptions, RestoreOptions, location_of, options_body
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause

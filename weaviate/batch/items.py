@@ -26,7 +26,7 @@ from weaviate._core.arguments import (
 )
 from weaviate._core.definitions import multi_vector_names
 from weaviate._core.objects import ColumnVector
-from weaviate._server.catalog import find_class, unless_hidden, with_rows
+from weaviate._server.catalog import visible_class, with_rows
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json, encode_properties
 from weaviate.connect.floats import is_finite, pack_floats, read_floats
@@ -99,7 +99,7 @@ def fit_single_rows(items: Sequence[Item]) -> Flow[None]:
     names: dict[str, set[str]] = {}
     for item in items:
         if item.class_name not in names:
-            names[item.class_name] = multi_vector_names((yield from unless_hidden(find_class(item.class_name))))
+            names[item.class_name] = multi_vector_names((yield from visible_class(item.class_name)))
         if multi_vectors := names[item.class_name]:
             item.payload = encode_json(with_rows(item.json, multi_vectors), "item")
 

@@ -10,10 +10,11 @@ from weaviate._core.arguments import check_type, class_name_of
 from weaviate._core.definitions import replication_factor, section
 from weaviate._server.catalog import Catalog, read_nodes
 from weaviate._server.patience import Patience
+from weaviate._server.schema_calls import list_shards
 from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, call
-from weaviate.connect.operations import decode_list, decode_object, expect
+from weaviate.connect.operations import decode_object, expect
 from weaviate.data.uuid_ranges import uuid_text
 from weaviate.exceptions import QueryTypeError, QueryValueError, WeaviateConnectionError, WeaviateGraphQLError
 
@@ -256,10 +257,8 @@ def _is_indexed(class_name: str, tenants: Collection[str | None]) -> Flow[bool]:
 
 def _is_indexed_here(class_name: str, tenants: Collection[str | None]) -> Flow[bool]:
     """Ask one node, for users who may read the class and not the nodes."""
-    context = f"Get the shards of class {class_name}"
     for tenant in tenants:
-        response = yield operations.schema_objects_shards_get.build(class_name, tenant=tenant)
-        for shard in cast("list[JsonObject]", decode_list(expect(response, context, 200), context)):
+        for shard in (yield from list_shards(class_name, tenant)):
             if shard.get("vectorQueueSize") or shard.get("status") in _BUSY:
                 return False
     return True

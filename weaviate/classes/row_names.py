@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import properties_by_name
 from weaviate._core.hints import did_you_mean
-from weaviate._server.catalog import Catalog, find_class, is_hidden
+from weaviate._server.catalog import Catalog, visible_class
 from weaviate.classes.record import find_property, properties_of
-from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
+from weaviate.exceptions import WeaviateBaseError
 from weaviate.types import is_list_or_tuple, is_mapping
 from weaviate.warnings import Warnings
 
@@ -76,10 +76,8 @@ class RowNames:
 
     def _definition(self) -> Flow[tuple[JsonObject | None]]:
         try:
-            return ((yield from find_class(self._model.__collection__)) or {},)
-        except WeaviateBaseError as error:
-            if isinstance(error, UnexpectedStatusCodeException) and is_hidden(error):
-                return (None,)  # such a role can't add properties either
+            return ((yield from visible_class(self._model.__collection__)),)
+        except WeaviateBaseError:
             if self._is_strict:
                 raise
             return ({},)  # a batch outlasts a restart, so the look-up for a warning must not end it

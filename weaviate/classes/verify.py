@@ -36,8 +36,7 @@ class Verifier:
         return client.schema._run_flow(self._compare())
 
     def _compare(self) -> Flow[list[str]]:
-        from weaviate._server.aliases import with_aliases
-        from weaviate._server.catalog import read_schema
+        from weaviate._server.catalog import read_schema, with_aliases
 
         schema = yield from read_schema()
         names = [model.__collection__ for model in self._models]

@@ -9,13 +9,10 @@ from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import (
     has_tenants,
     names_of_hashes,
-    portable,
     properties_by_name,
     reference_targets,
     referred_classes,
-    replication_factor,
     section,
-    vectorizers,
     without_named_vectors,
     without_properties,
 )
@@ -24,9 +21,6 @@ from weaviate._server import aliases, catalog, schema_calls
 from weaviate.cli.class_definitions import differences
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, ObjectWriter, Side, Written
-from weaviate.connect.flow import respond
-from weaviate.connect.operations import decode_object
-from weaviate.connect.startup import META
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.migration.gate import delete_if_half_created
 
@@ -35,7 +29,6 @@ if TYPE_CHECKING:
 
     from weaviate.cli.run_report import RunReport
     from weaviate.client import Client
-    from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
 
@@ -69,24 +62,17 @@ class ServerCopy:
         target, inventory = self._target, self._target.run(catalog.read_inventory)
         classes = self._definitions(class_names, inventory.classes)
         definitions, names = list(classes.values()), [item["class"] for item in classes.values()]
-        found = target.run(aliases.with_aliases, {"classes": [*inventory.classes.values()]}, names)
+        found = target.run(catalog.with_aliases, {"classes": [*inventory.classes.values()]}, names)
         broken = {name for name in names if target.run(delete_if_half_created, name, inventory)}
         existing = {item["class"]: item for item in found["classes"] if item["class"] not in broken}
-        factor = max(map(replication_factor, definitions), default=1)
-        nodes = len(target.run(catalog.read_nodes) or ()) or factor if factor > 1 else 1
-        modules = section(decode_object(target.run(respond, META), "Get meta"), "modules")
         unfinished: list[JsonObject] = []
-        for definition in definitions:
-            _check_references(definition, {*existing, *names})
-            wanted = portable(definition, nodes, modules)
+        for wanted in target.run(schema_calls.fitted_classes, definitions, self._say):
+            _check_references(wanted, {*existing, *names})
             stored = existing.get(wanted["class"])
             if stored is None or self._is_unfinished(wanted, stored):
                 unfinished.append(wanted)
             elif not any_definition:
                 _check_same(wanted, stored)
-            for module in vectorizers(definition):
-                if module not in modules:
-                    self._say(wanted["class"], f"has no {module}, so new objects there need to bring their vectors")
         target.run(schema_calls.create_classes, unfinished, self._say, existing)
         self._create_aliases({name for name, item in classes.items() if item["class"] == name})
         return classes
@@ -118,7 +104,7 @@ class ServerCopy:
         referenced = referred_classes(*known.values())
         chosen: dict[str, JsonObject] = {}
         for given in map(class_name_of, class_names):
-            name = given if given in known else self._source.run(aliases.resolve, given)
+            name = given if given in known else self._source.run(catalog.resolve, given)
             if name not in known:
                 raise UsageError(f"--class: the source has no class {given}, it has {', '.join(known) or 'none'}")
             chosen[name] = known[name] | {"class": name if name in referenced else given}
@@ -169,7 +155,8 @@ class ServerCopy:
             self._report.skip(
                 f"tenant {tenant} of {source} is offloaded ({tenants[tenant]}): activate it, then copy again"
             )
-        statuses = self._target.run(_add_tenants, definition, readable)
+        stored = self._target.run(schema_calls.read_class, target)
+        statuses = self._target.run(schema_calls.ensure_tenants, stored, readable)
         self._inactive |= {(target, tenant) for tenant, status in statuses.items() if status != "HOT"}
         self._surplus_tenants += [(target, tenant) for tenant in sorted(statuses.keys() - tenants.keys())]
         return [_Part(source, target, Written(), tenant, status == "COLD") for tenant, status in readable.items()]
@@ -185,21 +172,13 @@ class ServerCopy:
                     stack.enter_context(_activated(self._source, part.source, tenant))
                     self._inactive.add((part.target, tenant))
                 elif (part.target, tenant) in self._inactive:
-                    self._target.run(schema_calls.update_tenants, target.objects.name, [tenant], "HOT")
+                    self._target.run(schema_calls.update_tenants, target.objects.name, {tenant: "HOT"})
                     self._inactive.remove((part.target, tenant))
                 for name in {part.target, *referred_classes(target.definition)}:
                     if (name, tenant) in self._inactive:
                         stored = target.objects.name if name == part.target else name
                         stack.enter_context(_activated(self._target, stored, tenant))
             yield ObjectCopy(source, target, self._report, part.written)
-
-
-def _add_tenants(definition: JsonObject, statuses: Mapping[str, str]) -> Flow[dict[str, str]]:
-    """Add the tenants that a class lacks, and return the statuses of all."""
-    name = yield from aliases.resolve(definition["class"])
-    existing = yield from schema_calls.read_tenants(definition | {"class": name})
-    yield from schema_calls.add_tenants(name, {key: statuses[key] for key in statuses if key not in existing})
-    return {**statuses, **existing}
 
 
 def _check_references(definition: JsonObject, names: Collection[str]) -> None:
@@ -231,11 +210,11 @@ def _check_same(wanted: JsonObject, existing: JsonObject) -> None:
 @contextmanager
 def _activated(side: Side, name: str, tenant: str) -> Generator[None]:
     try:
-        side.run(schema_calls.update_tenants, name, [tenant], "HOT")
+        side.run(schema_calls.update_tenants, name, {tenant: "HOT"})
         yield
     finally:
         try:
-            side.run(schema_calls.update_tenants, name, [tenant], "COLD")
+            side.run(schema_calls.update_tenants, name, {tenant: "COLD"})
         except KeyboardInterrupt:  # the next run would not know that the tenant was inactive
-            side.run(schema_calls.update_tenants, name, [tenant], "COLD")
+            side.run(schema_calls.update_tenants, name, {tenant: "COLD"})
             raise

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any, cast
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, section
 from weaviate._core.objects import with_arrays, with_twin
-from weaviate._server.catalog import Catalog, find_class, unless_hidden
+from weaviate._server.catalog import Catalog
 from weaviate.types import TypedClass, is_object
 from weaviate.warnings import Warnings
 
@@ -90,8 +90,8 @@ def with_twins(page: list[JsonObject], connection: BaseConnection) -> Flow[list[
     for name in sorted(names):
         catalog = Catalog.of(connection)
         if not ((known := catalog.recall(name)).is_current and has_only_default_vector(known.value)):
-            definition = yield from catalog.learn(name, unless_hidden(find_class(name)))
-            if definition is not None and not has_only_default_vector(definition):
+            definition = yield from catalog.recent_class(name, fresh=True)
+            if definition and not has_only_default_vector(definition):
                 names.remove(name)
     return [with_twin(item) if item["class"] in names else item for item in page] if names else page
 

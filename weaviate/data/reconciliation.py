@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import has_tenants, replication_factor
 from weaviate._server import replicas
-from weaviate._server.catalog import read_class, unless_hidden
+from weaviate._server.catalog import read_class, visible_class
 from weaviate._server.error_texts import lower_limit
 from weaviate.exceptions import WeaviateBaseError
 
@@ -31,8 +31,9 @@ def reconcile(
         return
     from weaviate.search.filter_repairs import conditions
 
-    if (definition := (yield from unless_hidden(read_class(name)))) is None:
+    if (definition := (yield from visible_class(name))) is None:
         raise replicas.ReplicasUnknownError(f"comparing the replicas of {name} needs the permission read_collections")
+    definition = definition or (yield from read_class(name))  # which raises
     others = sorted({step for each in conditions(where) for step in each["path"][1::2]})
     for other in others:
         yield from reconcile(connection, other, tenant, None, level)

@@ -8,16 +8,13 @@ from weaviate._core.arguments import DEFAULT_VECTOR, release_numbers
 from weaviate._core.definitions import (
     UNNAMED,
     has_tenants,
-    portable,
-    replication_factor,
     section,
     vectorizers,
 )
 from weaviate._server import catalog, schema_calls
 from weaviate._server.error_texts import is_name_taken, is_not_in_schema
 from weaviate.connect import operations
-from weaviate.connect.operations import decode_object, expect
-from weaviate.connect.startup import META
+from weaviate.connect.operations import expect
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.import_report import Note
 from weaviate.types import is_mapping
@@ -30,16 +27,6 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _NOT_ALLOWED = frozenset({403, 404, 405})
-
-
-def find_class(class_name: str) -> Flow[tuple[JsonObject | None, bool]]:
-    """Return the definition of a class, and False if the user may only write objects and can't know it."""
-    try:
-        return (yield from catalog.find_class(class_name)), True
-    except UnexpectedStatusCodeException as error:
-        if not catalog.is_hidden(error):
-            raise
-    return None, False
 
 
 def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
@@ -62,8 +49,7 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
                 inferred |= yield from _vector_of_auto_schema()
             if plan.request.tenant:
                 inferred["multiTenancyConfig"] = {"enabled": True, "autoTenantCreation": True}
-            classes = (yield from _for_this_server(plan.classes, say)) if plan.classes else [inferred]
-            yield from _create_classes(classes, plan.request.tenant, say)
+            yield from _create_classes(plan, inferred, say)
         yield from schema_calls.add_missing_properties(class_name, _unique(list(needed.values())))
     except UnexpectedStatusCodeException as error:
         is_optional = error.status_code == 422 and not is_requested
@@ -72,7 +58,7 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
         if plan.definition is not None:
             plan.refused_index |= needed.keys() & set(plan.source.index)
         say(Note(f"the server chooses the data types of new properties from their first values, because: {error}"))
-    plan.use_class((yield from find_class(class_name))[0])
+    plan.use_class((yield from catalog.visible_class(class_name)) or None)
     plan.decide()
 
 
@@ -109,7 +95,7 @@ def _vector_settings(plan: ImportPlan) -> JsonObject:
 
 def _vector_of_auto_schema() -> Flow[JsonObject]:
     """Return the settings that auto-schema gives to a vector without a name, so that a class is the same either way."""
-    names_it = release_numbers(decode_object((yield META), "Get meta")["version"]) > (1, 39, 0)
+    names_it = release_numbers((yield from catalog.read_meta())["version"]) > (1, 39, 0)
     return {"vectorConfig": {DEFAULT_VECTOR: {"vectorizer": {"none": {}}}}} if names_it else {}
 
 
@@ -124,35 +110,25 @@ def _named_vector(first: Any) -> JsonObject:
     return {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw", **settings}
 
 
-def _for_this_server(classes: Sequence[JsonObject], say: Callable[[Note], None]) -> Flow[list[JsonObject]]:
-    """Return those classes of an export that are missing, without the modules and replicas that the server lacks."""
-    modules: JsonObject = decode_object((yield META), "Get meta").get("modules") or {}
-    nodes = 1
-    if any(replication_factor(item) > 1 for item in classes):
-        nodes = len((yield from catalog.read_nodes()) or ()) or max(map(replication_factor, classes))
-    missing: list[JsonObject] = []
-    for item in classes:
-        if missing and (yield from find_class(item["class"])) != (None, True):
-            continue
-        if missing:
+def _create_classes(plan: ImportPlan, inferred: JsonObject, say: Callable[[Note], None]) -> Flow[None]:
+    """Create the inferred class, or those of an export that are missing, with the tenant of the import."""
+
+    def of_server(name: str, text: str) -> None:
+        say(Note(f"{name}: the server {text}"))
+
+    missing = list(plan.classes[:1])
+    for item in plan.classes[1:]:
+        if (yield from catalog.visible_class(item["class"])) == {}:
             say(Note(f"{item['class']} is created too, without objects, because references lead to it"))
+            missing.append(item)
+    classes = (yield from schema_calls.fitted_classes(missing, of_server)) if missing else [inferred]
+    for exported, item in zip(missing, classes, strict=False):
         for module in vectorizers(item):
-            if module not in modules:
-                say(Note(f"{item['class']}: the server has no {module}, so new objects need to bring their vectors"))
-            else:
-                say(Note(f"{item['class']} gets the vectorizer {module} with the settings of the exported class"))
-        if replication_factor(item) > nodes:
-            say(Note(f"{item['class']}: the replication factor is {nodes}, because the server has no more nodes"))
-        missing.append(portable(item, nodes, modules))
-        if strategy := section(item, "replicationConfig").get("deletionStrategy"):  # for replicas that are added later
-            missing[-1].setdefault("replicationConfig", {"deletionStrategy": strategy})
-    return missing
-
-
-def _create_classes(classes: Sequence[JsonObject], tenant: str | None, say: Callable[[Note], None]) -> Flow[None]:
-    yield from schema_calls.create_classes(classes, lambda name, text: say(Note(f"{name}: the server {text}")))
-    for item in classes:
-        if tenant and has_tenants(item):
-            response = yield operations.tenants_create.build(item["class"], body=[{"name": tenant}])
-            if not is_name_taken(response.text):
-                expect(response, f"Add tenant {tenant} to class {item['class']}", 200)
+            say(Note(f"{item['class']} gets the vectorizer {module} with the settings of the exported class"))
+        if strategy := section(exported, "replicationConfig").get("deletionStrategy"):  # for replicas that come later
+            item.setdefault("replicationConfig", {"deletionStrategy": strategy})
+    yield from schema_calls.create_classes(classes, of_server)
+    for item in filter(has_tenants, classes if plan.request.tenant else ()):
+        response = yield operations.tenants_create.build(item["class"], body=[{"name": plan.request.tenant}])
+        if not is_name_taken(response.text):
+            expect(response, f"Add tenant {plan.request.tenant} to class {item['class']}", 200)

@@ -17,11 +17,11 @@ import orjson
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import omit, properties_by_name
 from weaviate._core.uuids import CONTENT
-from weaviate._server.catalog import read_class
+from weaviate._server.catalog import read_class, visible_class
 from weaviate.connect.encoding import encode_json
 from weaviate.data.objects import typed_object
 from weaviate.data.user_models import row_names
-from weaviate.files.class_setup import find_class, set_up
+from weaviate.files.class_setup import set_up
 from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, property_name
 from weaviate.files.existing_rows import ExistingRows, OlderUuids, UuidLookUp, repeat_uuid
 from weaviate.files.exported_schema import needed_classes, read_classes
@@ -132,7 +132,8 @@ class RowImport:
         self.is_dry = False
         """True if nothing may be created."""
         self._say, self._said = say, set[str]()
-        self._class: tuple[JsonObject | None, bool] | None = None
+        self._class: JsonObject | None = {}  # as `visible_class` returns it
+        self._knows_class = False
         self._first_row: JsonObject = {}
         self._others: dict[tuple[str, str | None], Destination] = {}
         self._counter: UuidCounter = CompactCounter()
@@ -162,12 +163,12 @@ class RowImport:
 
     def find_class(self) -> Flow[None]:
         """Get the definition of the class, so that the survey can leave out what it tells."""
-        if not self.request.class_name:
-            self._class = None, True
-        elif self.is_file or self._needs_class(self._first_row):
-            self._class = yield from find_class(self.request.class_name)
-            if self._class == (None, True) and not self.request.creates:
-                self._class = (yield from read_class(self.request.class_name)), True
+        name = self.request.class_name
+        self._knows_class = not name or self.is_file or self._needs_class(self._first_row)
+        if name and self._knows_class:
+            self._class = yield from visible_class(name)
+            if self._class == {} and not self.request.creates:
+                self._class = yield from read_class(name)
 
     def _needs_class(self, row: JsonObject) -> bool:
         """Return False for whole numbers and the vectors that the user named. These are sent as they are."""
@@ -184,8 +185,7 @@ class RowImport:
 
     def survey(self) -> None:
         """Read the source once if that is possible, and make the plan. Raises `FileError` if a file is unclear."""
-        definition, is_visible = self._class or (None, True)
-        options = self.request.options
+        definition, options = self._class or None, self.request.options
         if self.is_file:
             self.source = open_file(os.fsdecode(self.objects), options, properties_by_name(definition or {}))
         elif isinstance(self.source, ObjectSource):
@@ -197,8 +197,7 @@ class RowImport:
         self.source.survey(plan.column)
         plan.decide()
         plan.check()
-        may_have_objects = definition is not None or not is_visible
-        self.main = Destination(plan, knows_class=self._class is not None, may_have_objects=may_have_objects)
+        self.main = Destination(plan, knows_class=self._knows_class, may_have_objects=self._class != {})
         self._replaced = ReplacedRows(self.source.counter)
         self._looks_ahead = self.source.is_stream and not self.request.has_functions
         key = plan.names.uuid
@@ -326,11 +325,10 @@ class RowImport:
 
     def _learn_class(self, destination: Destination) -> Flow[None]:
         if not destination.knows_class:
-            definition, is_visible = yield from find_class(destination.class_name)
-            destination.knows_class = True
-            destination.may_have_objects = definition is not None or not is_visible
+            definition = yield from visible_class(destination.class_name)
+            destination.knows_class, destination.may_have_objects = True, definition != {}
             plan = destination.plan
-            plan.use_class(definition)
+            plan.use_class(definition or None)
             # Only whole numbers were sent so far, for which auto-schema adds a number. Other types are the user's.
             plan.inferred -= {name for name, item in plan.properties.items() if item["dataType"] != ["number"]}
 

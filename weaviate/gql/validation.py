@@ -37,10 +37,8 @@ from graphql.validation import (
 from weaviate._core.arguments import is_uuid, property_name_of, release_numbers
 from weaviate._core.definitions import has_tenants, properties_by_name
 from weaviate._core.hints import did_you_mean
-from weaviate._server.catalog import Catalog, read_aliases, read_schema
+from weaviate._server.catalog import Catalog, read_aliases, read_meta, read_schema
 from weaviate.connect.message_tables import INSTALLED, MessageTables
-from weaviate.connect.operations import decode_object
-from weaviate.connect.startup import META
 from weaviate.gql.document import VectorValueNode
 from weaviate.gql.searches import MESSAGE_ARGUMENTS
 
@@ -144,7 +142,7 @@ def fetch_server_schema(*, exact: bool = False) -> Flow[tuple[dict[str, Any], Gr
 
 def _fetch_description() -> Flow[_Description]:
     definitions = yield from read_schema()
-    meta = decode_object((yield META), "Get meta")
+    meta = yield from read_meta()
     version = release_numbers(str(meta.get("version")))
     aliases = (yield from read_aliases(version)) if definitions.get("classes") else {}
     return _Description(definitions, meta, aliases)

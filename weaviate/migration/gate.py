@@ -108,7 +108,11 @@ class Gate:
         order = self._order
         if not self._is_open:
             raise MigrationError(f"{order.source} is not proved to be in {order.copy}: apply the schema again")
-        yield from _delete_class(order.name) if order.name == order.source else _delete_alias(order.name)
+        yield from (
+            schema_calls.delete_class(order.name)
+            if order.name == order.source
+            else schema_calls.delete_alias(order.name)
+        )
 
     def delete_objects(self, copy: ObjectAccess, uuids: Iterable[str]) -> Flow[None]:
         """Delete objects from the copy that were deleted from the source."""
@@ -130,7 +134,7 @@ class Gate:
         if not (yield from is_source_in_use(self._keeper.state, catalog)):
             raise MigrationError(f"another run has switched {order.name} meanwhile: apply the schema again")
         if order.is_copy(catalog.classes.get(order.copy)):
-            yield from _delete_class(order.copy)
+            yield from schema_calls.delete_class(order.copy)
 
     # After the switch.
 
@@ -138,7 +142,7 @@ class Gate:
         """Delete a class that took the free name. `rescued` are its objects that were verified in the copy."""
         self.own_copy((yield from self._catalog()))
         if (yield from evidence.read_all(stray)) == rescued:
-            yield from _delete_class(self._order.name)
+            yield from schema_calls.delete_class(self._order.name)
 
     def delete_old_class(self) -> Flow[str | None]:
         """Delete the class that an alias led to, or return why it is kept."""
@@ -156,7 +160,7 @@ class Gate:
         if is_untouched and has_tenants(old):
             is_untouched = yield from is_older_than_copy(old, new)
         if is_untouched or (yield from evidence.is_in(old, new, order)):
-            yield from _delete_class(order.source)
+            yield from schema_calls.delete_class(order.source)
             return None
         replaced = (
             f"The old class {order.source} is kept, because {order.successor} may not be the class that was filled "
@@ -191,7 +195,7 @@ class Gate:
                 "the schema again"
             )
         if not (doubt := self.doubt()):
-            yield from _delete_class(order.copy)
+            yield from schema_calls.delete_class(order.copy)
         return doubt
 
     # What holds no data of the user.
@@ -200,12 +204,12 @@ class Gate:
         """Delete the alias of rehearsals."""
         order, catalog = self._order, (yield from self._catalog())
         if catalog.aliases.get(order.spare_alias) in {order.name, order.copy}:
-            yield from _delete_alias(order.spare_alias)
+            yield from schema_calls.delete_alias(order.spare_alias)
 
     def delete_checkpoint(self) -> Flow[None]:
         """End the migration."""
         yield from self._keeper.check()
-        yield from _delete_class(checkpoint_class(self._keeper.name))
+        yield from schema_calls.delete_class(checkpoint_class(self._keeper.name))
 
     def delete_late_copy(self) -> Flow[None]:
         """Delete the copy that this run created again after another run had finished the migration."""
@@ -213,7 +217,7 @@ class Gate:
         if not has_checkpoint_class(self._keeper.name, catalog) and (
             yield from evidence.is_late_copy(self._order, catalog)
         ):
-            yield from _delete_class(self._order.copy)
+            yield from schema_calls.delete_class(self._order.copy)
 
     def own_copy(self, catalog: Inventory) -> JsonObject:
         """Return the definition of the copy, which must have our mark."""
@@ -230,13 +234,13 @@ class Gate:
 def delete_empty_checkpoint(name: str, catalog: Inventory) -> Flow[None]:
     """Delete the class for the state of a run that ended before it stored any."""
     if has_checkpoint_class(name, catalog) and not (yield from read_checkpoint(name, catalog)):
-        yield from _delete_class(checkpoint_class(name))
+        yield from schema_calls.delete_class(checkpoint_class(name))
 
 
 def delete_if_half_created(name: str, catalog: Inventory) -> Flow[bool]:
     """Delete a class that can't hold objects, and return True if there was one."""
     if is_half_created := (yield from schema_calls.is_half_created(name, catalog)):
-        yield from _delete_class(name)
+        yield from schema_calls.delete_class(name)
     return is_half_created
 
 
@@ -244,11 +248,3 @@ def delete_index(name: str, property_name: str, index: schema_calls.IndexName) -
     """Delete the index of a property that the plan turns off, whose values stay. Return False if that is refused."""
     response = yield operations.schema_objects_properties_delete.build(name, property_name, index)
     return expect(response, f"Delete an index of {name}.{property_name}", 200, 422).status_code == 200
-
-
-def _delete_class(name: str) -> Flow[None]:
-    expect((yield operations.schema_objects_delete.build(name)), f"Delete class {name}", 200)
-
-
-def _delete_alias(alias: str) -> Flow[None]:
-    expect((yield operations.aliases_delete.build(alias)), f"Delete alias {alias}", 204, 404)

@@ -20,8 +20,7 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.marks import CHECKPOINT_MARK, is_later_version, marked_alias, split_version, under_alias
 from weaviate._server import schema_calls
-from weaviate._server.aliases import resolve_all
-from weaviate._server.catalog import FIRST_WITH_ALIASES, read_inventory
+from weaviate._server.catalog import FIRST_WITH_ALIASES, read_inventory, resolve_all
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object
 from weaviate.data.object_reader import ObjectReader

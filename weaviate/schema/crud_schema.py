@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import Enum
-from functools import partial
 from typing import TYPE_CHECKING, Any, cast, overload
 
-from weaviate._core.arguments import DEFAULT_VECTOR, check_type, class_name_of, release_numbers
+from weaviate._core.arguments import DEFAULT_VECTOR, check_type, class_name_of, type_name
 from weaviate._core.definitions import (
     VECTOR_KEYS,
     checked_class,
@@ -20,20 +19,16 @@ from weaviate._core.definitions import (
     without_references,
 )
 from weaviate._core.marks import marks_of, with_marks
-from weaviate._server.aliases import (
-    delete_behind_alias,
-    delete_own_alias,
-    delete_tenants,
-    send_to_class,
-    update_class,
-    with_aliases,
-)
-from weaviate._server.catalog import FIRST_WITH_ALIASES, find_class, read_class, read_schema
+from weaviate._server import schema_calls
+from weaviate._server.aliases import delete_class, delete_own_alias, delete_tenants, through_alias, update_class
+from weaviate._server.catalog import FIRST_WITH_ALIASES, find_class, read_class, read_schema, resolve, with_aliases
+from weaviate._server.error_texts import is_unknown_class
+from weaviate._server.schema_calls import add_property
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object
-from weaviate.connect.operations import decode_list, decode_object, expect, is_not_found
+from weaviate.connect.operations import decode_object, expect, is_not_found
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
-from weaviate.schema.properties.crud_properties import Property, add_property, check_data_types
+from weaviate.schema.properties.crud_properties import Property, check_data_types
 from weaviate.schema.types import CLASS_KEYS, PROPERTY_KEYS
 from weaviate.schema.unknown_keys import warn_of_unknown_keys
 from weaviate.types import resource
@@ -52,9 +47,6 @@ if TYPE_CHECKING:
     from weaviate.types import AnyDict, ClassName, JsonObject
 
 __all__ = ["CLASS_KEYS", "PROPERTY_KEYS", "Property", "Schema", "Tenant", "TenantActivityStatus"]
-
-TENANTS_PER_UPDATE = 100
-"""The most tenants that servers from 1.26 on change with one request."""
 
 
 class TenantActivityStatus(str, Enum):
@@ -137,10 +129,7 @@ class Schema:
 
         An alias that `apply` made is deleted with its class. For any other alias, this warns and deletes nothing.
         """
-        name = class_name_of(class_name)
-        self._connection.run(_delete_class(name))
-        if release_numbers(self._connection.server_version) >= FIRST_WITH_ALIASES:
-            self._connection.run(delete_behind_alias(name))
+        self._connection.run(delete_class(class_name_of(class_name), self._connection.apis.release))
 
     def delete_all(self) -> None:
         """Delete all classes with all their objects, and the aliases that `apply` made for them."""
@@ -161,7 +150,7 @@ class Schema:
         stored = self.get()
         if wanted is None:
             return bool(stored.get("classes"))
-        if release_numbers(self._connection.server_version) >= FIRST_WITH_ALIASES and not is_contained(wanted, stored):
+        if self._connection.apis.release >= FIRST_WITH_ALIASES and not is_contained(wanted, stored):
             names = [class_name_of(item["class"]) for item in wanted.get("classes", [wanted]) if "class" in item]
             stored = self._connection.run(with_aliases(stored, names))
         return is_contained(wanted, stored)
@@ -272,7 +261,7 @@ class Schema:
         """Return the shards of a class with their names and statuses."""
         return cast(
             "responses.ListOf[responses.ShardStatusGetResponse]",
-            self._connection.run(_get_shards(class_name_of(class_name))),
+            self._connection.run(schema_calls.list_shards(class_name_of(class_name))),
         )
 
     def update_class_shard(
@@ -285,11 +274,9 @@ class Schema:
         name = class_name_of(class_name)
         check_type(status, str, "status")
         check_type(shard_name, str | None, "shard_name")
-        if shard_name is not None:
-            return self._connection.run(_update_shard(name, shard_name, status))
-        return [
-            self._connection.run(_update_shard(name, shard["name"], status)) for shard in self.get_class_shards(name)
-        ]
+        shards = [shard["name"] for shard in self.get_class_shards(name)] if shard_name is None else [shard_name]
+        answers = [self._connection.run(through_alias(schema_calls.set_shard, name, shard, status)) for shard in shards]
+        return answers if shard_name is None else answers[0]
 
     def add_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant | str]) -> None:
         """Add tenants, or names of tenants, to a class with multi-tenancy. Existing tenants stay as they are.
@@ -302,7 +289,7 @@ class Schema:
         [Tenant(name='reader', activity_status=<TenantActivityStatus.HOT: 'HOT'>)]
         """
         given = [Tenant(item) if isinstance(item, str) else item for item in _listed(tenants, "Tenant or str")]
-        self._connection.run(_create_tenants(class_name_of(class_name), _tenant_bodies(given)))
+        self._connection.run(through_alias(schema_calls.add_tenants, class_name_of(class_name), _statuses(given)))
 
     def remove_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant | str]) -> None:
         """Delete tenants with all their objects. Unknown names are no error. Follows only aliases of `apply`."""
@@ -312,12 +299,13 @@ class Schema:
 
     def get_class_tenants(self, class_name: ClassName) -> list[Tenant]:
         """Return the tenants of a class."""
-        return self._connection.run(_get_tenants(class_name_of(class_name)))
+        statuses = self._connection.run(schema_calls.list_tenants(class_name_of(class_name)))
+        return [Tenant(name, TenantActivityStatus(status)) for name, status in statuses.items()]
 
     def get_class_tenant(self, class_name: ClassName, tenant: Tenant | str) -> Tenant | None:
         """Return one tenant of a class, or None if the class has no such tenant."""
         name = tenant.name if isinstance(tenant, Tenant) else check_type(tenant, str, "tenant")
-        return self._connection.run(_get_tenant(class_name_of(class_name), name, self._connection.server_version))
+        return self._connection.run(_get_tenant(class_name_of(class_name), name, self._connection.apis.release))
 
     def tenant_exists(self, class_name: ClassName, tenant: Tenant | str) -> bool:
         """Return True if a class has this tenant, whatever its activity status."""
@@ -325,7 +313,7 @@ class Schema:
 
     def update_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant]) -> None:
         """Set the activity status of tenants."""
-        self._connection.run(_update_tenants(class_name_of(class_name), _tenant_bodies(tenants)))
+        self._connection.run(through_alias(schema_calls.update_tenants, class_name_of(class_name), _statuses(tenants)))
 
     def _run_flow(self, flow: Flow[Any]) -> Any:
         """Run a flow for `verify` of generated modules, which gets either kind of client."""
@@ -378,7 +366,7 @@ class Schema:
         references = references_of(schema_class)
         for index, reference in enumerate(references):
             try:
-                self._connection.run(add_property(schema_class["class"], reference))
+                self._connection.run(through_alias(add_property, schema_class["class"], reference))
             except UnexpectedStatusCodeException as error:
                 names = ", ".join(str(item.get("name")) for item in references[index:])
                 context = f"{error.context}, which stays without the cross-references {names}"
@@ -390,68 +378,30 @@ def _create_class(definition: JsonObject) -> Flow[None]:
     expect(response, f"Create class {definition['class']}", 200)
 
 
-def _delete_class(class_name: str) -> Flow[None]:
-    response = yield operations.schema_objects_delete.build(class_name)
-    expect(response, f"Delete class {class_name}", 200)
-
-
-def _get_shards(class_name: str) -> Flow[list[Any]]:
-    response = yield operations.schema_objects_shards_get.build(class_name)
-    return decode_list(response, f"Get shards of class {class_name}")
-
-
-def _update_shard(class_name: str, shard_name: str, status: str) -> Flow[JsonObject]:
-    response = yield from send_to_class(
-        class_name,
-        lambda name: operations.schema_objects_shards_update.build(name, shard_name, body={"status": status}),
-    )
-    return decode_object(response, f"Update shard {shard_name} of class {class_name}")
-
-
-def _create_tenants(class_name: str, tenants: list[JsonObject]) -> Flow[None]:
-    response = yield from send_to_class(class_name, partial(operations.tenants_create.build, body=tenants))
-    expect(response, f"Add tenants to class {class_name}", 200)
-
-
-def _get_tenants(class_name: str) -> Flow[list[Tenant]]:
-    response = yield operations.tenants_get.build(class_name)
-    items: list[JsonObject] = decode_list(response, f"Get tenants of class {class_name}")
-    return [_read_tenant(item) for item in items]
-
-
-def _get_tenant(class_name: str, name: str, server_version: str) -> Flow[Tenant | None]:
-    if () < release_numbers(server_version) < (1, 28):  # which can only list all
-        tenants = yield from _get_tenants(class_name)
-        return next((tenant for tenant in tenants if tenant.name == name), None)
-    response = yield from send_to_class(class_name, lambda stored: operations.tenants_get_one.build(stored, name))
+def _get_tenant(class_name: str, name: str, release: tuple[int, ...]) -> Flow[Tenant | None]:
+    if () < release < (1, 28):  # which can only list all
+        status = (yield from schema_calls.list_tenants(class_name)).get(name)
+        return None if status is None else Tenant(name, TenantActivityStatus(status))
+    response = yield operations.tenants_get_one.build(class_name, name)
+    if is_unknown_class(response) and (stored := (yield from resolve(class_name))) != class_name:
+        response = yield operations.tenants_get_one.build(stored, name)
     if is_not_found(response):
         return None
-    return _read_tenant(decode_object(response, f"Get tenant {name} of class {class_name}"))
+    found = decode_object(response, f"Get tenant {name} of class {class_name}")
+    return Tenant(found["name"], TenantActivityStatus(found.get("activityStatus") or "HOT"))
 
 
-def _read_tenant(item: JsonObject) -> Tenant:
-    return Tenant(item["name"], TenantActivityStatus(item.get("activityStatus") or "HOT"))
-
-
-def _update_tenants(class_name: str, tenants: list[JsonObject]) -> Flow[None]:
-    # An empty list is sent too, so that the server reports a class without tenants.
-    for start in range(0, len(tenants) or 1, TENANTS_PER_UPDATE):
-        part = tenants[start : start + TENANTS_PER_UPDATE]
-        response = yield from send_to_class(class_name, partial(operations.tenants_update.build, body=part))
-        expect(response, f"Update tenants of class {class_name}", 200)
-
-
-def _tenant_bodies(tenants: Iterable[Tenant]) -> list[JsonObject]:
-    return [_tenant_body(tenant) for tenant in _listed(tenants, "Tenant")]
-
-
-def _tenant_body(tenant: Tenant) -> JsonObject:
-    if not isinstance(tenant, Tenant):  # pyright: ignore[reportUnnecessaryIsInstance]
-        raise AttributeError(  # noqa: TRY004 - v3's exception
-            f'a tenant must be a weaviate.Tenant, such as weaviate.Tenant("name"); {type(tenant).__name__} was given'
-        )
-    check_type(tenant.name, str, "the name of a tenant")
-    return {"activityStatus": TenantActivityStatus(tenant.activity_status).value, "name": tenant.name}
+def _statuses(tenants: Iterable[Tenant]) -> dict[str, str]:
+    statuses: dict[str, str] = {}
+    for tenant in _listed(tenants, "Tenant"):
+        if not isinstance(tenant, Tenant):
+            raise AttributeError(  # noqa: TRY004 - v3's exception
+                f'a tenant must be a weaviate.Tenant, such as weaviate.Tenant("name"); {type_name(tenant)} was given'
+            )
+        statuses[check_type(tenant.name, str, "the name of a tenant")] = TenantActivityStatus(
+            tenant.activity_status
+        ).value
+    return statuses
 
 
 def _listed(tenants: Iterable[Any], kind: str) -> list[Any]:

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import properties_by_name, section, vectors_by_name
-from weaviate._server.catalog import Catalog, find_class, unless_hidden
+from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
 from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
 from weaviate.gql.document import field_node, query_document
@@ -94,10 +94,7 @@ class ClassRepair:
 
     def _definition(self, *, fresh: bool = False) -> Flow[JsonObject]:
         """Return the class. It is empty if the class is missing, or if the user may not read it."""
-        look_up = (
-            unless_hidden(find_class(self._name)) if fresh else Catalog.of(self._connection).recent_class(self._name)
-        )
-        return (yield from look_up) or {}
+        return (yield from Catalog.of(self._connection).recent_class(self._name, fresh=fresh)) or {}
 
     def _rows(self, root: str, arguments: JsonObject, selection: str | None = None) -> Flow[list[JsonObject]]:
         """Send a further query for the class. By default, it selects the same."""

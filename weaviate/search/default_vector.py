@@ -12,7 +12,7 @@ from graphql import FieldNode, GraphQLError, InlineFragmentNode
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, section
-from weaviate._server.catalog import Catalog, find_class, unless_hidden
+from weaviate._server.catalog import Catalog
 from weaviate.exceptions import WeaviateQueryError
 from weaviate.gql.document import field_node, fragment_node, query_document
 from weaviate.gql.execute import QueryDocument
@@ -91,9 +91,9 @@ class _Query:
         unsure = known if answer.get("errors") else self._without_vectors(answer) - known
         found = known - unsure
         for name in sorted(unsure):
-            definition = yield from self._catalog.learn(name, unless_hidden(find_class(name)))
+            definition = yield from self._catalog.recent_class(name, fresh=True)
             # A user may be allowed to read objects, but not their class. Then the query shows what it has.
-            is_default = name not in known if definition is None else has_only_default_vector(definition)
+            is_default = has_only_default_vector(definition) if definition else name not in known
             found |= {name} if is_default else set()
         if found == known or (self._is_paid and not answer.get("errors")):
             return answer

@@ -10,9 +10,7 @@ from typing import TYPE_CHECKING, Any
 from graphql import FieldNode, NamedTypeNode, Visitor, visit
 
 from weaviate._core.definitions import referred_classes
-from weaviate._server.catalog import Catalog, find_class, read_classes
-from weaviate.connect.operations import decode_object
-from weaviate.connect.startup import META
+from weaviate._server.catalog import Catalog, find_class, read_classes, read_meta
 from weaviate.gql.validation import document_shape, is_about_addition
 from weaviate.search.graphql_errors import is_unknown_class, name_errors
 
@@ -78,7 +76,7 @@ class KnownNames:
             names = _ClassNames.of(document)
             definitions = yield from _fetch(names)
             is_same = is_current and before.definitions == definitions
-            classes = before if is_same else _Classes(definitions, decode_object((yield META), "Get meta"))
+            classes = before if is_same else _Classes(definitions, (yield from read_meta()))
             found = [] if classes == before else (yield from _explained_errors(document, classes, names))
             errors.extend(error for error in found if not is_about_addition(error["message"], self.tables))
             return None if errors else _Classes(definitions, classes.meta)  # without the schema, which is large

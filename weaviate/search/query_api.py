@@ -8,8 +8,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from graphql import DirectiveNode, FieldNode, FragmentDefinitionNode, GraphQLError, Visitor, visit
 
 from weaviate._core.definitions import section
-from weaviate._server.aliases import resolve_all
-from weaviate._server.catalog import Catalog
+from weaviate._server.catalog import Catalog, resolve_all
 from weaviate._server.error_texts import alias_in_filter, graphql_refusal
 from weaviate.connect.flow import Concurrent, intercept
 from weaviate.connect.message_api import (

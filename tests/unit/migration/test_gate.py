@@ -55,7 +55,9 @@ def test_only_the_gate_can_delete():
     deletes = {
         (path.name, call)
         for path in folder.glob("*.py")
-        for call in re.findall(r"operations\.\w*delete\w*|\b_delete_\w+|\"DELETE\"", path.read_text())
+        for call in re.findall(
+            r"(?:operations|schema_calls)\.\w*delete\w*|import.*\bdelete_(?:class|alias)|\"DELETE\"", path.read_text()
+        )
         if path.name != "gate.py"
     }
 

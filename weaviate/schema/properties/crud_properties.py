@@ -2,15 +2,13 @@
 
 from __future__ import annotations
 
-from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import class_name_of
-from weaviate._server.aliases import send_to_class
+from weaviate._server.aliases import through_alias
 from weaviate._server.catalog import read_classes
-from weaviate.connect import operations
+from weaviate._server.schema_calls import add_property
 from weaviate.connect.json_source import json_object
-from weaviate.connect.operations import expect
 from weaviate.exceptions import SchemaValidationException
 from weaviate.schema.unknown_keys import warn_of_unknown_keys
 
@@ -66,7 +64,7 @@ class Property:
                 definition, "Property", f"property {name}.{definition.get('name')}", only_misspelled=True
             )
         self._connection.run(check_data_types([definition]))
-        self._connection.run(add_property(name, definition))
+        self._connection.run(through_alias(add_property, name, definition))
 
 
 def check_data_types(properties: Iterable[Mapping[str, Any]], new_classes: Collection[str] = ()) -> Flow[None]:
@@ -86,10 +84,3 @@ def check_data_types(properties: Iterable[Mapping[str, Any]], new_classes: Colle
             raise SchemaValidationException(
                 f"property {owner}: there is no data type or class {name!r}, use {correct!r}"
             )
-
-
-def add_property(class_name: str, definition: Mapping[str, Any]) -> Flow[None]:
-    response = yield from send_to_class(
-        class_name, partial(operations.schema_objects_properties_add.build, body=definition)
-    )
-    expect(response, f"Add property {definition.get('name')} to class {class_name}", 200)
