@@ -14,13 +14,14 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import check_type, class_name_of
 from weaviate._core.imports import optional_package
-from weaviate._core.uuids import CONTENT, random_uuid
+from weaviate._core.uuids import CONTENT, random_uuid, uuid_number, uuid_text
 from weaviate.batch.results import ImportResult
-from weaviate.data.uuid_ranges import END, divided, uuid_number, uuid_text
-from weaviate.exceptions import BatchError, WeaviateGraphQLError
+from weaviate.data.uuid_ranges import END, divided
+from weaviate.exceptions import BatchError
 from weaviate.files.column_names import UUID_NAMES
 from weaviate.files.import_report import CompactCounter
 from weaviate.files.table_sources import ArrowSource
+from weaviate.search.query_api import QueryApi
 from weaviate.types import printable
 from weaviate.version import install_command
 
@@ -256,7 +257,6 @@ class WeaviateDatasource(Datasource):
         super().__init__()  # type: ignore[no-untyped-call]
         self._client = _check_pickling(client)
         self._class_name = class_name_of(class_name)
-        self._where: Any = where
         self._tenant = tenant
         self._options: ExportOptions = {
             "where": where,
@@ -310,16 +310,9 @@ class WeaviateDatasource(Datasource):
 
     @cached_property
     def _count(self) -> int:
-        query = self._client.query.aggregate(self._class_name).with_meta_count()
-        if self._where is not None:
-            query.with_where(self._where)
-        if self._tenant is not None:
-            query.with_tenant(self._tenant)
-        answer: Any = query.do()
-        if "errors" in answer:
-            raise WeaviateGraphQLError(answer["errors"], answer.get("data"))
-        count: int = answer["data"]["Aggregate"][self._class_name][0]["meta"]["count"]
-        return count
+        connection = self._client._connection  # pyright: ignore[reportPrivateUsage]
+        tenant = self._tenant or connection.tenant
+        return connection.run(QueryApi(connection).count(self._class_name, tenant, self._options.get("where")))
 
     def _last_uuid(self, first: int) -> int:
         """Return about the last uuid of the class. Uuids that begin with the time are close together."""

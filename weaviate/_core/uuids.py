@@ -76,3 +76,19 @@ def read_uuid(value: Any) -> str:
         return get_valid_uuid(value.strip() if isinstance(value, str) else value)
     except (TypeError, ValueError):
         raise ValueError("a uuid, as in the first row") from None
+
+
+def uuid_text(number: int) -> str:
+    """Return a number as a uuid."""
+    text = f"{number:032x}"
+    return f"{text[:8]}-{text[8:12]}-{text[12:16]}-{text[16:20]}-{text[20:]}"
+
+
+def uuid_number(text: str) -> int:
+    """Return a uuid as a number."""
+    return int(text.replace("-", ""), 16)
+
+
+def uuid_before(number: int) -> str:
+    """Return the cursor for a list that begins with a uuid. That for the first of all is ""."""
+    return uuid_text(number - 1) if number else ""

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+from bisect import bisect_right
 from typing import TYPE_CHECKING, Literal, TypeVar
 
 import orjson
 
-from weaviate._core.arguments import check_minimum
 from weaviate._core.marks import split_version
 from weaviate._core.objects import ObjectContent, differences
+from weaviate._core.uuids import uuid_before, uuid_number
 from weaviate._server.aliases import class_to_ask
 from weaviate._server.catalog import reading_context, visible_class
 from weaviate._server.error_texts import lower_limit
@@ -22,6 +23,8 @@ from weaviate.exceptions import (
 )
 
 if TYPE_CHECKING:
+    from collections.abc import Sequence
+
     from weaviate.connect.flow import Flow
     from weaviate.connect.operations import Operation
     from weaviate.connect.transport import Response
@@ -113,6 +116,10 @@ _PAGE_BYTES = 4 * 2**20
 """Pages grow to about this size. It takes much longer than a round trip to send, and little memory."""
 
 
+_REQUEST_COST = 20
+"""A request takes about as long as this number of objects in a response."""
+
+
 class Pager:
     """Reads the list of a class or tenant. `limit` is the size of the next page, and `after` the uuid that it follows.
 
@@ -122,8 +129,7 @@ class Pager:
     """
 
     def __init__(self, class_name: str, tenant: str | None, size: int | Literal["auto"], after: str = "") -> None:
-        self._grows = size == "auto"
-        self.limit = _FIRST_PAGE if size == "auto" else check_minimum(size, "batch_size", 1)
+        self._grows, self.limit = size == "auto", _FIRST_PAGE if size == "auto" else size
         self.class_name, self.tenant, self.after = class_name, tenant, after
 
     def next_page(self, include: str | None = None) -> Flow[list[JsonObject]]:
@@ -156,4 +162,19 @@ class Pager:
         if self._grows and most is None and len(objects) == limit:
             fitting = _PAGE_BYTES * limit // len(response.content)
             self.limit = max(_FIRST_PAGE, min(_GROWTH * limit, _LARGEST_PAGE, fitting))
+        return objects
+
+    def listed(self, uuids: Sequence[str], include: str | None) -> Flow[list[JsonObject]]:
+        """Return the objects with these uuids, which are in order. Deleted objects are missing.
+
+        It reads the list from one to the next, and the objects between them where they are few.
+        """
+        wanted, position, most = set(uuids), 0, len(uuids)
+        objects: list[JsonObject] = []
+        while position < len(uuids):
+            page = yield from self.page(uuid_before(uuid_number(uuids[position])), include, most=most)
+            found = [item for item in page if item["id"] in wanted]
+            objects += found
+            position = bisect_right(uuids, page[-1]["id"]) if page else len(uuids)
+            most = min(2 * most, self.limit) if len(found) * _REQUEST_COST > len(page) else most // 2 or 1
         return objects

@@ -11,7 +11,7 @@ A list of objects comes from one replica, and a count from one or from the major
 from __future__ import annotations
 
 from collections import Counter
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from weaviate._core.arguments import release_numbers
 from weaviate._core.definitions import has_tenants, replication_factor, section
@@ -22,10 +22,12 @@ from weaviate.connect.operations import decode_object
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Sequence
 
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
+
+T = TypeVar("T")
 
 _FIRST_THAT_ASKS_ALL = (1, 24, 26)
 """The oldest release whose dry run is known to ask all replicas."""
@@ -33,7 +35,6 @@ _FIRST_THAT_ASKS_ALL = (1, 24, 26)
 _REPAIR_PAUSES = (0.0, 0.2, 1.0)
 """A repair fails while another program writes the same object."""
 
-_UUIDS_PER_QUERY = 500
 _FIRST_UUID = "00000000-0000-0000-0000-000000000000"
 
 
@@ -77,11 +78,28 @@ def read_replicas(name: str) -> Flow[list[Replica] | None]:
     ]
 
 
-def check_nodes(definition: JsonObject, version: str) -> Flow[None]:
-    """Raise `ReplicasUnknownError` unless all replicas answer. A dry run leaves out nodes that are down, silently."""
-    name, factor = definition["class"], replication_factor(definition)
+def on_all_nodes(definition: JsonObject, version: str, comparison: Flow[T]) -> Flow[T | None]:
+    """Run a comparison if a class has replicas. Raises `ReplicasUnknownError` unless all answer, before and after.
+
+    A dry run leaves out nodes that are down, silently.
+    """
+    name = definition["class"]
+    if replication_factor(definition) == 1:
+        return None
     if release_numbers(version) < _FIRST_THAT_ASKS_ALL:
         raise ReplicasUnknownError(f"the replicas of {name} can't be compared on Weaviate {version}: upgrade it")
+    yield from _check_nodes(definition)
+    try:
+        result = yield from comparison
+    except WeaviateBaseError:
+        yield from _check_nodes(definition)  # a node that left is the better explanation
+        raise
+    yield from _check_nodes(definition)
+    return result
+
+
+def _check_nodes(definition: JsonObject) -> Flow[None]:
+    name, factor = definition["class"], replication_factor(definition)
     for seconds in _REPAIR_PAUSES:  # nodes create shards one after the other
         yield Pause(seconds)
         replicas = yield from read_replicas(name)
@@ -93,30 +111,6 @@ def check_nodes(definition: JsonObject, version: str) -> Flow[None]:
     raise ReplicasUnknownError(
         f"not all {factor} replicas of {name} answer: try again when all nodes are healthy", may_pass=True
     )
-
-
-def repair(
-    name: str, tenant: str | None, where: JsonObject | None, consistent: Callable[[Sequence[str]], Flow[set[str]]]
-) -> Flow[dict[str, str]]:
-    """Give all replicas the newest version of each object that matches on any. Return the reasons where that fails.
-
-    `consistent` returns those of some uuids on which all replicas agree.
-    """
-    failed: dict[str, str] = {}
-    prefixes = [""]
-    while prefixes:
-        prefix = prefixes.pop()
-        _, uuids, is_cut = yield from find_on_any(name, tenant, where, prefix)
-        if is_cut and len(prefix) < 36:
-            hyphen = "-" * (len(prefix) in {8, 13, 18, 23})
-            prefixes += [f"{prefix}{hyphen}{digit:x}" for digit in range(16)]
-            continue
-        if not all(uuids):
-            raise ReplicasUnknownError(f"the replicas of {name} can't be compared while a shard is read-only")
-        for start in range(0, len(uuids), _UUIDS_PER_QUERY):
-            part = uuids[start : start + _UUIDS_PER_QUERY]
-            failed |= yield from _read_at_all(name, tenant, sorted(set(part) - (yield from consistent(part))))
-    return failed
 
 
 def find_on_any(name: str, tenant: str | None, where: JsonObject | None = None, prefix: str = "") -> Flow[Found]:
@@ -135,7 +129,8 @@ def find_on_any(name: str, tenant: str | None, where: JsonObject | None = None, 
     return Found(total, uuids, total > len(uuids) or len(uuids) == results.get("limit"))
 
 
-def _read_at_all(name: str, tenant: str | None, uuids: Sequence[str]) -> Flow[dict[str, str]]:
+def read_at_all(name: str, tenant: str | None, uuids: Sequence[str]) -> Flow[dict[str, str]]:
+    """Give all replicas the newest version of some objects. Return the reasons where that fails."""
     failed = dict.fromkeys(uuids, "")
     for seconds in _REPAIR_PAUSES:
         if failed:

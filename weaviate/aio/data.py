@@ -7,13 +7,12 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Literal, cast, overload
 
-from weaviate._core.arguments import check_minimum, class_name_of, get_valid_uuid
+from weaviate._core.arguments import check_minimum, check_type, class_name_of, get_valid_uuid
 from weaviate._server.objects import get_object, object_exists
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object_async
 from weaviate.data import object_origin, objects
 from weaviate.data.crud_data import ExportOptions, ListOptions, PageOptions, ReadOptions, WriteOptions
-from weaviate.data.cursor import Cursor
 from weaviate.data.object_origin import tenant_of
 from weaviate.data.objects import change_references
 from weaviate.data.references.crud_references import _beacons, _source
@@ -30,6 +29,7 @@ if TYPE_CHECKING:
     from weaviate.classes.record import A, Model
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import AsyncConnection
+    from weaviate.data.cursor import Cursor
     from weaviate.data.export import AsyncExport
     from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
@@ -357,23 +357,17 @@ class AsyncDataObject:
         `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
         `consistency_level` is that of `export`.
         """
-        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
-        cursor = Cursor(
-            self._connection,
-            class_name_of(class_name),
-            where=where,
-            after="" if after is None else get_valid_uuid(after),
-            batch_size=batch_size,
-            include=objects.include_value(include, "include"),
-            tenant=tenant,
-            consistency_level=consistency_value(consistency_level),
-        )
-        return self._iterate(class_name, cursor, tenant)
+        from weaviate.data.cursor import Cursor
 
-    async def _iterate(self, class_name: ClassName, cursor: Cursor, tenant: str | None) -> AsyncIterator[Any]:
-        while page := await self._connection.run(cursor.next_page()):
-            page = object_origin.with_tenant(page, tenant, self._connection)
-            for item in object_origin.typed_page(class_name, page, tenant, arrays=self._connection.returns_arrays):
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
+        level = consistency_value(consistency_level)
+        cursor = Cursor(self._connection, class_name, where, tenant, level, batch_size)
+        cursor.begin("" if after is None else get_valid_uuid(after), objects.include_value(include, "include"))
+        return self._iterate(cursor)
+
+    async def _iterate(self, cursor: Cursor) -> AsyncIterator[Any]:
+        while page := await self._connection.run(cursor.next_objects()):
+            for item in object_origin.typed_page(cursor.class_name, page, cursor.tenant, arrays=cursor.returns_arrays):
                 yield item
 
     @overload
@@ -412,16 +406,8 @@ class AsyncDataObject:
         from weaviate.data.object_reader import ObjectReader
 
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
-        reader = ObjectReader(
-            self._connection,
-            class_name,
-            where=where,
-            properties=properties,
-            vectors=vectors,
-            tenant=tenant,
-            batch_size=batch_size,
-            consistency_level=consistency_value(consistency_level),
-        )
+        level, size = consistency_value(consistency_level), check_type(batch_size, int, "batch_size")
+        reader = ObjectReader(self._connection, class_name, where, tenant, level, size, properties, vectors)
         return AsyncExport(self._connection, reader, parallel, resume, progress)
 
     async def delete(

@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type, class_name_of
 from weaviate._core.definitions import replication_factor, section
+from weaviate._core.uuids import uuid_text
 from weaviate._server.catalog import Catalog, read_nodes
 from weaviate._server.patience import Patience
 from weaviate._server.schema_calls import list_shards
@@ -15,7 +16,6 @@ from weaviate.connect import operations
 from weaviate.connect.flow import Pause
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, call
 from weaviate.connect.operations import decode_object, expect
-from weaviate.data.uuid_ranges import uuid_text
 from weaviate.exceptions import QueryTypeError, QueryValueError, WeaviateConnectionError, WeaviateGraphQLError
 
 if TYPE_CHECKING:

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Literal, TypedDict, cast, overload
 
-from weaviate._core.arguments import check_minimum, class_name_of, get_valid_uuid
+from weaviate._core.arguments import check_minimum, check_type, class_name_of, get_valid_uuid
 from weaviate._server.objects import get_object, object_exists
 from weaviate.connect.json_source import json_object
 from weaviate.data import object_origin, objects
-from weaviate.data.cursor import Cursor
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel, consistency_value
 from weaviate.data.user_models import plain_object, pop_references, row_names
@@ -22,6 +21,7 @@ if TYPE_CHECKING:
     from weaviate.classes.expressions import Condition
     from weaviate.classes.record import A, Model
     from weaviate.connect.connection import Connection
+    from weaviate.data.cursor import Cursor
     from weaviate.data.export import Export
     from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
@@ -360,23 +360,17 @@ class DataObject:
         >>> sorted(article["properties"]["title"] for article in client.data_object.iterate("Article"))
         ['Currents', 'Tides']
         """
-        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
-        cursor = Cursor(
-            self._connection,
-            class_name_of(class_name),
-            where=where,
-            after="" if after is None else get_valid_uuid(after),
-            batch_size=batch_size,
-            include=objects.include_value(include, "include"),
-            tenant=tenant,
-            consistency_level=consistency_value(consistency_level),
-        )
-        return self._iterate(class_name, cursor, tenant)
+        from weaviate.data.cursor import Cursor
 
-    def _iterate(self, class_name: ClassName, cursor: Cursor, tenant: str | None) -> Iterator[Any]:
-        while page := self._connection.run(cursor.next_page()):
-            page = object_origin.with_tenant(page, tenant, self._connection)
-            yield from object_origin.typed_page(class_name, page, tenant, arrays=self._connection.returns_arrays)
+        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
+        level = consistency_value(consistency_level)
+        cursor = Cursor(self._connection, class_name, where, tenant, level, batch_size)
+        cursor.begin("" if after is None else get_valid_uuid(after), objects.include_value(include, "include"))
+        return self._iterate(cursor)
+
+    def _iterate(self, cursor: Cursor) -> Iterator[Any]:
+        while page := self._connection.run(cursor.next_objects()):
+            yield from object_origin.typed_page(cursor.class_name, page, cursor.tenant, arrays=cursor.returns_arrays)
 
     @overload
     def export(self, class_name: type[A], **options: Unpack[ExportOptions]) -> Export[A]: ...
@@ -422,16 +416,8 @@ class DataObject:
         from weaviate.data.object_reader import ObjectReader
 
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
-        reader = ObjectReader(
-            self._connection,
-            class_name,
-            where=where,
-            properties=properties,
-            vectors=vectors,
-            tenant=tenant,
-            batch_size=batch_size,
-            consistency_level=consistency_value(consistency_level),
-        )
+        level, size = consistency_value(consistency_level), check_type(batch_size, int, "batch_size")
+        reader = ObjectReader(self._connection, class_name, where, tenant, level, size, properties, vectors)
         return Export(self._connection, reader, parallel, resume, progress)
 
     def delete(

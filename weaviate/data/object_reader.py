@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from bisect import bisect_right
-from functools import partial
-from typing import TYPE_CHECKING, Any, NamedTuple, Unpack, cast
+from functools import cached_property, partial
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, Unpack
 
 import orjson
 
 from weaviate._core.arguments import PRIMITIVE_TYPES, check_minimum, check_type, class_name_of
 from weaviate._core.definitions import UNNAMED, has_only_default_vector, properties_by_name, vectors_by_name
+from weaviate._core.uuids import uuid_before, uuid_number, uuid_text
 from weaviate._server.catalog import read_class
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.objects import Pager
@@ -17,8 +17,7 @@ from weaviate._server.patience import Patience
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns
 from weaviate.data.object_origin import with_tenant
-from weaviate.data.reconciliation import reconcile
-from weaviate.data.uuid_ranges import END, UuidRange, boundary, prefixes, uuid_number, uuid_text
+from weaviate.data.uuid_ranges import END, UuidRange, boundary, prefixes
 from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WeaviateConnectionError,
@@ -35,9 +34,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
     from weaviate.connect.retry import Outcome
-    from weaviate.gql.aggregate import AggregateQuery
     from weaviate.gql.argument_checker import Where
-    from weaviate.gql.get import GetQuery
     from weaviate.search.query_api import QueryApi
     from weaviate.search.replies import FoundObject
     from weaviate.types import AnyDict, ClassName, JsonObject
@@ -45,11 +42,10 @@ if TYPE_CHECKING:
 _MOST_OBJECTS = 9_999
 """Servers return at most 10,000 objects by default (QUERY_MAXIMUM_RESULTS). The matches of a filter take one more."""
 
+_MATCHES_PER_PAGE = 1000
+
 _FILLING = 0.7
 """How full a batch of matches should be. If a range has too many, its matches are read again."""
-
-_REQUEST_COST = 20
-"""A request takes about as long as this number of objects in a response."""
 
 
 class Page(NamedTuple):
@@ -70,37 +66,42 @@ class ObjectReader:
     At the consistency levels QUORUM and ALL, the replicas are made equal before the first page.
     """
 
+    job = "the export"
+
     def __init__(
         self,
         connection: BaseConnection,
         class_name: ClassName,
-        *,
         where: Where | AnyDict | Condition[Any] | None,
-        properties: Sequence[str] | None,
-        vectors: bool | Sequence[str],
         tenant: str | None,
-        batch_size: int,
-        consistency_level: str | None = None,
+        consistency_level: str | None,
+        batch_size: int | Literal["auto"],
+        properties: Sequence[str] | None = None,
+        vectors: bool | Sequence[str] = False,
         patience: Patience | None = None,
     ) -> None:
-        check_minimum(batch_size, "batch_size", 1)
+        size = _MATCHES_PER_PAGE if batch_size == "auto" else check_minimum(batch_size, "batch_size", 1)
         self.columns: ArrowColumns | None = None
         self.class_name = class_name
         self.name = self._stored_name = class_name_of(class_name)
         self.returns_arrays = connection.returns_arrays
         self._connection = connection
-        self._where = None if where is None else _checked(where)
+        self._where: JsonObject | None = None
+        if where is not None:
+            from weaviate.gql.where import plain_where
+
+            self._where = plain_where(where)
         self._right_where: JsonObject | None = None  # what the server needs for the same matches
         self._properties = None if properties is None else _names(properties, "properties")
         self._vectors = vectors if isinstance(vectors, bool) else _names(vectors, "vectors")
-        self.has_only_uuids = False
+        self._has_only_uuids = False
         self.tenant = tenant
         self._failed_message: Outcome | None = None
-        self._batch_size = min(batch_size, _MOST_OBJECTS)
-        self._pager = Pager(self.name, tenant, self._batch_size)
-        self.patience = patience or Patience(connection, "the export", needs_response=True)
-        self._unreconciled = consistency_level
-        self.rest = UuidRange()
+        self._batch_size = min(size, _MOST_OBJECTS)
+        self._pager = Pager(self.name, tenant, batch_size if where is None else self._batch_size)
+        self.patience = patience or Patience(connection, self.job, needs_response=True)
+        self._level = consistency_level
+        self._rest = UuidRange()
 
     def include_vectors(self) -> None:
         """Read all vectors, unless some were chosen or reading has begun."""
@@ -109,17 +110,17 @@ class ObjectReader:
 
     def read_only_uuids(self) -> None:
         """Read only `id`, which needs neither the definition of the class nor a second request for matches."""
-        self.columns, self.has_only_uuids = ArrowColumns([], []), True
+        self.columns, self._has_only_uuids = ArrowColumns([], []), True
 
     def read(self, part: UuidRange) -> Flow[Page]:
         """Return the first objects of a range, ordered by uuid. Waits for a restart."""
         return self.patience.repeat(partial(self._read, part), self.name)
 
     def next_page(self) -> Flow[list[JsonObject]]:
-        """Return the first objects of `rest`, which then begins behind them. There are none at the end."""
-        while self.rest.start < END:
-            page = yield from self.read(self.rest)
-            self.rest = UuidRange(page.end, step=max(page.step, 1))
+        """Return the objects behind those of the last call, and none at the end."""
+        while self._rest.start < END:
+            page = yield from self.read(self._rest)
+            self._rest = UuidRange(page.end, step=max(page.step, 1))
             if page.objects:
                 return page.objects
         return []
@@ -128,15 +129,14 @@ class ObjectReader:
         if self.columns is None:
             self.columns = yield from self._read_columns()
             self.patience.saw_response()
-        yield from reconcile(self._connection, self.name, self.tenant, self._where, self._unreconciled)
-        self._unreconciled = None
+        yield from self._reconcile()
         columns, size = self.columns, self._batch_size
         try:
             if self._where is None:
                 page = yield from self._read_all(part, columns)
             else:
                 if self._right_where is None:
-                    self._right_where = yield from self._queries().right_filter(self.name, self._where, self.tenant)
+                    self._right_where = yield from self._queries.right_filter(self.name, self._where, self.tenant)
                 page = yield from self._read_matches(part, self._right_where, columns)
         except (RefusedCall, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             # The matches of a filter take one more.
@@ -154,25 +154,24 @@ class ObjectReader:
 
     def count(self) -> Flow[int | None]:
         """Return the number of objects, None if the server doesn't tell."""
-        from weaviate.gql.aggregate import AggregateQuery
+        try:
+            return (yield from self._queries.count(self.name, self.tenant, self._where))
+        except WeaviateGraphQLError:
+            return None
 
-        query = AggregateQuery[Any](self.name, None).with_meta_count()
-        if self._where is not None:
-            query.with_where(self._where)
-        answer = yield from self._answer(query)
-        groups: Any = None if answer.get("errors") else answer["data"]["Aggregate"][self.name]
-        return groups[0]["meta"]["count"] if groups else None
-
-    def _answer(self, query: GetQuery[Any] | AggregateQuery[Any]) -> Flow[JsonObject]:
-        """Send a query to the API that the server has."""
-        if self.tenant is not None:
-            query.with_tenant(self.tenant)
-        return (yield from self._queries().execute(query))
-
+    @cached_property
     def _queries(self) -> QueryApi:
-        from weaviate.search.query_api import QueryApi
+        from weaviate.search.query_api import QueryApi  # without a filter, reading needs no graphql-core
 
         return QueryApi(self._connection)
+
+    def _reconcile(self) -> Flow[None]:
+        """At QUORUM and ALL, make the replicas equal once."""
+        if self._level in {"QUORUM", "ALL"}:
+            from weaviate.data.reconciliation import reconcile
+
+            yield from reconcile(self._connection, self.name, self.tenant, self._where)
+        self._level = None
 
     def _read_columns(self) -> Flow[ArrowColumns]:
         """Read the definition of the class. Raises `ValueError` for unknown properties and vectors."""
@@ -197,11 +196,11 @@ class ObjectReader:
 
     def _read_all(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page]:
         # Without vectors, JSON takes less CPU time. A message can't begin with the first uuid of all.
-        whole = None
+        whole, after = None, uuid_before(part.start)
         if columns.vectors and part.start:
-            whole = yield from self._search(columns, limit=self._batch_size, after=uuid_text(part.start - 1))
+            whole = yield from self._search(columns, limit=self._batch_size, after=after)
         include = self._include(columns)
-        objects = (yield from self._list(part.start, self._batch_size, include)) if whole is None else whole
+        objects = (yield from self._pager.page(after, include, most=self._batch_size)) if whole is None else whole
         is_last = len(objects) < min(self._batch_size, self._pager.limit)
         end = part.end if is_last else min(part.end, uuid_number(objects[-1]["id"]) + 1)
         if end == part.end < END:
@@ -225,11 +224,11 @@ class ObjectReader:
             else:
                 end = boundary(start + (end - start) // 4, start + (end - start) // 2)
         objects = [item for _, item in sorted(found.items()) if item is not None]
-        if self.has_only_uuids:
+        if self._has_only_uuids:
             objects = [{"id": uuid} for uuid in sorted(found)]
         elif len(objects) < len(found):
             include = self._include(columns)
-            objects = yield from self.read_listed(sorted(found), include)
+            objects = yield from self._pager.listed(sorted(found), include)
             objects = yield from self._complete(objects, columns, include)
         step = int((end - start) * min(8, _FILLING * limit / len(found))) if found else END
         return Page(objects, end, step)
@@ -239,7 +238,6 @@ class ObjectReader:
 
         Objects are None if they have to be read one by one: GraphQL lacks large numbers, messages lack references.
         """
-        from weaviate.gql.get import GetQuery
         from weaviate.search.fields import translated
 
         objects = None
@@ -247,11 +245,7 @@ class ObjectReader:
             objects = yield from self._search(columns, limit=limit, filters=translated("where", where, filter_message))
         if objects is not None:
             return {item["id"]: item for item in objects}
-        query = GetQuery[Any](self.name, None, None).with_additional("id").with_where(where).with_limit(limit)
-        answer = yield from self._answer(query)
-        if answer.get("errors"):
-            raise WeaviateGraphQLError(cast("list[dict[str, Any]]", answer["errors"]), answer.get("data"))
-        return {item["_additional"]["id"]: None for item in answer["data"]["Get"][self.name]}
+        return dict.fromkeys((yield from self._queries.find(self.name, self.tenant, where, limit)))
 
     def _search(self, columns: ArrowColumns, **which: Unpack[messages.SearchRequest]) -> Flow[list[JsonObject] | None]:
         """Return objects by a message. None if messages are off, or if they lack some values of the class."""
@@ -302,27 +296,7 @@ class ObjectReader:
                 complete.append(item | {key: same[key] for key in ("vector", "vectors") if key in same})
             else:
                 changed.append(item["id"])
-        return complete + (yield from self.read_listed(changed, "vector"))
-
-    def read_listed(self, uuids: Sequence[str], include: str | None) -> Flow[list[JsonObject]]:
-        """Return the objects with these uuids, which are in order. Deleted objects are missing.
-
-        It reads the list of the class from one to the next, and the objects between them where they are few.
-        """
-        wanted, position, limit = set(uuids), 0, len(uuids)
-        objects: list[JsonObject] = []
-        while position < len(uuids):
-            page = yield from self._list(uuid_number(uuids[position]), limit, include)
-            found = [item for item in page if item["id"] in wanted]
-            objects += found
-            position = bisect_right(uuids, page[-1]["id"]) if page else len(uuids)
-            limit = min(2 * limit, self._batch_size) if len(found) * _REQUEST_COST > len(page) else limit // 2 or 1
-        return objects
-
-    def _list(self, start: int, limit: int, include: str | None) -> Flow[list[JsonObject]]:
-        """Return the first objects of the class from a uuid on."""
-        after = uuid_text(start - 1) if start else ""
-        return (yield from self._pager.page(after, include, most=limit))
+        return complete + (yield from self._pager.listed(changed, "vector"))
 
     def _selected(self, item: JsonObject) -> JsonObject:
         """Remove what was not selected, because the REST API returns all properties and vectors."""
@@ -371,12 +345,6 @@ def _rest_object(class_name: str, found: FoundObject) -> JsonObject:
     if metadata["vectors"]:
         item["vectors"] = {vector["name"]: packed_vector(vector) for vector in metadata["vectors"]}
     return item
-
-
-def _checked(where: Any) -> JsonObject:
-    from weaviate.gql.where import plain_where
-
-    return plain_where(where)
 
 
 def _within(where: JsonObject, start: int, end: int) -> JsonObject:

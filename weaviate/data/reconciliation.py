@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from functools import partial
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import has_tenants, replication_factor
-from weaviate._server import replicas
+from weaviate._core.definitions import has_tenants
 from weaviate._server.catalog import read_class, visible_class
-from weaviate._server.error_texts import lower_limit
-from weaviate.exceptions import WeaviateBaseError
+from weaviate._server.replicas import ReplicasUnknownError, find_on_any, on_all_nodes, read_at_all
+from weaviate.exceptions import WeaviateGraphQLError
+from weaviate.gql.where import rest_where
+from weaviate.search.filter_repairs import conditions
+from weaviate.search.query_api import QueryApi
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -20,67 +21,56 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-def reconcile(
-    connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None, level: str | None
-) -> Flow[None]:
-    """At QUORUM and ALL, make the replicas of a class equal in the objects that match a filter on any of them.
+def reconcile(connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None) -> Flow[None]:
+    """Make the replicas of a class equal in the objects that match a filter on any of them.
 
     Then it does not matter which one lists them. Raises `ReplicasUnknownError` if that is not possible.
     """
-    if level not in {"QUORUM", "ALL"}:
-        return
-    from weaviate.search.filter_repairs import conditions
-
     if (definition := (yield from visible_class(name))) is None:
-        raise replicas.ReplicasUnknownError(f"comparing the replicas of {name} needs the permission read_collections")
+        raise ReplicasUnknownError(f"comparing the replicas of {name} needs the permission read_collections")
     definition = definition or (yield from read_class(name))  # which raises
     others = sorted({step for each in conditions(where) for step in each["path"][1::2]})
     for other in others:
-        yield from reconcile(connection, other, tenant, None, level)
-    if replication_factor(definition) == 1:
-        return
+        yield from reconcile(connection, other, tenant, None)
     # A dry run finds nothing by a geo filter, and follows references on the replica that it runs on.
     is_exact = not others and all(each["operator"] != "WithinGeoRange" for each in conditions(where))
-    tenant = tenant if has_tenants(definition) else None
-    if failed := (yield from repair_replicas(connection, definition, tenant, where if is_exact else None)):
-        raise replicas.ReplicasUnknownError(
-            f"the replicas of {name} differ in {count_text(len(failed))}, and the server does not decide which is "
-            f"right. Write or delete them again at the consistency level ALL. First: {': '.join(min(failed.items()))}"
-        )
+    tenant, matches = tenant if has_tenants(definition) else None, rest_where(where) if where and is_exact else None
+    comparison = repair_replicas(connection, definition["class"], tenant, matches)
+    if failed := (yield from on_all_nodes(definition, connection.server_version, comparison)):
+        raise ReplicasUnknownError(f"{unrepaired(name, len(failed))}. First: {': '.join(min(failed.items()))}")
 
 
 def repair_replicas(
-    connection: BaseConnection, definition: JsonObject, tenant: str | None, where: JsonObject | None = None
+    connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None = None
 ) -> Flow[dict[str, str]]:
-    """Give all replicas the newest version of each match. Return the reason for each uuid where that fails."""
-    from weaviate.gql.where import rest_where
-
-    name, version = definition["class"], connection.server_version
-    consistent = partial(consistent_uuids, connection, name, tenant)
-    yield from replicas.check_nodes(definition, version)
-    try:
-        failed = yield from replicas.repair(name, tenant, where and rest_where(where), consistent)
-    except WeaviateBaseError:
-        yield from replicas.check_nodes(definition, version)  # a node that left is the better explanation
-        raise
-    yield from replicas.check_nodes(definition, version)
+    """Give all replicas the newest version of each match of a REST filter. Return the reasons where that fails."""
+    failed: dict[str, str] = {}
+    prefixes = [""]
+    while prefixes:
+        prefix = prefixes.pop()
+        _, uuids, is_cut = yield from find_on_any(name, tenant, where, prefix)
+        if is_cut and len(prefix) < 36:
+            hyphen = "-" * (len(prefix) in {8, 13, 18, 23})
+            prefixes += [f"{prefix}{hyphen}{digit:x}" for digit in range(16)]
+        elif not all(uuids):
+            raise ReplicasUnknownError(f"the replicas of {name} can't be compared while a shard is read-only")
+        else:
+            unequal = set(uuids) - (yield from consistent_uuids(connection, name, tenant, uuids))
+            failed |= yield from read_at_all(name, tenant, sorted(unequal))
     return failed
 
 
 def consistent_uuids(connection: BaseConnection, name: str, tenant: str | None, uuids: Sequence[str]) -> Flow[set[str]]:
     """Return those of the uuids of which all replicas have the same version."""
-    from weaviate.gql.get import GetQuery
-    from weaviate.search.query_api import QueryApi
+    try:
+        return (yield from QueryApi(connection).among(name, tenant, uuids, consistent=True))
+    except WeaviateGraphQLError as error:
+        raise ReplicasUnknownError(f"the replicas of {name} can't be compared: {error}") from None
 
-    query = GetQuery[Any](name, None, None).with_additional(["id", "isConsistent"]).with_consistency_level("ALL")
-    query.with_where({"path": ["id"], "operator": "ContainsAny", "valueText": list(uuids)}).with_limit(len(uuids))
-    if tenant is not None:
-        query.with_tenant(tenant)
-    answer = yield from QueryApi(connection).execute(query)
-    if not answer.get("errors"):
-        rows: list[JsonObject] = [row["_additional"] for row in answer["data"]["Get"][name]]
-        return {row["id"] for row in rows if row["isConsistent"]}
-    if size := lower_limit(len(uuids), answer["errors"]):
-        first = yield from consistent_uuids(connection, name, tenant, uuids[:size])
-        return first | (yield from consistent_uuids(connection, name, tenant, uuids[size:]))
-    raise replicas.ReplicasUnknownError(f"the replicas of {name} can't be compared: {answer['errors'][0]['message']}")
+
+def unrepaired(name: str, count: int) -> str:
+    """Return the error for objects that `repair_replicas` left different."""
+    return (
+        f"the replicas of {name} differ in {count_text(count)}, and the server does not decide which is right. "
+        "Write or delete them again at the consistency level ALL"
+    )

@@ -5,6 +5,8 @@ from __future__ import annotations
 from dataclasses import dataclass
 from itertools import pairwise
 
+from weaviate._core.uuids import uuid_text
+
 END = 2**128
 """The number after the last uuid."""
 
@@ -115,17 +117,6 @@ def prefixes(start: int, end: int) -> list[str]:
         found.append(uuid_text(start)[: digits + hyphens])
         start += size
     return found
-
-
-def uuid_text(number: int) -> str:
-    """Return a number as a uuid."""
-    text = f"{number:032x}"
-    return f"{text[:8]}-{text[8:12]}-{text[12:16]}-{text[16:20]}-{text[20:]}"
-
-
-def uuid_number(text: str) -> int:
-    """Return a uuid as a number."""
-    return int(text.replace("-", ""), 16)
 
 
 def _encode(part: UuidRange) -> str:

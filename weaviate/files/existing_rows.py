@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from functools import cached_property
 from itertools import compress
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING
 
 from weaviate._core.objects import ObjectContent, differences
 from weaviate._core.uuids import derived_uuid
-from weaviate._server.error_texts import is_tenant_missing, lower_limit
+from weaviate._server.error_texts import is_tenant_missing
 from weaviate._server.objects import get_object
 from weaviate.connect import operations
 from weaviate.connect.operations import expect
@@ -21,6 +22,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.files.row_import import Destination, ReadPart
+    from weaviate.search.query_api import QueryApi
     from weaviate.types import JsonObject
 
 
@@ -32,53 +34,39 @@ class UuidLookUp:
 
     def __init__(self, connection: BaseConnection) -> None:
         self._connection = connection
-        self._at_once = 1000
+        self._can_query = True
 
     def find(self, wanted: Iterable[tuple[Destination, Iterable[str]]]) -> Flow[dict[Destination, set[str]]]:
         """Return the uuids that exist. Raises `UnexpectedStatusCodeException` without the permission to read."""
         found: dict[Destination, set[str]] = {}
         for destination, some in wanted:
             found.setdefault(destination, set()).update(some)
-        for destination, all_uuids in found.items():
-            uuids = sorted(all_uuids)
-            all_uuids.clear()
-            all_uuids.update((yield from self._existing(destination, uuids)))
+        for destination, uuids in found.items():
+            found[destination] = yield from self._existing(destination, sorted(uuids))
         return found
 
     def _existing(self, destination: Destination, uuids: list[str]) -> Flow[set[str]]:
-        found: set[str] = set()
-        while self._at_once and len(uuids) > _FEW:
-            some = uuids[: self._at_once]
+        name, tenant, found = destination.class_name, destination.tenant, set[str]()
+        if self._can_query and len(uuids) > _FEW:
             try:
-                found |= yield from self._query(destination, some)
-                uuids = uuids[len(some) :]
+                return (yield from self._queries.among(name, tenant, uuids))
             except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
                 if is_tenant_missing(str(error)):  # the first objects may create it
                     return found
-                self._at_once = lower_limit(len(some), error) or 0
+                self._can_query = False
         for uuid in uuids:
-            response = yield operations.objects_class_head.build(
-                destination.class_name, uuid, tenant=destination.tenant
-            )
+            response = yield operations.objects_class_head.build(name, uuid, tenant=tenant)
             if response.status_code == 422:  # there is no such tenant yet
                 break
             if expect(response, f"Look for object {uuid}", 204, 404).status_code == 204:
                 found.add(uuid)
         return found
 
-    def _query(self, destination: Destination, uuids: list[str]) -> Flow[set[str]]:
-        from weaviate.gql.get import GetQuery
-        from weaviate.search.query_api import QueryApi
+    @cached_property
+    def _queries(self) -> QueryApi:
+        from weaviate.search.query_api import QueryApi  # other imports need no graphql-core
 
-        name = (destination.plan.definition or {}).get("class", destination.class_name)
-        where = {"path": ["id"], "operator": "ContainsAny", "valueTextArray": uuids}
-        query = GetQuery[Any](name, None, None).with_additional("id").with_where(where).with_limit(len(uuids))
-        if destination.tenant is not None:
-            query.with_tenant(destination.tenant)
-        answer = yield from QueryApi(self._connection).execute(query)
-        if answer.get("errors"):
-            raise WeaviateGraphQLError(answer["errors"], answer.get("data"))
-        return {item["_additional"]["id"] for item in answer["data"]["Get"][name]}
+        return QueryApi(self._connection)
 
 
 class ExistingRows:

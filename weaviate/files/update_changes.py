@@ -38,6 +38,10 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
+_UUIDS_PER_PAGE = 10_000
+"""Uuids are small, and after an import each range costs the server much time."""
+
+
 class Change(NamedTuple):
     """The patch for one object, and the references to replace. `number` counts the rows or matches before it.
 
@@ -229,18 +233,8 @@ class Matches:
         level: str | None,
         patience: Patience,
     ) -> None:
-        self.change = change
-        self.reader = ObjectReader(
-            connection,
-            change.body["class"],
-            where=where,
-            properties=[],
-            vectors=False,
-            tenant=change.body.get("tenant"),
-            batch_size=10_000,  # uuids are small, and after an import each range costs the server much time
-            consistency_level=level,
-            patience=patience,
-        )
+        self.change, name, tenant = change, change.body["class"], change.body.get("tenant")
+        self.reader = ObjectReader(connection, name, where, tenant, level, _UUIDS_PER_PAGE, [], patience=patience)
         self.reader.read_only_uuids()
         # Through a reference, the change of one object can decide whether another one matches.
         self._reads_ahead = any(len(each["path"]) > 1 for each in conditions(where))

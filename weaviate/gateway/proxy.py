@@ -34,7 +34,8 @@ from weaviate.exceptions import (
 from weaviate.gateway.limits import Limits, has_more_tokens
 from weaviate.gql.execute import QueryText
 from weaviate.local.http_server import BodyLimit
-from weaviate.search.query_api import answer_by_messages, known_names
+from weaviate.search.known_names import KnownNames
+from weaviate.search.query_api import answer_by_messages
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -42,7 +43,6 @@ if TYPE_CHECKING:
 
     from weaviate.connect.flow import Steps
     from weaviate.connect.transport import AsyncTransport, Transport
-    from weaviate.search.known_names import KnownNames
     from weaviate.types import JsonObject
 
 
@@ -318,9 +318,9 @@ class Caller:
     """A credential that the server accepted, and what the server showed to it."""
 
     expires: float
+    names: KnownNames
     is_graphql_off: bool = False
     cors_headers: Mapping[str, str] = field(default_factory=dict[str, str])
-    names: KnownNames = field(default_factory=known_names)
 
 
 class Callers:
@@ -342,9 +342,7 @@ class Callers:
         """Return the caller of a request whose credentials the server has just accepted."""
         with self._lock:
             self._drop_oldest()
-            return self._callers.setdefault(
-                _key(request), Caller(self._clock() + _LIFETIME, names=known_names(self._apis))
-            )
+            return self._callers.setdefault(_key(request), Caller(self._clock() + _LIFETIME, KnownNames(self._apis)))
 
     def forget(self, request: Request) -> None:
         """Forget the caller of a request."""

@@ -22,7 +22,7 @@ from weaviate._core.imports import optional_package
 from weaviate.connect.flow import OneDeadline
 from weaviate.gql.argument_checker import json_value
 from weaviate.gql.execute import QueryDocument, send_query
-from weaviate.gql.validation import fetch_server_schema
+from weaviate.gql.validation import read_server_classes
 
 if TYPE_CHECKING:
     from collections.abc import AsyncGenerator, Mapping
@@ -52,7 +52,7 @@ class GraphQLBridge:
         `DSLSchema(session.client.schema)`.
         """
         client = optional_package("gql", "client.graphql").Client
-        schema = self._connection.run(fetch_server_schema())[1] if with_schema else None
+        schema = self._connection.run(read_server_classes()).schema if with_schema else None
         transport = _transport(self._connection, self._settings)
         session: AbstractContextManager[SyncClientSession] = client(
             transport=transport, schema=schema, execute_timeout=None
@@ -75,7 +75,7 @@ class AsyncGraphQLBridge:
         `DSLSchema(session.client.schema)`.
         """
         client = optional_package("gql", "client.graphql").Client
-        schema = (await self._connection.run(fetch_server_schema()))[1] if with_schema else None
+        schema = (await self._connection.run(read_server_classes())).schema if with_schema else None
         transport = _async_transport(self._connection, self._settings)
         async with client(transport=transport, schema=schema, execute_timeout=None) as session:
             yield session

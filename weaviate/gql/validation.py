@@ -6,8 +6,9 @@ The GraphQL schema is built from the server's class definitions, without introsp
 from __future__ import annotations
 
 import re
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
+from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from graphql import GraphQLError, GraphQLSchema, validate, value_from_ast_untyped
@@ -37,7 +38,7 @@ from graphql.validation import (
 from weaviate._core.arguments import is_uuid, property_name_of, release_numbers
 from weaviate._core.definitions import has_tenants, properties_by_name
 from weaviate._core.hints import did_you_mean
-from weaviate._server.catalog import Catalog, read_aliases, read_meta, read_schema
+from weaviate._server.catalog import Catalog, read_aliases, read_classes, read_meta
 from weaviate.connect.message_tables import INSTALLED, MessageTables
 from weaviate.gql.document import VectorValueNode
 from weaviate.gql.searches import MESSAGE_ARGUMENTS
@@ -70,44 +71,45 @@ _UNKNOWN_NAME = re.compile(
 _CACHE_SIZE = 1024
 
 
-@dataclass(frozen=True, slots=True)
-class _Description:
-    """All that a server's GraphQL schema is made from."""
+@dataclass(frozen=True)
+class ServerClasses:
+    """All that a server's GraphQL schema is made from. `definitions` has classes by their names and their aliases."""
 
-    definitions: dict[str, Any]
-    meta: dict[str, Any]
-    aliases: dict[str, str]
+    definitions: dict[str, JsonObject]
+    meta: JsonObject
+    _valid: set[tuple[Any, ...]] = field(default_factory=set[tuple[Any, ...]], compare=False)
 
-    def schema(self, *, exact: bool = False) -> GraphQLSchema | None:
+    def build(self, *, exact: bool = False) -> GraphQLSchema | None:
+        """Return the result of `build_server_schema`, or None if there are no classes."""
         from weaviate.gql.server_schema import ServerFeatures, build_server_schema
 
-        if not self.definitions.get("classes"):
+        if not self.definitions:
             return None
+        classes = {item["class"]: item for item in self.definitions.values()}
+        aliases = {name: item["class"] for name, item in self.definitions.items() if name != item["class"]}
         features = ServerFeatures.from_meta(self.meta)
-        return build_server_schema(self.definitions, features, exact=exact, aliases=self.aliases)
+        return build_server_schema({"classes": list(classes.values())}, features, exact=exact, aliases=aliases)
 
+    @cached_property
+    def schema(self) -> GraphQLSchema | None:
+        """The result of `build`."""
+        return self.build()
 
-@dataclass(frozen=True, slots=True)
-class _Known:
-    """A schema, and the shapes of the queries that fit it."""
-
-    description: _Description
-    schema: GraphQLSchema | None
-    valid: set[tuple[Any, ...]]
-    tables: MessageTables
-
-    def errors(self, document: DocumentNode) -> list[str]:
-        shape, definitions = document_shape(document), self.description.definitions
-        if shape in self.valid:
-            return class_errors(document, definitions)  # these read the values too
-        errors = schema_errors(document, definitions, self.schema, self.tables)
-        if not errors and len(self.valid) < _CACHE_SIZE:
-            self.valid.add(shape)
-        return errors[:5]
+    def errors(self, document: DocumentNode, tables: MessageTables = INSTALLED) -> list[str]:
+        """Return everything in a document that does not fit. Those that differ only in values are validated once."""
+        if self.schema is None:
+            return ["the server has no classes: create a class first"]
+        shape, errors = document_shape(document), list[str]()
+        if shape not in self._valid:
+            found = [error.message for error in validate(self.schema, document, _RULES) if not _is_for_messages(error)]
+            errors = [error for error in found if not is_about_addition(error, tables)]
+        if not errors and len(self._valid) < _CACHE_SIZE:
+            self._valid.add(shape)
+        return errors + [error for node in _class_fields(document) for error in _field_errors(node, self.definitions)]
 
 
 class SchemaCheck:
-    """Checks the queries of one credential. Queries that differ only in their values are validated once.
+    """Checks the queries of one credential.
 
     The schema is fetched again if a query does not fit, after the client changed it, and when it has expired.
     """
@@ -117,45 +119,26 @@ class SchemaCheck:
 
     def errors(self, document: DocumentNode, *, fresh: bool = False) -> Flow[list[str]]:
         """Return what does not fit the server's schema. `fresh` fetches it in any case."""
-        known, is_current = self._catalog.recall(_Known)
-        if is_current and not fresh and not known.errors(document):
+        (known, is_current), tables = self._catalog.recall(ServerClasses), self._catalog.apis.message_tables
+        if is_current and not fresh and not known.errors(document, tables):
             return []
-        return (yield from self._catalog.learn(_Known, self._fetch(known))).errors(document)
-
-    def _fetch(self, before: _Known | None) -> Flow[_Known]:
-        description = yield from _fetch_description()
-        schema = before.schema if before is not None and before.description == description else description.schema()
-        return _Known(description, schema, set(), self._catalog.apis.message_tables)
+        return (yield from self._catalog.learn(ServerClasses, _unless_equal(known))).errors(document, tables)[:5]
 
     def __reduce__(self) -> tuple[Any, ...]:
         return type(self), (self._catalog.apis,)
 
 
-def fetch_server_schema(*, exact: bool = False) -> Flow[tuple[dict[str, Any], GraphQLSchema | None]]:
-    """Return the server's class definitions and their GraphQL schema, which is None if there are no classes.
-
-    `exact` is that of `build_server_schema`, whose errors are raised.
-    """
-    description = yield from _fetch_description()
-    return description.definitions, description.schema(exact=exact)
+def read_server_classes() -> Flow[ServerClasses]:
+    """Return all classes and aliases that the client may see."""
+    classes, meta = (yield from read_classes()), (yield from read_meta())
+    aliases = (yield from read_aliases(release_numbers(str(meta.get("version"))))) if classes else {}
+    return ServerClasses(classes | {alias: classes[name] for alias, name in aliases.items() if name in classes}, meta)
 
 
-def _fetch_description() -> Flow[_Description]:
-    definitions = yield from read_schema()
-    meta = yield from read_meta()
-    version = release_numbers(str(meta.get("version")))
-    aliases = (yield from read_aliases(version)) if definitions.get("classes") else {}
-    return _Description(definitions, meta, aliases)
-
-
-def schema_errors(
-    document: DocumentNode, definitions: dict[str, Any], schema: GraphQLSchema | None, tables: MessageTables = INSTALLED
-) -> list[str]:
-    """Return everything in a document that does not fit the classes and their GraphQL schema."""
-    if schema is None:
-        return ["the server has no classes: create a class first"]
-    errors = [error.message for error in validate(schema, document, _RULES) if not _is_for_messages(error)]
-    return [*(error for error in errors if not is_about_addition(error, tables)), *class_errors(document, definitions)]
+def _unless_equal(known: ServerClasses | None) -> Flow[ServerClasses]:
+    """Read the classes, and keep the schema that is built if they have not changed."""
+    found = yield from read_server_classes()
+    return known if known is not None and known == found else found
 
 
 def is_about_addition(error: str, tables: MessageTables) -> bool:
@@ -211,12 +194,6 @@ _INTERNAL = {"id": "text", "_id": "text", "_creationTimeUnix": "timestamp", "_la
 _DATE = re.compile(r"(\d{4}-\d\d-\d\d)T\d\d?:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:\d\d)")
 
 
-def class_errors(document: DocumentNode, definitions: Mapping[str, Any]) -> list[str]:
-    """Return missing tenants, unknown names in arguments, and filter values that don't fit. Skips unknown classes."""
-    classes = {definition["class"]: definition for definition in definitions.get("classes") or ()}
-    return [error for field in _class_fields(document) for error in _field_errors(field, classes)]
-
-
 def _class_fields(document: DocumentNode) -> Iterator[FieldNode]:
     for definition in document.definitions:
         if not isinstance(definition, OperationDefinitionNode):
@@ -226,12 +203,12 @@ def _class_fields(document: DocumentNode) -> Iterator[FieldNode]:
                 yield from (node for node in root.selection_set.selections if isinstance(node, FieldNode))
 
 
-def _field_errors(field: FieldNode, classes: Mapping[str, Any]) -> Iterator[str]:
-    name = field.name.value
-    definition = classes.get(name)
-    if definition is None:
+def _field_errors(query: FieldNode, classes: Mapping[str, Any]) -> Iterator[str]:
+    """Yield missing tenants, unknown names in arguments, and filter values that don't fit."""
+    name = query.name.value
+    if (definition := classes.get(name)) is None:
         return
-    arguments = {argument.name.value: argument.value for argument in field.arguments or ()}
+    arguments = {argument.name.value: argument.value for argument in query.arguments or ()}
     if has_tenants(definition) and "tenant" not in arguments:
         yield f"class {name} is multi-tenant and the query has no tenant: use with_tenant"
     if "where" in arguments:
@@ -324,7 +301,7 @@ def _no_property(place: str, steps: list[str], definition: JsonObject) -> str:
 
 
 def _entries(node: ValueNode | None) -> dict[str, ValueNode]:
-    return {field.name.value: field.value for field in node.fields} if isinstance(node, ObjectValueNode) else {}
+    return {each.name.value: each.value for each in node.fields} if isinstance(node, ObjectValueNode) else {}
 
 
 def _items(node: ValueNode | None) -> Sequence[ValueNode]:

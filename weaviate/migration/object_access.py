@@ -22,7 +22,6 @@ from weaviate._server.error_texts import is_target_missing, is_tenant_missing, i
 from weaviate._server.objects import Pager
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object, expect
-from weaviate.data.uuid_ranges import uuid_number, uuid_text
 from weaviate.exceptions import item_error
 from weaviate.migration.value_conversion import ObjectConverter
 
@@ -110,12 +109,7 @@ class ObjectAccess:
                 found[uuid] = decode_object(response, f"Get object {uuid} of class {self.name}")
             else:
                 return found
-        first, last = uuid_number(min(uuids)), max(uuids)
-        after = uuid_text(first - 1) if first else ""
-        while after < last and (page := (yield from self.page(after, vectors=True))):
-            found |= page
-            after = max(page)
-        return {uuid: found[uuid] for uuid in uuids if uuid in found}
+        return {item["id"]: item for item in (yield from self._pager.listed(sorted(uuids), "vector"))}
 
     def content(self, item: JsonObject) -> ObjectContent:
         """Return the content of an object of this class."""

@@ -23,8 +23,7 @@ from weaviate._server import schema_calls
 from weaviate._server.catalog import FIRST_WITH_ALIASES, read_inventory, resolve_all
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object
-from weaviate.data.object_reader import ObjectReader
-from weaviate.exceptions import MigrationError
+from weaviate.exceptions import MigrationError, WeaviateGraphQLError
 from weaviate.migration.changes_in_place import can_change_in_place
 from weaviate.migration.checkpoints import (
     FORMAT,
@@ -41,6 +40,7 @@ from weaviate.migration.evidence import is_unmarked_copy
 from weaviate.migration.migration_plan import ClassPlan, MigrationPlan, SchemaChange
 from weaviate.migration.object_access import ObjectAccess
 from weaviate.migration.wanted_schema import WantedClass, has_path
+from weaviate.search.query_api import QueryApi
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
@@ -334,14 +334,12 @@ def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Invento
 def _count(connection: BaseConnection, definition: JsonObject) -> Flow[int]:
     total = 0
     for tenant in (yield from schema_calls.active_tenants(definition)):
-        reader = ObjectReader(
-            connection, definition["class"], where=None, properties=None, vectors=False, tenant=tenant, batch_size=1
-        )
-        number = yield from reader.count()
-        total += number or 0
-        access = ObjectAccess(definition, tenant)
-        while number is None and (page := (yield from access.next_page(vectors=False))):
-            total += len(page)
+        try:
+            total += yield from QueryApi(connection).count(definition["class"], tenant, None)
+        except WeaviateGraphQLError:
+            access = ObjectAccess(definition, tenant)
+            while page := (yield from access.next_page(vectors=False)):
+                total += len(page)
     return total
 
 

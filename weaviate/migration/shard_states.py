@@ -3,20 +3,19 @@
 from __future__ import annotations
 
 import math
-from functools import partial
 from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import has_tenants, replication_factor, section, vectors_by_name
-from weaviate._server import replicas, schema_calls
-from weaviate._server.replicas import Replica, read_replicas
+from weaviate._core.definitions import has_tenants, section, vectors_by_name
+from weaviate._server import schema_calls
+from weaviate._server.replicas import Replica, ReplicasUnknownError, find_on_any, on_all_nodes, read_replicas
 from weaviate.connect.flow import Pause
-from weaviate.data.reconciliation import consistent_uuids
+from weaviate.data.reconciliation import consistent_uuids, repair_replicas, unrepaired
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration.object_access import ObjectAccess
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping, Sequence
+    from collections.abc import Collection, Mapping, Sequence
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -128,7 +127,7 @@ class Replicas:
     def repair(self, definition: JsonObject, tenants: Sequence[str | None] = ()) -> Flow[None]:
         """Give all replicas of a class that takes writes, or of some tenants, the newest version of each object."""
         try:
-            yield from self._for_each_tenant(definition, tenants, self._repair)
+            yield from self._compare(definition, self._repair(definition, tenants))
         except (ReplicaError, UnexpectedStatusCodeException):
             if not self._is_accepted:
                 raise
@@ -136,51 +135,37 @@ class Replicas:
     def check(self, definition: JsonObject) -> Flow[None]:
         """Raise `ReplicaError` unless all replicas of a read-only class have the same objects."""
         if not self._is_accepted:
-            yield from self._for_each_tenant(definition, (), self._check)
+            yield from self._compare(definition, self._check(definition, ()))
 
-    def _for_each_tenant(
-        self,
-        definition: JsonObject,
-        tenants: Sequence[str | None],
-        compare: Callable[[ObjectAccess], Flow[dict[str, str]]],
-    ) -> Flow[None]:
-        if replication_factor(definition) == 1:
-            return
-        failed: dict[tuple[str | None, str], str] = {}
+    def _compare(self, definition: JsonObject, comparison: Flow[None]) -> Flow[None]:
         try:
-            yield from replicas.check_nodes(definition, self._connection.server_version)
-            for tenant in tenants or (yield from schema_calls.active_tenants(definition)):
-                reasons = yield from compare(ObjectAccess(definition, tenant))
-                failed |= {(tenant, uuid): reason for uuid, reason in reasons.items()}
-            yield from replicas.check_nodes(definition, self._connection.server_version)
-        except replicas.ReplicasUnknownError as unknown:
+            yield from on_all_nodes(definition, self._connection.server_version, comparison)
+        except ReplicasUnknownError as unknown:
             error = ReplicaError(unknown.message)
             error.may_pass = unknown.may_pass
             raise error from None
+
+    def _repair(self, definition: JsonObject, tenants: Sequence[str | None]) -> Flow[None]:
+        failed: dict[tuple[str | None, str], str] = {}
+        for tenant in tenants or (yield from schema_calls.active_tenants(definition)):
+            try:
+                reasons = yield from repair_replicas(self._connection, definition["class"], tenant)
+                failed |= {(tenant, uuid): reason for uuid, reason in reasons.items()}
+            except ReplicasUnknownError:  # a shard that the user made read-only may need no repair
+                yield from self._check(definition, [tenant])
         if failed:
-            raise ReplicaError(
-                f"the replicas of {definition['class']} differ in {count_text(len(failed))}, and the server does not "
-                "decide which is right. Write or delete them again at the consistency level ALL, then apply the "
-                "schema again",
-                failed,
-            )
+            raise ReplicaError(f"{unrepaired(definition['class'], len(failed))}, then apply the schema again", failed)
 
-    def _repair(self, access: ObjectAccess) -> Flow[dict[str, str]]:
-        consistent = partial(consistent_uuids, self._connection, access.name, access.tenant)
-        try:
-            return (yield from replicas.repair(access.name, access.tenant, None, consistent))
-        except replicas.ReplicasUnknownError:  # a shard that the user made read-only may need no repair
-            return (yield from self._check(access))
-
-    def _check(self, access: ObjectAccess) -> Flow[dict[str, str]]:
+    def _check(self, definition: JsonObject, tenants: Sequence[str | None]) -> Flow[None]:
         """The replicas are equal if none has more objects than one lists, and they agree on all of these."""
-        total, listed, equal = (yield from replicas.find_on_any(access.name, access.tenant)).total, 0, 0
-        while page := (yield from access.next_page(vectors=False)):
-            listed += len(page)
-            equal += len((yield from consistent_uuids(self._connection, access.name, access.tenant, [*page])))
-        if not total == listed == equal:
-            raise ReplicaError(
-                f"the replicas of {access.name} differ: they agree on {equal:,} of {count_text(total)}. Pause the "
-                "programs that write to it, then apply the schema again"
-            )
-        return {}
+        for tenant in tenants or (yield from schema_calls.active_tenants(definition)):
+            access = ObjectAccess(definition, tenant)
+            total, listed, equal = (yield from find_on_any(access.name, tenant)).total, 0, 0
+            while page := (yield from access.next_page(vectors=False)):
+                listed += len(page)
+                equal += len((yield from consistent_uuids(self._connection, access.name, tenant, [*page])))
+            if not total == listed == equal:
+                raise ReplicaError(
+                    f"the replicas of {access.name} differ: they agree on {equal:,} of {count_text(total)}. Pause the "
+                    "programs that write to it, then apply the schema again"
+                )

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 from graphql import execute_sync, validate  # pyright: ignore[reportUnknownVariableType]
 from graphql.language import REMOVE, FieldNode, FragmentDefinitionNode, OperationDefinitionNode, Visitor, visit
 
+from weaviate.gql.validation import read_server_classes
 from weaviate.search.graphql_errors import name_errors
 from weaviate.search.translation import answer_document
 
@@ -38,10 +39,8 @@ def answer_introspection(
     document: DocumentNode, variables: Mapping[str, Any] | None = None, operation_name: str | None = None
 ) -> Flow[JsonObject]:
     """Answer a document that asks for the GraphQL schema. Search messages answer its other fields."""
-    from weaviate.gql.validation import fetch_server_schema
-
     try:
-        _, schema = yield from fetch_server_schema(exact=True)
+        schema = (yield from read_server_classes()).build(exact=True)
     except ValueError as error:
         return {"errors": [{"locations": [], "message": str(error), "path": None}]}
     if schema is None:

@@ -3,51 +3,23 @@
 from __future__ import annotations
 
 import difflib
-from dataclasses import dataclass
-from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
 from graphql import FieldNode, NamedTypeNode, Visitor, visit
 
 from weaviate._core.definitions import referred_classes
 from weaviate._server.catalog import Catalog, find_class, read_classes, read_meta
-from weaviate.gql.validation import document_shape, is_about_addition
+from weaviate.gql.validation import ServerClasses, document_shape, is_about_addition
 from weaviate.search.graphql_errors import is_unknown_class, name_errors
 
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
-    from graphql import GraphQLSchema
     from graphql.language import DocumentNode
 
     from weaviate.connect.flow import Flow
     from weaviate.connect.server_apis import ServerApis
     from weaviate.types import JsonObject
-
-
-@dataclass(frozen=True)
-class _Classes:
-    """The classes of a query by the names that it has for them, which may be aliases, and the server's modules."""
-
-    definitions: dict[str, JsonObject]
-    meta: JsonObject
-
-    @property
-    def targets(self) -> list[str]:
-        """The other classes that references lead to."""
-        return sorted(referred_classes(*self.definitions.values()) - self.definitions.keys())
-
-    @cached_property
-    def schema(self) -> GraphQLSchema | None:
-        from weaviate.gql.server_schema import ServerFeatures, build_server_schema
-
-        if not self.definitions:
-            return None
-        found = {item["class"]: item for item in self.definitions.values()}
-        classes = {name: {"class": name} for name in self.targets} | found
-        aliases = {name: item["class"] for name, item in self.definitions.items() if name != item["class"]}
-        features = ServerFeatures.from_meta(self.meta)
-        return build_server_schema({"classes": list(classes.values())}, features, aliases=aliases)
 
 
 class KnownNames:
@@ -72,14 +44,14 @@ class KnownNames:
             return []
         errors: list[JsonObject] = []
 
-        def check() -> Flow[_Classes | None]:
+        def check() -> Flow[ServerClasses | None]:
             names = _ClassNames.of(document)
             definitions = yield from _fetch(names)
             is_same = is_current and before.definitions == definitions
-            classes = before if is_same else _Classes(definitions, (yield from read_meta()))
+            classes = before if is_same else ServerClasses(definitions, (yield from read_meta()))
             found = [] if classes == before else (yield from _explained_errors(document, classes, names))
             errors.extend(error for error in found if not is_about_addition(error["message"], self.tables))
-            return None if errors else _Classes(definitions, classes.meta)  # without the schema, which is large
+            return None if errors else classes
 
         yield from self._catalog.learn(shape, check())
         return errors
@@ -96,19 +68,24 @@ def _fetch(names: Iterable[str]) -> Flow[dict[str, JsonObject]]:
     return found
 
 
-def _explained_errors(document: DocumentNode, classes: _Classes, names: list[str]) -> Flow[list[JsonObject]]:
+def _explained_errors(document: DocumentNode, classes: ServerClasses, names: list[str]) -> Flow[list[JsonObject]]:
     """Return the errors of a document. Only for an unknown class, the list of all confirms it and has similar names."""
-    errors = name_errors(document, classes.schema)
+
+    def errors_with(definitions: dict[str, JsonObject]) -> list[JsonObject]:
+        targets = {name: {"class": name} for name in sorted(referred_classes(*definitions.values()))}
+        return name_errors(document, ServerClasses(targets | definitions, classes.meta).schema)
+
+    known = classes.definitions
+    errors = errors_with(known)
     if any("reference" in error["message"] or "Obj'" in error["message"] for error in errors):
         # The advice for a reference names properties of its classes.
-        classes = _Classes((yield from _fetch(classes.targets)) | classes.definitions, classes.meta)
-        errors = name_errors(document, classes.schema)
-    if classes.definitions and not any(map(is_unknown_class, errors)):
+        known = (yield from _fetch(sorted(referred_classes(*known.values()) - known.keys()))) | known
+        errors = errors_with(known)
+    if known and not any(map(is_unknown_class, errors)):
         return errors
     by_name = yield from read_classes()
     similar = [match for name in names or [""] for match in difflib.get_close_matches(name, by_name, cutoff=0)]
-    definitions = {name: by_name[name] for name in similar} | classes.definitions
-    return name_errors(document, _Classes(definitions, classes.meta).schema)
+    return errors_with({name: by_name[name] for name in similar} | known)
 
 
 class _ClassNames(Visitor):

@@ -9,7 +9,7 @@ from graphql import DirectiveNode, FieldNode, FragmentDefinitionNode, GraphQLErr
 
 from weaviate._core.definitions import section
 from weaviate._server.catalog import Catalog, resolve_all
-from weaviate._server.error_texts import alias_in_filter, graphql_refusal
+from weaviate._server.error_texts import alias_in_filter, graphql_refusal, lower_limit
 from weaviate.connect.flow import Concurrent, intercept
 from weaviate.connect.message_api import (
     FIRST_WITH_MESSAGES,
@@ -21,16 +21,17 @@ from weaviate.connect.message_api import (
 )
 from weaviate.connect.operations import Operation, decode_object, unexpected_status
 from weaviate.connect.repeatable import is_paid, may_have_run
-from weaviate.connect.server_apis import ServerApis
 from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WeaviateBaseError,
     WeaviateConnectionError,
+    WeaviateGraphQLError,
     WeaviateQueryError,
     WeaviateTimeoutError,
 )
 from weaviate.gql.document import argument_node, boolean_node, field_node, name_node
 from weaviate.gql.execute import QueryDocument, QueryText, post_graphql
+from weaviate.gql.get import GetQuery
 from weaviate.search.answer_vectors import KeyPath, convert_vectors, vector_paths
 from weaviate.search.class_repairs import ClassRepair
 from weaviate.search.default_vector import answer_with_default_vectors
@@ -45,12 +46,13 @@ from weaviate.search.translation import Translation, answer_document
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Mapping
+    from collections.abc import Callable, Collection, Mapping, Sequence
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow, FlowStep
     from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Response
+    from weaviate.gql.builder import ClassQuery
     from weaviate.gql.execute import QueryLike
     from weaviate.types import JsonObject
 
@@ -88,6 +90,8 @@ class QueryApi:
     With "auto", `FIRST_CHOICE` decides while the server has both APIs.
     """
 
+    _uuids_at_once = 1000
+
     def __init__(self, connection: BaseConnection) -> None:
         self._connection, self._apis = connection, connection.apis
         self._is_in_process = connection.is_in_process  # then all objects within a distance come at once
@@ -107,6 +111,43 @@ class QueryApi:
         """
         repair = ClassRepair(with_arguments(field_node(name), {"tenant": tenant}), self._send, self._connection)
         return repair.right_filter(where, deletes=deletes)
+
+    def count(self, name: str, tenant: str | None, where: Any) -> Flow[int]:
+        """Return the number of matches. This and the next methods raise `WeaviateGraphQLError` if a query fails."""
+        from weaviate.gql.aggregate import AggregateQuery
+
+        groups = yield from self._rows(AggregateQuery[Any](name, None).with_meta_count().with_where(where), tenant)
+        return sum(group["meta"]["count"] for group in groups)
+
+    def find(
+        self, name: str, tenant: str | None, where: Any, limit: int, *, consistent: bool = False
+    ) -> Flow[list[str]]:
+        """Return the uuids of some matches. With `consistent`, only of those on which all replicas agree."""
+        query = GetQuery[Any](name, None, None).with_additional("id").with_where(where).with_limit(limit)
+        if consistent:
+            query.with_additional("isConsistent").with_consistency_level("ALL")
+        found = [row["_additional"] for row in (yield from self._rows(query, tenant))]
+        return [each["id"] for each in found if not consistent or each["isConsistent"]]
+
+    def among(self, name: str, tenant: str | None, uuids: Sequence[str], *, consistent: bool = False) -> Flow[set[str]]:
+        """`find` for any number of objects with known uuids."""
+        found: set[str] = set()
+        while some := list(uuids[: self._uuids_at_once]):
+            where = {"path": ["id"], "operator": "ContainsAny", "valueText": some}
+            try:
+                found.update((yield from self.find(name, tenant, where, len(some), consistent=consistent)))
+                uuids = uuids[len(some) :]
+            except WeaviateGraphQLError as error:
+                if (lower := lower_limit(len(some), error)) is None:
+                    raise
+                self._uuids_at_once = lower
+        return found
+
+    def _rows(self, query: ClassQuery[Any], tenant: str | None) -> Flow[list[JsonObject]]:
+        answer = yield from self.execute(query if tenant is None else query.with_tenant(tenant))
+        if answer.get("errors"):
+            raise WeaviateGraphQLError(answer["errors"], answer.get("data"))
+        return [row for root in answer["data"].values() for rows in root.values() for row in rows]
 
     def _send_for_vectors(self, query: QueryLike, operation_name: str | None) -> Flow[JsonObject]:
         return answer_with_default_vectors(query, operation_name, self._send, self._connection)
@@ -248,11 +289,6 @@ def _selected_vectors(query: QueryLike, operation_name: str | None) -> list[KeyP
         return [*vector_paths(selected_fields(query.ast(), {}, operation_name).every_field())]
     except (GraphQLError, RecursionError, WeaviateQueryError):
         return []  # only the server can read this query
-
-
-def known_names(apis: ServerApis | None = None) -> KnownNames:
-    """Return a check for the names in the queries of one credential. `apis` tells it of changes of the schema."""
-    return KnownNames(apis or ServerApis())
 
 
 def answer_by_messages(

@@ -7,8 +7,10 @@ from graphql import build_client_schema, get_introspection_query
 
 from tests.unit.search.support import reply_with
 from tests.unit.support import answer, connection_over
+from weaviate.connect.server_apis import ServerApis
 from weaviate.gql.execute import QueryText
-from weaviate.search.query_api import answer_by_messages, known_names
+from weaviate.search.known_names import KnownNames
+from weaviate.search.query_api import answer_by_messages
 
 ARTICLE = {"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]}
 ROW = {"properties": {"nonRefProps": {"fields": {"title": {"textValue": "Tides"}}}}, "metadata": {"id": ""}}
@@ -31,7 +33,9 @@ class Server:
 
 
 def ask(server, text, variables=None, operation_name=None):
-    result = connection_over(server).run(answer_by_messages(QueryText(text), known_names(), variables, operation_name))
+    result = connection_over(server).run(
+        answer_by_messages(QueryText(text), KnownNames(ServerApis()), variables, operation_name)
+    )
     return json.loads(json.dumps(result))
 
 

@@ -7,7 +7,6 @@ import re
 import sys
 import warnings
 from collections import Counter, defaultdict
-from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -21,8 +20,7 @@ from weaviate.cli.check.ways import Goal, all_ways, is_certain
 from weaviate.cli.connection_options import UsageError, connect, connection_of
 from weaviate.connect.json_source import json_object
 from weaviate.gql.argument_checker import default_checker
-from weaviate.gql.server_schema import ServerFeatures, build_server_schema
-from weaviate.gql.validation import fetch_server_schema, schema_errors
+from weaviate.gql.validation import ServerClasses, read_server_classes
 from weaviate.migration.wanted_schema import listed_classes
 from weaviate.types import printable
 
@@ -30,7 +28,7 @@ if TYPE_CHECKING:
     from argparse import Namespace
     from collections.abc import Callable, Iterator, Sequence
 
-    from graphql import DocumentNode, GraphQLSchema
+    from graphql import DocumentNode
 
     from weaviate.cli.check.project_files import Source
     from weaviate.cli.check.ways import Way
@@ -150,18 +148,18 @@ def _is_silenced(source: Source, call: ast.Call, line: int) -> bool:
 def _schema_check(args: Namespace) -> Callable[[DocumentNode], list[str]] | None:
     if args.url is not None:
         with connect(args.url, args, must_exist=True) as client:
-            definitions, schema = connection_of(client).run(fetch_server_schema())
+            classes = connection_of(client).run(read_server_classes())
     elif args.schema is not None:
-        definitions, schema = _schema_of_file(listed_classes(json_object(args.schema, "--schema")))
+        classes = _classes_of_file(listed_classes(json_object(args.schema, "--schema")))
     else:
         return None
-    if schema is None:
+    if classes.schema is None:
         raise UsageError(f"{'--url' if args.url else '--schema'} has no classes: create them first, or leave it out")
-    return partial(schema_errors, definitions=definitions, schema=schema)
+    return classes.errors
 
 
-def _schema_of_file(given: Sequence[JsonObject]) -> tuple[JsonObject, GraphQLSchema | None]:
-    """Return the schema of classes on a server that has all modules, and whose defaults allow every query."""
+def _classes_of_file(given: Sequence[JsonObject]) -> ServerClasses:
+    """Return classes on the newest server that has all modules, and whose defaults allow every query."""
     classes: list[JsonObject] = []
     for item in map(checked_class, given):
         defaults = {"vectorizer": _ANY_VECTORIZER} if "vectorConfig" not in item else {}
@@ -170,5 +168,4 @@ def _schema_of_file(given: Sequence[JsonObject]) -> tuple[JsonObject, GraphQLSch
     providers = default_checker().tables.INPUTS["GenerateSingleResult"].keys() - {"debug", "prompt"}
     modules = {*_MODULES, *(f"generative-{name}" for name in providers)}
     modules.update(name for item in classes for name in vectorizers(item))
-    features, definitions = ServerFeatures((sys.maxsize, 0), frozenset(modules)), {"classes": classes}
-    return definitions, build_server_schema(definitions, features) if classes else None
+    return ServerClasses({item["class"]: item for item in classes}, {"version": str(sys.maxsize), "modules": modules})
