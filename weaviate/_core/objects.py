@@ -199,14 +199,12 @@ def as_array(vector: Any) -> Any:
     return None if vector is None else np.asarray(vector, np.float32)
 
 
-def with_arrays(item: JsonObject) -> JsonObject:
-    """Return an object of the REST API with its vectors as arrays."""
-    arrays: JsonObject = {}
-    if "vector" in item:
-        arrays["vector"] = as_array(item["vector"])
+def with_each_vector(item: JsonObject, convert: Callable[[Any], Any]) -> JsonObject:
+    """Return an object of the REST API with each of its vectors converted."""
+    changed: JsonObject = {"vector": convert(item["vector"])} if "vector" in item else {}
     if named := item.get("vectors"):
-        arrays["vectors"] = {name: as_array(vector) for name, vector in named.items()}
-    return item | arrays
+        changed["vectors"] = {name: convert(vector) for name, vector in named.items()}
+    return item | changed
 
 
 def with_lists(value: Any) -> Any:

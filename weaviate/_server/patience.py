@@ -237,6 +237,12 @@ def may_be_restart(error: WeaviateBaseError) -> bool:
     return isinstance(error, WeaviateConnectionError) or getattr(error, "status_code", 0) >= 500
 
 
+def may_be_stored(error: WeaviateBaseError) -> bool:
+    """Return False if the error of a write proves that the server has stored nothing."""
+    status = getattr(error, "status_code", 500)
+    return error.sent if isinstance(error, WeaviateConnectionError) else status == 408 or not 300 <= status < 500
+
+
 def seconds_before(number: int, retry: Retry) -> float:
     """Return the wait before a retry of a refused request. By default, it grows from 1 to 32 s."""
     return backoff(number, 2 * retry.base, 4 * retry.cap) * random.uniform(0.9, 1.0)  # noqa: S311 - spreads workers

@@ -341,15 +341,9 @@ class AsyncBatch(BatchState[TaskEngine]):
         also lists the objects, and `dry_run=True` deletes nothing.
         """
         tenant = tenant_of(tenant, self._connection.tenant, class_name)
-        flow = maintenance.delete_objects(
-            self._connection,
-            class_name,
-            where,
-            output=output,
-            dry_run=dry_run,
-            tenant=tenant,
-            consistency_level=self.consistency_level,
-            repeat=all,
+        name, level = class_name_of(class_name), self.consistency_level
+        flow = maintenance.Deletion(self._connection, name, where, output, tenant, level).run(
+            dry_run=dry_run, repeat=all
         )
         return cast("responses.BatchDeleteResponse", await self._connection.run(flow))
 

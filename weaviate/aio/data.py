@@ -317,24 +317,24 @@ class AsyncDataObject:
         include = objects.include_value(additional_properties, "additional_properties", with_vector=with_vector)
         level = consistency_value(consistency_level)
         limit, offset = check_minimum(limit, "limit", 1, int | None), check_minimum(offset, "offset", 0, int | None)
-        order, cursor = objects.sort_values(sort), None if after is None else get_valid_uuid(after)
+        (keys, order), after = objects.sort_values(sort), None if after is None else get_valid_uuid(after)
         if uuid is None:
             name = None if class_name is None else class_name_of(class_name)
-            page = objects.list_objects(
-                name,
+            page = operations.objects_list.build(
+                after=after,
+                class_=name,
                 include=include,
-                node_name=node_name,
-                consistency_level=level,
                 limit=limit,
-                after=cursor,
                 offset=offset,
-                sort=order,
+                order=order,
+                sort=keys,
                 tenant=tenant,
             )
-            return await self._connection.run(object_origin.typed_list(class_name, page, tenant, self._connection))
+            page = operations.amended(page, query={"consistency_level": level, "node_name": node_name})
+            return await self._connection.run(object_origin.list_as(class_name, page, tenant, self._connection))
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
         found = get_object(identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant)
-        return await self._connection.run(object_origin.typed(class_name, found, tenant, self._connection))
+        return await self._connection.run(object_origin.read_as(class_name, found, tenant, self._connection))
 
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> AsyncIterator[A]: ...

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._server.error_texts import LONG_WAITS, is_after_storing
-from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, seconds_before
+from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, may_be_stored, seconds_before
 from weaviate.batch.items import SENT, batch_request, fit_single_rows, in_rounds, is_message, with_single_rows
 from weaviate.batch.outcomes import (
     LOOKUPS_AT_ONCE,
@@ -323,7 +323,7 @@ class Delivery:
 
         `seconds` is how long a request took whose connection was lost.
         """
-        if _may_be_stored(error):
+        if may_be_stored(error):
             _doubt(chunk.items)
         was_slow = isinstance(error, WeaviateTimeoutError)
         if isinstance(error, WeaviateConnectionError) and not was_slow:
@@ -332,7 +332,7 @@ class Delivery:
                 extend_message(error, _WRITE_TIMEOUT.format(seconds))
         if was_slow or not isinstance(error, WeaviateConnectionError):
             self._sizer.failed(chunk.items[0].kind)
-        if _may_be_stored(error) and (was_slow or getattr(error, "status_code", None) == 504):
+        if may_be_stored(error) and (was_slow or getattr(error, "status_code", None) == 504):
             self._queue.late.expect(chunk.items, self._connection.clock() + 2 * self._late_seconds())
         wait = self._next_wait(chunk, error)
         if wait is None:
@@ -485,8 +485,3 @@ def _passing(error: WeaviateBaseError) -> SendError | None:
     if isinstance(error, UnexpectedStatusCodeException):
         return error if will_pass(cast("Response", error.response), _RETRIED_STATUSES) else None
     return error if isinstance(error, WeaviateConnectionError) else None
-
-
-def _may_be_stored(error: SendError) -> bool:
-    """Return True if the server may have stored the items of a request that failed with this error."""
-    return error.sent if isinstance(error, WeaviateConnectionError) else error.status_code not in {425, 429}

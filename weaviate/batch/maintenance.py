@@ -21,12 +21,10 @@ from weaviate.exceptions import QueryTypeError, QueryValueError, WeaviateConnect
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
 
-    from weaviate.classes.expressions import Condition
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.retry import Outcome
-    from weaviate.gql.argument_checker import Where
-    from weaviate.types import AnyDict, ClassName, JsonObject
+    from weaviate.types import JsonObject
 
 POLL_SECONDS = 0.25
 _BUSY = frozenset({"INDEXING", "LOADING"})
@@ -40,58 +38,8 @@ class Shard:
     tenant: str | None = None
 
 
-def delete_objects(
-    connection: BaseConnection,
-    class_name: ClassName,
-    where: Where | AnyDict | Condition[Any],
-    *,
-    output: str,
-    dry_run: bool,
-    tenant: str | None,
-    consistency_level: str | None,
-    repeat: bool,
-) -> Flow[JsonObject]:
-    """Delete the objects that match a filter. `repeat` goes on until none is left. Checks the arguments at once."""
-    from weaviate.gql.where import refuse_misspelled_keys, rest_where  # imports of objects need no graphql-core
-
-    refuse_misspelled_keys(where)
-    check_type(output, str, "output")
-    check_type(dry_run, bool, "dry_run")
-    if output not in ("minimal", "verbose"):
-        raise ValueError(f'output must be "minimal" or "verbose", {output!r} was given')
-    deletion = _Deletion(connection, class_name_of(class_name), rest_where(where), output, tenant, consistency_level)
-    return _delete(deletion, dry_run=dry_run, repeat=repeat)
-
-
-def _delete(given: _Deletion, *, dry_run: bool, repeat: bool) -> Flow[JsonObject]:
-    deletion = yield from _with_right_filter(given)
-    if dry_run:
-        answer = yield from deletion.by_rest(dry_run=True)
-    else:
-        answer = yield from deletion.repeated(Patience(given.connection, "the deletion")) if repeat else deletion.once()
-    return answer if deletion is given else answer | {"match": section(answer, "match") | {"where": given.where}}
-
-
-def _with_right_filter(deletion: _Deletion) -> Flow[_Deletion]:
-    """Return a deletion whose filter matches the right objects despite the known faults of the server."""
-    from weaviate.gql.where import rest_where
-    from weaviate.search.filter_repairs import has_operator, repaired_operators
-
-    if not has_operator(deletion.where, repaired_operators(deletion.connection.apis.release)):
-        return deletion
-    from weaviate.search.query_api import QueryApi
-
-    queries, where = QueryApi(deletion.connection), _without_array_keys(deletion.where)
-    try:
-        right = yield from queries.right_filter(deletion.class_name, where, deletion.tenant, deletes=True)
-    except WeaviateGraphQLError:
-        yield from deletion.by_rest(dry_run=True)  # raises the usual error for an unknown class or a wrong filter
-        raise
-    return deletion if right is where else replace(deletion, where=rest_where(right))
-
-
 @dataclass(frozen=True)
-class _Deletion:
+class Deletion:
     """A deletion by a filter. All methods return the response of the REST API.
 
     A replica that missed a deletion brings its objects back unless the deletion has a later time than they have. The
@@ -101,10 +49,40 @@ class _Deletion:
 
     connection: BaseConnection
     class_name: str
-    where: JsonObject
+    where: Any
     output: str
     tenant: str | None
     consistency_level: str | None
+
+    def run(self, *, dry_run: bool, repeat: bool) -> Flow[JsonObject]:
+        """Check the arguments, and delete the objects that match. `repeat` goes on until none is left."""
+        from weaviate.gql.where import refuse_misspelled_keys, rest_where  # imports of objects need no graphql-core
+
+        refuse_misspelled_keys(self.where)
+        check_type(dry_run, bool, "dry_run")
+        if check_type(self.output, str, "output") not in ("minimal", "verbose"):
+            raise ValueError(f'output must be "minimal" or "verbose", {self.output!r} was given')
+        given = replace(self, where=rest_where(self.where))
+        right = yield from given._with_right_filter()
+        answer = yield from right.by_rest(dry_run=True) if dry_run else right.repeated() if repeat else right.once()
+        return answer if right is given else answer | {"match": section(answer, "match") | {"where": given.where}}
+
+    def _with_right_filter(self) -> Flow[Deletion]:
+        """Return a deletion whose filter matches the right objects despite the known faults of the server."""
+        from weaviate.gql.where import rest_where
+        from weaviate.search.filter_repairs import has_operator, repaired_operators
+
+        if not has_operator(self.where, repaired_operators(self.connection.apis.release)):
+            return self
+        from weaviate.search.query_api import QueryApi
+
+        where = _without_array_keys(self.where)
+        try:
+            right = yield from QueryApi(self.connection).right_filter(self.class_name, where, self.tenant, deletes=True)
+        except WeaviateGraphQLError:
+            yield from self.by_rest(dry_run=True)  # raises the usual error for an unknown class or a wrong filter
+            raise
+        return self if right is where else replace(self, where=rest_where(right))
 
     def by_rest(self, *, dry_run: bool = False) -> Flow[JsonObject]:
         """Delete by the client's clock."""
@@ -139,10 +117,10 @@ class _Deletion:
             self.connection.apis.saw_fallback_work(failure)
         return _with_vanished(answer, preview)
 
-    def repeated(self, patience: Patience) -> Flow[JsonObject]:
+    def repeated(self) -> Flow[JsonObject]:
         """Delete until no object matches, or until none of them can be deleted. Returns the totals."""
         deleted: list[JsonObject] = []
-        number = 0
+        number, patience = 0, Patience(self.connection, "the deletion")
         while True:
             answer = yield from patience.repeat(self.once, self.class_name)
             if not 0 < _count(answer, "successful") < _count(answer, "matches"):

@@ -5,13 +5,14 @@ from __future__ import annotations
 import re
 from array import array
 from datetime import UTC, datetime, timedelta
+from functools import partial
 from itertools import accumulate
 from typing import TYPE_CHECKING, Any, TypeAlias, cast
 
 from weaviate._core.arguments import PRIMITIVE_TYPES
 from weaviate._core.definitions import multi_vector_names, properties_by_name, section
 from weaviate._core.imports import optional_package
-from weaviate._core.objects import vector_column, vectors_of
+from weaviate._core.objects import vector_column, vectors_of, with_each_vector
 from weaviate.connect.floats import read_all_floats
 from weaviate.types import is_list
 
@@ -99,22 +100,13 @@ def unpacked(objects: Sequence[JsonObject]) -> list[JsonObject]:
     """Return objects with their vectors as lists of numbers."""
     vectors: list[bytes] = []
     for item in objects:
-        _with_vectors(item, vectors.append)
+        with_each_vector(item, partial(_read_vector, vectors.append))
     numbers = read_all_floats(vectors)
-    return [_with_vectors(item, lambda _: next(numbers)) for item in objects]
+    read = partial(_read_vector, lambda _: next(numbers))
+    return [with_each_vector(item, read) for item in objects]
 
 
-def _with_vectors(item: JsonObject, read: Callable[[bytes], Any]) -> JsonObject:
-    """Return an object with what `read` returns for each vector."""
-    parts: JsonObject = {}
-    if isinstance(item.get("vector"), bytes):
-        parts["vector"] = read(item["vector"])
-    if "vectors" in item:
-        parts["vectors"] = {name: _read_vector(vector, read) for name, vector in section(item, "vectors").items()}
-    return item | parts if parts else item
-
-
-def _read_vector(vector: Any, read: Callable[[bytes], Any]) -> Any:
+def _read_vector(read: Callable[[bytes], Any], vector: Any) -> Any:
     if isinstance(vector, bytes):
         return read(vector)
     return [read(row) for row in vector] if vector and isinstance(vector[0], bytes) else vector

@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING, Any, Literal, TypedDict, cast, overload
 
 from weaviate._core.arguments import check_minimum, check_type, class_name_of, get_valid_uuid
 from weaviate._server.objects import get_object, object_exists
+from weaviate.connect import operations
 from weaviate.connect.json_source import json_object
 from weaviate.data import object_origin, objects
 from weaviate.data.references.crud_references import Reference
@@ -313,24 +314,24 @@ class DataObject:
         include = objects.include_value(additional_properties, "additional_properties", with_vector=with_vector)
         level = consistency_value(consistency_level)
         limit, offset = check_minimum(limit, "limit", 1, int | None), check_minimum(offset, "offset", 0, int | None)
-        order, cursor = objects.sort_values(sort), None if after is None else get_valid_uuid(after)
+        (keys, order), after = objects.sort_values(sort), None if after is None else get_valid_uuid(after)
         if uuid is None:
             name = None if class_name is None else class_name_of(class_name)
-            page = objects.list_objects(
-                name,
+            page = operations.objects_list.build(
+                after=after,
+                class_=name,
                 include=include,
-                node_name=node_name,
-                consistency_level=level,
                 limit=limit,
-                after=cursor,
                 offset=offset,
-                sort=order,
+                order=order,
+                sort=keys,
                 tenant=tenant,
             )
-            return self._connection.run(object_origin.typed_list(class_name, page, tenant, self._connection))
+            page = operations.amended(page, query={"consistency_level": level, "node_name": node_name})
+            return self._connection.run(object_origin.list_as(class_name, page, tenant, self._connection))
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
         found = get_object(identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant)
-        return self._connection.run(object_origin.typed(class_name, found, tenant, self._connection))
+        return self._connection.run(object_origin.read_as(class_name, found, tenant, self._connection))
 
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> Iterator[A]: ...

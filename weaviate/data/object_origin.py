@@ -6,8 +6,9 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, section
-from weaviate._core.objects import with_arrays, with_twin
+from weaviate._core.objects import as_array, with_each_vector, with_twin
 from weaviate._server.catalog import Catalog
+from weaviate._server.objects import found_object
 from weaviate.types import TypedClass, is_object
 from weaviate.warnings import Warnings
 
@@ -17,6 +18,7 @@ if TYPE_CHECKING:
     from weaviate.classes.record import Model
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.connect.operations import Operation
     from weaviate.types import ClassName, JsonObject
 
 
@@ -96,23 +98,20 @@ def with_twins(page: list[JsonObject], connection: BaseConnection) -> Flow[list[
     return [with_twin(item) if item["class"] in names else item for item in page] if names else page
 
 
-def typed(
+def read_as(
     class_name: ClassName | None, flow: Flow[JsonObject | None], tenant: str | None, connection: BaseConnection
 ) -> Flow[Any]:
     """Return the object that a flow returns, as an object of `class_name` if that is a typed class."""
     found = yield from flow
-    if found is None:
-        return None
-    return typed_page(
-        class_name, (yield from with_twins([found], connection)), tenant, arrays=connection.returns_arrays
-    )[0]
+    page = yield from with_twins([] if found is None else [found], connection)
+    return next(iter(typed_page(class_name, page, tenant, arrays=connection.returns_arrays)), None)
 
 
-def typed_list(
-    class_name: ClassName | None, flow: Flow[JsonObject | None], tenant: str | None, connection: BaseConnection
+def list_as(
+    class_name: ClassName | None, operation: Operation[Any], tenant: str | None, connection: BaseConnection
 ) -> Flow[Any]:
-    """Return the page that a flow returns, as a list of objects if `class_name` is a typed class."""
-    page = yield from flow
+    """Return a page of objects, or None if the class does not exist. For a typed class, return a list of objects."""
+    page = found_object((yield operation), "List objects")
     listed = yield from with_twins(with_tenant((page or {}).get("objects") or [], tenant, connection), connection)
     found = typed_page(class_name, listed, tenant, arrays=connection.returns_arrays)
     if isinstance(class_name, type):
@@ -125,7 +124,7 @@ def typed_page(
 ) -> list[Any]:
     """Return the objects of a page, as objects of `class_name` if that is a typed class. `arrays` is for vectors."""
     if arrays:
-        page = [with_arrays(item) for item in page]
+        page = [with_each_vector(item, as_array) for item in page]
     if not isinstance(class_name, type):
         return page
     from weaviate.classes.record import from_stored

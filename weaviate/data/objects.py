@@ -11,7 +11,7 @@ from weaviate._core.objects import vectors_of
 from weaviate._server.aliases import class_to_ask
 from weaviate._server.catalog import fit_vectors, read_class
 from weaviate._server.error_texts import RACES, is_name_taken, is_uuid_taken
-from weaviate._server.objects import found_object, get_object, is_stored, scoped
+from weaviate._server.objects import get_object, is_stored, scoped
 from weaviate.connect import operations
 from weaviate.connect.encoding import warn_of_rounded_integers
 from weaviate.connect.json_source import json_object
@@ -186,17 +186,10 @@ def include_value(names: Any, argument: str, *, with_vector: bool = False) -> st
     return ",".join(dict.fromkeys([*names, *(["vector"] if with_vector else [])])) or None
 
 
-class SortParameters(NamedTuple):
-    """The query parameters that sort a list of objects."""
-
-    sort: str | None
-    order: str | None
-
-
-def sort_values(sort: AnyDict | None) -> SortParameters:
-    """Return the query parameters for `{"properties": name or names, "order_asc": bool or bools}`."""
+def sort_values(sort: AnyDict | None) -> tuple[str | None, str | None]:
+    """Return the parameters `sort` and `order` for `{"properties": name or names, "order_asc": bool or bools}`."""
     if sort is None:
-        return SortParameters(None, None)
+        return None, None
     if not isinstance(sort, Mapping) or "properties" not in sort:  # pyright: ignore[reportUnnecessaryIsInstance]
         raise ValueError(
             'sort must be a dict with the key "properties": {"properties": ["title"], "order_asc": [True]}'
@@ -208,7 +201,7 @@ def sort_values(sort: AnyDict | None) -> SortParameters:
     orders = [ascending] * len(names) if isinstance(ascending, bool) else _listed(ascending, bool, 'sort["order_asc"]')
     if len(orders) != len(names):
         raise ValueError(f'sort["order_asc"] has {len(orders)} values for {len(names)} properties: give one for each')
-    return SortParameters(",".join(names), ",".join("asc" if order else "desc" for order in orders))
+    return ",".join(names), ",".join("asc" if order else "desc" for order in orders)
 
 
 def _listed(value: Any, kind: type[T], argument: str) -> list[T]:
@@ -306,35 +299,6 @@ def _with_own_vectors(body: JsonObject, consistency_level: str | None) -> Flow[J
         return body
     own = {name: vector for name, vector in kept.items() if module_of(vectors.get(name, {})) == "none"}
     return _body(body["class"], body["properties"], body["id"], own | given or None, body.get("tenant"))
-
-
-def list_objects(
-    class_name: str | None,
-    *,
-    include: str | None,
-    node_name: str | None,
-    consistency_level: str | None,
-    limit: int | None,
-    after: str | None,
-    offset: int | None,
-    sort: SortParameters,
-    tenant: str | None,
-) -> Flow[JsonObject | None]:
-    """Return a page of objects, or None if the class does not exist."""
-    operation = operations.objects_list.build(
-        after=after,
-        class_=class_name,
-        include=include,
-        limit=limit,
-        offset=offset,
-        order=sort.order,
-        sort=sort.sort,
-        tenant=tenant,
-    )
-    response = yield operations.amended(
-        operation, query={"consistency_level": consistency_level, "node_name": node_name}
-    )
-    return found_object(response, "List objects")
 
 
 def delete_object(

@@ -18,14 +18,14 @@ from weaviate._core.arguments import check_minimum, check_type, class_name_of, c
 from weaviate._core.hints import did_you_mean
 from weaviate._core.terminal import is_shown, progress_bar
 from weaviate._core.uuids import random_uuid
-from weaviate._server.patience import Attempts, Patience, outage_of
+from weaviate._server.patience import Attempts, Patience, may_be_stored, outage_of
 from weaviate.batch.results import FailedItem, UpdateResult
 from weaviate.batch.sizing import Pacer
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.flow import BackgroundTasks, BackgroundThreads, Pause
 from weaviate.data.object_origin import tenant_of
 from weaviate.data.objects import class_and_properties, typed_object
-from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseError, WeaviateConnectionError
+from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseError
 from weaviate.files.bulk import read_rows, read_rows_async, start_rows, start_rows_async
 from weaviate.files.import_plan import ImportRequest
 from weaviate.files.kept_vectors import ReadRefusedError
@@ -335,16 +335,16 @@ class _Update:
         arguments, retry = self._arguments, self._connection.retry_policy.settings
         flow = self._changes.check if arguments.dry_run else self._changes.apply
         attempts = Attempts(self._name, retries=0 if retry is None or arguments.dry_run else retry.attempts)
-        attempt, may_be_stored = 0, bool(change.references)  # which take requests of their own
+        attempt, is_doubtful = 0, bool(change.references)  # which take requests of their own
         while True:
             attempt += 1
             try:
                 is_created = yield from self._connection.steps(flow(change))
             except WeaviateBaseError as error:
-                may_be_stored |= _may_have_arrived(error)
+                is_doubtful |= may_be_stored(error)
                 may_pass = yield from self._connection.steps(self._patience.wait_after(error, attempts))
                 if not may_pass or self.is_stopped:
-                    return _Failure(error, attempt, None if may_be_stored and not arguments.dry_run else False)
+                    return _Failure(error, attempt, None if is_doubtful and not arguments.dry_run else False)
             except ROW_ERRORS as error:
                 return _Failure(error, 0, stored=False)
             else:
@@ -440,7 +440,3 @@ class _Update:
         failed, seconds = sorted(self._failed, key=lambda item: item.index), time.monotonic() - self._started
         counts = self._read, self._updated, self._created, self._unchanged
         return UpdateResult(*counts, failed, self._arguments.dry_run, seconds)
-
-
-def _may_have_arrived(error: WeaviateBaseError) -> bool:
-    return error.sent if isinstance(error, WeaviateConnectionError) else getattr(error, "status_code", 500) >= 500

@@ -180,6 +180,22 @@ def query_document(*roots: FieldNode) -> DocumentNode:
     return _document(definitions=(operation,))
 
 
+def selections(node: Node) -> Sequence[SelectionNode]:
+    """Return what a node selects."""
+    selected: SelectionSetNode | None = getattr(node, "selection_set", None)
+    return () if selected is None else selected.selections
+
+
+def fields_of(node: Node) -> list[FieldNode]:
+    """Return the fields that a node selects, without its fragments."""
+    return [each for each in selections(node) if isinstance(each, FieldNode)]
+
+
+def key_of(node: FieldNode) -> str:
+    """Return the key of a field in the answer."""
+    return (node.alias or node.name).value
+
+
 class VectorValueNode(ListValueNode):
     """A vector, or a list of vectors, kept as Python numbers.
 

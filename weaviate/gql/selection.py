@@ -13,7 +13,7 @@ from graphql.language import FieldNode, InlineFragmentNode, OperationDefinitionN
 from weaviate._core.hints import did_you_mean, with_regeneration
 from weaviate.exceptions import AdditionalPropertiesException, QueryAttributeError, QueryTypeError, QueryValueError
 from weaviate.gql.argument_checker import json_value, wrong_type
-from weaviate.gql.document import argument_node, checked_name, field_node, fragment_node, print_node
+from weaviate.gql.document import argument_node, checked_name, field_node, fragment_node, print_node, selections
 from weaviate.types import is_list, is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
@@ -142,7 +142,7 @@ def _key(node: SelectionNode, index: int) -> object:
 
 
 def _union(first: SelectionNode, second: SelectionNode) -> SelectionNode:
-    inner = merge([*_selections(first), *_selections(second)])
+    inner = merge([*selections(first), *selections(second)])
     if isinstance(first, FieldNode) and isinstance(second, FieldNode):
         if first.name != second.name or (first.arguments and second.arguments and first.arguments != second.arguments):
             name = (first.alias or first.name).value
@@ -161,11 +161,6 @@ def _union(first: SelectionNode, second: SelectionNode) -> SelectionNode:
             selection_set=SelectionSetNode(selections=inner),
         )
     return first
-
-
-def _selections(node: SelectionNode) -> Sequence[SelectionNode]:
-    selected = node.selection_set if isinstance(node, (FieldNode, InlineFragmentNode)) else None
-    return () if selected is None else selected.selections
 
 
 @dataclass

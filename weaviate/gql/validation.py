@@ -40,7 +40,7 @@ from weaviate._core.definitions import has_tenants, properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate._server.catalog import Catalog, read_aliases, read_classes, read_meta
 from weaviate.connect.message_tables import INSTALLED, MessageTables
-from weaviate.gql.document import VectorValueNode
+from weaviate.gql.document import VectorValueNode, fields_of
 from weaviate.gql.searches import MESSAGE_ARGUMENTS
 
 if TYPE_CHECKING:
@@ -124,9 +124,6 @@ class SchemaCheck:
             return []
         return (yield from self._catalog.learn(ServerClasses, _unless_equal(known))).errors(document, tables)[:5]
 
-    def __reduce__(self) -> tuple[Any, ...]:
-        return type(self), (self._catalog.apis,)
-
 
 def read_server_classes() -> Flow[ServerClasses]:
     """Return all classes and aliases that the client may see."""
@@ -194,13 +191,11 @@ _INTERNAL = {"id": "text", "_id": "text", "_creationTimeUnix": "timestamp", "_la
 _DATE = re.compile(r"(\d{4}-\d\d-\d\d)T\d\d?:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:\d\d)")
 
 
-def _class_fields(document: DocumentNode) -> Iterator[FieldNode]:
-    for definition in document.definitions:
-        if not isinstance(definition, OperationDefinitionNode):
-            continue
-        for root in definition.selection_set.selections:
-            if isinstance(root, FieldNode) and root.name.value in {"Get", "Aggregate"} and root.selection_set:
-                yield from (node for node in root.selection_set.selections if isinstance(node, FieldNode))
+def _class_fields(document: DocumentNode) -> list[FieldNode]:
+    roots = (
+        root for each in document.definitions if isinstance(each, OperationDefinitionNode) for root in fields_of(each)
+    )
+    return [node for root in roots if root.name.value in {"Get", "Aggregate"} for node in fields_of(root)]
 
 
 def _field_errors(query: FieldNode, classes: Mapping[str, Any]) -> Iterator[str]:

@@ -10,7 +10,7 @@ from weaviate._core.definitions import properties_by_name, section, vectors_by_n
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
 from weaviate.exceptions import QueryValueError, WeaviateGraphQLError
-from weaviate.gql.document import field_node, query_document
+from weaviate.gql.document import field_node, fields_of, key_of, query_document, selections
 from weaviate.gql.execute import QueryDocument
 from weaviate.gql.selection import parse_selection
 from weaviate.search.argument_types import check_arguments
@@ -28,7 +28,7 @@ from weaviate.search.filter_repairs import (
     with_late_objects,
     with_uuids_for_areas,
 )
-from weaviate.search.query_nodes import calls_models, fields_of, key_of, selections, with_arguments, with_selections
+from weaviate.search.query_nodes import calls_models, with_arguments, with_selections
 from weaviate.search.thresholds import MOST_RESULTS, has_threshold, needs_embedding
 
 if TYPE_CHECKING:

@@ -14,17 +14,10 @@ from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, section
 from weaviate._server.catalog import Catalog
 from weaviate.exceptions import WeaviateQueryError
-from weaviate.gql.document import field_node, fragment_node, query_document
+from weaviate.gql.document import field_node, fields_of, fragment_node, key_of, query_document, selections
 from weaviate.gql.execute import QueryDocument
 from weaviate.search.answer_vectors import objects_at
-from weaviate.search.query_nodes import (
-    ParsedQuery,
-    fields_of,
-    key_of,
-    selections,
-    with_selections,
-    written_text,
-)
+from weaviate.search.query_nodes import ParsedQuery, with_selections, written_text
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator

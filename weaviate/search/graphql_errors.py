@@ -9,7 +9,7 @@ from graphql import GraphQLError, get_location, get_named_type, is_object_type, 
 from graphql.language import FieldNode, OperationDefinitionNode
 from graphql.validation import FieldsOnCorrectTypeRule, KnownTypeNamesRule, PossibleFragmentSpreadsRule, ScalarLeafsRule
 
-from weaviate.gql.document import parse_document, print_node
+from weaviate.gql.document import parse_document, print_node, selections
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -48,8 +48,7 @@ def _locations(document: DocumentNode, key: str) -> list[JsonObject]:
 
 
 def _fields(node: Node) -> Iterator[FieldNode]:
-    selection_set = getattr(node, "selection_set", None)
-    for item in selection_set.selections if selection_set is not None else ():
+    for item in selections(node):
         if isinstance(item, FieldNode):
             yield item
         yield from _fields(item)

@@ -5,8 +5,9 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from graphql import execute_sync, validate  # pyright: ignore[reportUnknownVariableType]
-from graphql.language import REMOVE, FieldNode, FragmentDefinitionNode, OperationDefinitionNode, Visitor, visit
+from graphql.language import REMOVE, FieldNode, Visitor, visit
 
+from weaviate.gql.document import fields_of
 from weaviate.gql.validation import read_server_classes
 from weaviate.search.graphql_errors import name_errors
 from weaviate.search.translation import answer_document
@@ -27,12 +28,7 @@ _FIELDS_PER_PART = 50
 
 def is_introspection(document: DocumentNode) -> bool:
     """Return True if a document asks for the GraphQL schema."""
-    return any(
-        isinstance(field, FieldNode) and field.name.value in _FIELDS
-        for definition in document.definitions
-        if isinstance(definition, (FragmentDefinitionNode, OperationDefinitionNode))
-        for field in definition.selection_set.selections
-    )
+    return any(field.name.value in _FIELDS for definition in document.definitions for field in fields_of(definition))
 
 
 def answer_introspection(

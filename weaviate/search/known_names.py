@@ -56,9 +56,6 @@ class KnownNames:
         yield from self._catalog.learn(shape, check())
         return errors
 
-    def __reduce__(self) -> tuple[Any, ...]:
-        return type(self), (self._catalog.apis,)
-
 
 def _fetch(names: Iterable[str]) -> Flow[dict[str, JsonObject]]:
     found: dict[str, JsonObject] = {}

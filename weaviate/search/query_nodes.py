@@ -8,14 +8,14 @@ from typing import TYPE_CHECKING
 from graphql import FieldNode, OperationDefinitionNode, OperationType
 
 from weaviate.connect.repeatable import PAID_FIELDS
-from weaviate.gql.document import argument_node, field_node
+from weaviate.gql.document import argument_node, field_node, fields_of, selections
 from weaviate.gql.execute import QueryDocument, QueryText
 from weaviate.search.fields import Field, Selection, document_of, selected_fields, value_node
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
-    from graphql import DocumentNode, InlineFragmentNode, SelectionNode
+    from graphql import DocumentNode, SelectionNode
 
     from weaviate.gql.execute import QueryLike
     from weaviate.types import JsonObject
@@ -90,21 +90,6 @@ def _without_fragments(item: Field, levels: int) -> Field:
 def _roots(document: DocumentNode) -> list[FieldNode]:
     operation = document.definitions[0]
     return fields_of(operation) if isinstance(operation, OperationDefinitionNode) else []
-
-
-def selections(node: FieldNode | InlineFragmentNode | OperationDefinitionNode) -> Sequence[SelectionNode]:
-    """Return what a node selects."""
-    return () if node.selection_set is None else node.selection_set.selections
-
-
-def fields_of(node: FieldNode | OperationDefinitionNode) -> list[FieldNode]:
-    """Return the fields that a node selects, without its fragments."""
-    return [each for each in selections(node) if isinstance(each, FieldNode)]
-
-
-def key_of(node: FieldNode) -> str:
-    """Return the key of a field in the answer."""
-    return (node.alias or node.name).value
 
 
 def calls_models(query: FieldNode) -> bool:

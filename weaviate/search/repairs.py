@@ -12,11 +12,11 @@ from graphql import EnumValueNode, GraphQLError, ListValueNode, ObjectValueNode
 from weaviate._core.definitions import section
 from weaviate._core.server_faults import DATE_KEYS, may_have_far_date, warn_of_far_dates
 from weaviate.exceptions import WeaviateGraphQLError, WeaviateQueryError
-from weaviate.gql.document import query_document
+from weaviate.gql.document import fields_of, key_of, query_document
 from weaviate.gql.execute import QueryDocument
 from weaviate.search.class_repairs import AggregateRepair, GetRepair
 from weaviate.search.filter_repairs import NEGATIONS, listed, repaired_operators
-from weaviate.search.query_nodes import ParsedQuery, fields_of, key_of, with_selections, written_text
+from weaviate.search.query_nodes import ParsedQuery, with_selections, written_text
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
