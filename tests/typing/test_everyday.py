@@ -30,7 +30,7 @@ metrics = client.query.aggregate(Article).do()[0]
 query = client.query.get({})
 """
 MARKED = ("typed_client.py", "everyday.py", "computed.py")
-"""Programs in which both checkers flag the lines with "# mistake", and mypy those with "# mypy"."""
+"""Programs in which both checkers flag the lines with "# mistake", and each those with its name."""
 FIRST_LINE = START.count("\n") + 1
 STYLES = {"classes": (0, "Article, [Article.title]"), "dicts": (-1, '"Article", ["title"]')}
 

@@ -339,10 +339,13 @@ class Error(TypedDict):
     locations: list[dict[str, int]]
 
 class Only(dict[str, Any], Generic[_Name, _T]):
-    @overload
-    def __getitem__(self, key: Computed, /, *, _: Computed = COMPUTED) -> _T: ...
-    @overload
-    def __getitem__(self, key: _Name, /) -> _T: ...
+    if MYPY:  # it would describe all of `_T` for each overload that doesn't fit
+        def __getitem__(self, key: _Name, /) -> _T: ...
+    else:
+        @overload
+        def __getitem__(self, key: Computed, /, *, _: Computed = COMPUTED) -> _T: ...
+        @overload
+        def __getitem__(self, key: _Name, /) -> _T: ...
 
 class Response(dict[str, Any], Generic[_Root, _Name, _T]):
     @overload

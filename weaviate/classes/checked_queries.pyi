@@ -28,7 +28,7 @@ from weaviate.gql.aggregate import AggregateBuilder, AggregateQuery
 from weaviate.gql.builder import ClassQuery
 from weaviate.gql.get import AdditionalProperties, GetBuilder, GetQuery, HybridFusion
 from weaviate.gql.searches import HybridOptions, Media, SearchOptions
-from weaviate.types import UUID, AnyDict, JsonObject, Vector
+from weaviate.types import UUID, AnyDict, ClassName, JsonObject, Vector
 
 class TenantMissing:
     """The class is multi-tenant: add `with_tenant` or `tenant=`, or use `client.with_options(tenant=...)`."""
@@ -122,12 +122,26 @@ Or = TypeVar("Or", bound=Mapping[Never, Never])
 
 FittingClass: TypeAlias = Literal["(a class that fits the other arguments, and tenant= if it is multi-tenant)"]
 
+# One overload asks for the tenant of a call with a computed argument. pyright solves the variable of `ClassOf` with a
+# class that needs one, and then the default of `tenant` doesn't fit. mypy could not refuse that name and take a `str`.
+class NoTenant:
+    """The class is multi-tenant: add `tenant=`, or use `client.with_options(tenant=...)`."""
+
+NO_TENANT: NoTenant
+
 if MYPY:
+    class _Nothing(Generic[_Row]): ...
+    ClassOf: TypeAlias = ClassName | _Nothing[_Row]
+    TenantOf: TypeAlias = NoTenant | _Nothing[_Row]
+
     class OnlyMypy(Protocol): ...
     UnknownClassOrWrongPropertiesOrNoTenant = FittingClass
     Rough: TypeAlias = Sequence[Never]  # a string fits it roughly
 
 else:
+    ClassOf: TypeAlias = _Row
+    TenantOf: TypeAlias = _Row
+
     class OnlyMypy: ...
     class UnknownClassOrWrongPropertiesOrNoTenant: ...  # editors would offer a literal
     Rough: TypeAlias = Never
@@ -481,6 +495,18 @@ class AsyncAggregate(
     async def do(
         self: AsyncAggregate[Ready, Any, Any, Any, Any, Any, Any, Any],
     ) -> dicts.Response[Literal["Aggregate"], _Name, _Row]: ...
+
+class UncheckedGet(GetBuilder, Generic[_State_co]):
+    """A query of a multi-tenant class with a computed selection."""
+
+    def with_tenant(self, tenant: str) -> UncheckedGet[Ready]: ...
+    def do(self: UncheckedGet[Ready]) -> JsonObject: ...
+
+class AsyncUncheckedGet(AsyncGetBuilder, Generic[_State_co]):
+    """A query of a multi-tenant class with a computed selection."""
+
+    def with_tenant(self, tenant: str) -> AsyncUncheckedGet[Ready]: ...
+    async def do(self: AsyncUncheckedGet[Ready]) -> JsonObject: ...
 
 # `TypedGet` on any client
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import ast
 import builtins
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -38,7 +38,7 @@ class Signature:
     returns: str
     is_async: bool
     self_type: str = ""
-    docstring: str = ""
+    docstring: str = field(default="", compare=False)  # those for asyncio only lack the examples
 
     def type_of(self, name: str) -> str:
         """Return the type of a parameter, or ""."""
@@ -48,6 +48,11 @@ class Signature:
         """Change the types of the result and of parameters."""
         parameters = (replace(item, type=types[item.name]) if item.name in types else item for item in self.parameters)
         return replace(self, parameters=tuple(parameters), returns=returns or self.returns)
+
+    def replaced(self, old: str, new: str) -> Signature:
+        """Replace a name in the types of the result and of all parameters."""
+        types = {item.name: item.type.replace(old, new) for item in self.parameters}
+        return self.typed(self.returns.replace(old, new), **types)
 
     def required_up_to(self, name: str) -> Signature:
         """Remove the defaults of a parameter and of those before it."""
@@ -68,6 +73,13 @@ class Signature:
         if any(item.default for item in self.parameters[: self._index(name)]):
             return self.required_keyword(name, type_)
         return self.typed(**{name: type_}).required_up_to(name)
+
+    def optional(self, name: str, type_: str, default: str) -> Signature:
+        """Change the type and the default of an optional parameter."""
+        changed = (
+            replace(item, type=type_, default=default) if item.name == name else item for item in self.parameters
+        )
+        return replace(self, parameters=tuple(changed))
 
     def with_keywords(self, added: Sequence[Parameter]) -> Signature:
         """Add keywords, before the parameter that collects the others."""

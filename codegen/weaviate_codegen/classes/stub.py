@@ -13,12 +13,12 @@ from weaviate_codegen.classes.module import class_sources, literal, module, read
 from weaviate_codegen.classes.module_check import differences
 from weaviate_codegen.classes.signatures import Sources
 from weaviate_codegen.classes.stub_dicts import Dicts, is_plain, kind_of
-from weaviate_codegen.classes.stub_methods import Methods
+from weaviate_codegen.classes.stub_methods import READY, Methods
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import header, replace_file
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Collection, Iterator, Sequence
     from pathlib import Path
 
     from weaviate_codegen.classes.schema import Class
@@ -43,7 +43,7 @@ from weaviate import classes as wv
 from weaviate.classes.stub_types import dicts, queries
 '''
 _IMPORTS = {
-    "collections.abc": ("Sequence",),
+    "collections.abc": ("Coroutine", "Sequence"),
     "os": ("PathLike",),
     "typing_extensions": ("ReadOnly", "TypedDict", "TypeVar"),
     "weaviate.async_client": ("AsyncClient", "AsyncRestT_co"),
@@ -66,11 +66,16 @@ _RESOURCES = {
 
 _VARIABLES = """\
 _State = _TypeVar_("_State", bound=queries.TenantMissing, covariant=True)
+_ReadyClass = _TypeVar_("_ReadyClass", contravariant=True)
+_Result = _TypeVar_("_Result", covariant=True)
+_Rows = _TypeVar_("_Rows", contravariant=True)
 _AnyState = _TypeVar_("_AnyState", bound=queries.TenantMissing, default=typing.Any)
 _SameClass = _TypeVar_("_SameClass", bound=wv.Model)
 _SameClassWithoutTenants = _TypeVar_("_SameClassWithoutTenants", bound=queries.NeedsNoTenant)
 _Vector = _TypeVar_("_Vector", bound=str)
 """
+_PARAMETERS = "_State, _ReadyClass"
+"""Those of a resource: whether its client has a tenant, and the classes that it takes without `tenant=`."""
 _DEFINITIONS = ("ClassDefinition", "PropertyDefinition", "SchemaDefinition")
 _CLIENTS = ("AsyncTenantClient", "AsyncTypedClient", "TenantClient", "TypedClient")
 
@@ -121,9 +126,8 @@ def stub(classes: Sequence[Class]) -> str:
     parts.append(_VARIABLES)
     parts += ["\n".join(dicts.lines(item)) + "\n" for item in classes]
     parts.append("\n".join([*_schema_names(classes), dicts.any_input()]) + "\n")
-    for prefix in "", "Async":
-        parts += ["\n".join(_resource(name, prefix, sources, classes, dicts)) + "\n" for name in _RESOURCES]
-        parts.append("\n".join(_clients(prefix, sources)) + "\n")
+    parts += ["\n".join(_resources(name, sources, classes, dicts)) + "\n" for name in _RESOURCES]
+    parts += ["\n".join(_clients(prefix, sources)) + "\n" for prefix in ("", "Async")]
     body = "\n".join(parts)
     used = set(re.findall(r"\b_\w+_\b", body))
     imports = "".join(sorted(f"{line}\n" for name, line in sources.imports.items() if name in used))
@@ -140,6 +144,7 @@ def _schema_names(classes: Sequence[Class]) -> Iterator[str]:
     yield "_KnownClass: typing.TypeAlias = _KnownName | type[wv.Model]"
     without = literal(item.name for item in classes if not item.multi_tenant)
     yield f"_ClassWithoutTenants: typing.TypeAlias = {without} | type[queries.NeedsNoTenant]"
+    yield '_NeedsTenant = _TypeVar_("_NeedsTenant", _KnownName, queries.NoTenant)'
     properties = (stored_name(each.name) for item in classes for each in item.properties if is_plain(each))
     yield f"_KnownProperty: typing.TypeAlias = {literal(properties)}"
     vectors = literal(["", *(name for item in classes for name in item.vectors)])
@@ -148,27 +153,60 @@ def _schema_names(classes: Sequence[Class]) -> Iterator[str]:
     yield from (f"{name}: typing.TypeAlias = dicts.{name}[_KnownName]" for name in _DEFINITIONS if name not in taken)
 
 
-def _resource(name: str, prefix: str, sources: Sources, classes: Sequence[Class], dicts: Dicts) -> Iterator[str]:
-    owner = f"_{prefix}{name}"
-    methods = Methods(name, owner, classes, dicts)
-    declared = sources.methods(_RESOURCES[name][bool(prefix)], f"{prefix}{name}")
-    changed = [signatures for definitions in declared.values() if (signatures := methods.overloads(definitions))]
-    changed += [
-        [replace(each, name="__call__") for each in method] for method in changed if method[0].name == "configure"
-    ]
-    # pyright takes minutes to compare filters with those of an overridden method, but does not compare base classes.
-    yield f"class {owner}Filters:"
-    yield from [line for each in changed if each[0].type_of("where") for line in _documented(each)] or ["    pass"]
-    changed = [each for each in changed if not each[0].type_of("where")]
-    yield f"class {owner}({owner}Filters, {owner}_, typing.Generic[_State]):"
-    yield from _attributes(name, prefix, "_State")
-    yield from (line for each in changed for line in _method(each))
+def _resources(name: str, sources: Sources, classes: Sequence[Class], dicts: Dicts) -> Iterator[str]:
+    """Yield a resource for both clients.
+
+    Each method for objects is in a base class, which the clients share where they can. pyright takes minutes to
+    compare such overloads with an overridden method, but does not compare base classes.
+    """
+    written: dict[tuple[Signature, ...], str] = {}
+    for prefix in "", "Async":
+        owner, methods = f"_{prefix}{name}", Methods(name, prefix, classes, dicts)
+        bases: list[str] = []
+        lines = list(_attributes(name, prefix, _PARAMETERS))
+        for method, definitions in sources.methods(_RESOURCES[name][bool(prefix)], f"{prefix}{name}").items():
+            if for_objects := methods.for_objects(definitions):
+                signatures, arguments = _for_both_clients(for_objects)
+                if signatures not in written:
+                    written[signatures] = owner + method.title().replace("_", "")
+                    yield from _base(written[signatures], arguments, signatures)
+                bases.append(f"{written[signatures]}[{', '.join([_PARAMETERS, *arguments.values()])}]")
+            else:
+                others = methods.for_others(definitions)
+                lines += _method(others)
+                lines += _method([replace(each, name="__call__") for each in others if method == "configure"])
+        yield f"class {owner}({', '.join([*bases, f'{owner}_', f'typing.Generic[{_PARAMETERS}]'])}):"
+        yield from lines or ["    pass"]
 
 
-def _attributes(owner: str, prefix: str, state: str) -> Iterator[str]:
+def _for_both_clients(signatures: Sequence[Signature]) -> tuple[tuple[Signature, ...], dict[str, str]]:
+    """Return overloads with variables where the two clients differ, and the value of each variable."""
+    first, arguments = signatures[0], dict[str, str]()
+    if rows := re.search(r"_(Async)?Objects_", str(first)):
+        arguments["_Rows"] = rows[0]
+        signatures = [each.replaced(rows[0], "_Rows") for each in signatures]
+    if all(each.returns == first.returns for each in signatures):
+        awaited = f"_Coroutine_[typing.Any, typing.Any, {first.returns}]"
+        arguments["_Result"] = awaited if first.is_async else first.returns
+        signatures = [replace(each, returns="_Result", is_async=False) for each in signatures]
+    return tuple(signatures), arguments
+
+
+def _base(name: str, variables: Collection[str], signatures: Sequence[Signature]) -> Iterator[str]:
+    """Yield a class with one method. Editors find the docstring of the client only for a method that overrides it."""
+    ready = f"{name}[queries.Ready, typing.Any{', typing.Any' * len(variables)}]"
+    overloads = [replace(each, self_type=ready) if each.self_type == READY else each for each in signatures]
+    first, second, *others = _method(overloads)
+    yield f"class {name}(typing.Generic[{', '.join([_PARAMETERS, *variables])}]):"
+    yield from (first, second.removesuffix("...") + json.dumps(signatures[0].docstring), *others)
+
+
+def _attributes(owner: str, prefix: str, arguments: str) -> Iterator[str]:
     for name, (_, _, place) in _RESOURCES.items():
         if place.startswith(f"{owner}."):
-            yield f"    {place.partition('.')[2]}: _{prefix}{name}[{state}]"
+            # mypy spells out the arguments for each overload that doesn't fit, and queries need no list of classes.
+            given = f"{arguments.partition(',')[0]}, typing.Any" if name == "Query" else arguments
+            yield f"    {place.partition('.')[2]}: _{prefix}{name}[{given}]"
 
 
 def _method(signatures: Sequence[Signature]) -> Iterator[str]:
@@ -178,21 +216,15 @@ def _method(signatures: Sequence[Signature]) -> Iterator[str]:
         yield f"    {signature}"
 
 
-def _documented(signatures: Sequence[Signature]) -> Iterator[str]:
-    """Yield a method with its docstring. Editors find that of a base class only if the method overrides it."""
-    first, second, *others = _method(signatures)
-    yield from (first, f"{second.removesuffix('...')}{json.dumps(signatures[0].docstring)}", *others)
-
-
 def _clients(prefix: str, sources: Sources) -> Iterator[str]:
     rest = f"[_{prefix}RestT_co_]"
     options = sources.methods("client", "BaseClient")["with_options"][-1]
     yield f"class {prefix}TypedClient(_{prefix}Client_{rest}):"
     yield f'    """`weaviate.{prefix}Client`, whose calls are checked against the schema."""'
-    yield from _attributes("Client", prefix, "queries.TenantMissing")
+    yield from _attributes("Client", prefix, "queries.TenantMissing, _ClassWithoutTenants")
     with_tenant = options.required_keyword("tenant", "str").typed(f"{prefix}TenantClient{rest}")
     without_tenant = options.required_keyword("tenant", "str | None").typed(f"{prefix}TypedClient{rest}")
     yield from _method([with_tenant, without_tenant, options.without("tenant")])
     yield f"\nclass {prefix}TenantClient({prefix}TypedClient{rest}):"
     yield '    """The result of `client.with_options(tenant=...)`, for annotations."""'
-    yield from _attributes("Client", prefix, "queries.Ready")
+    yield from _attributes("Client", prefix, "queries.Ready, _KnownClass")

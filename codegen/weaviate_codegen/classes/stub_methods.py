@@ -20,6 +20,9 @@ if TYPE_CHECKING:
     from weaviate_codegen.classes.signatures import Signature
     from weaviate_codegen.classes.stub_dicts import Dicts
 
+READY = "(ready)"
+"""Stands for the type of `self` on a client that has a tenant."""
+
 _FILE = "str | _PathLike_[str]"
 _ONLY_MYPY = "queries.OnlyMypy"
 _ROUGH_STRING, _ROUGH_DICT = "queries.Rough", "queries.Either | queries.Or"
@@ -48,14 +51,14 @@ _DEFINITIONS = {
 
 
 class Methods:
-    """Writes the methods of one resource. `owner` is its class in the stub, which is generic in `_State`."""
+    """Writes the methods of one resource. `prefix` is "Async" or ""."""
 
-    def __init__(self, resource: str, owner: str, classes: Sequence[Class], dicts: Dicts) -> None:
-        self._resource, self._owner, self._classes, self._name = resource, owner, classes, dicts.name
-        self._prefix = "Async" if owner.startswith("_Async") else ""
+    def __init__(self, resource: str, prefix: str, classes: Sequence[Class], dicts: Dicts) -> None:
+        self._resource, self._prefix, self._classes, self._name = resource, prefix, classes, dicts.name
+        self._has_tenants = any(item.multi_tenant for item in classes)
 
-    def overloads(self, definitions: Sequence[Signature]) -> list[Signature]:
-        """Return the signatures of a method, or none if it stays as it is."""
+    def for_objects(self, definitions: Sequence[Signature]) -> list[Signature]:
+        """Return the signatures of a method that reads or writes the objects of a class, or none for the others."""
         writers: dict[str, Callable[[Signature], Iterator[Signature]]] = {
             "Query.get": self._query,
             "Query.aggregate": self._query,
@@ -66,8 +69,8 @@ class Methods:
             "DataObject.get_by_id": self._get,
             "DataObject.iterate": self._many,
             "DataObject.export": self._many,
-            "DataObject.delete": self._by_class,
-            "DataObject.exists": self._by_class,
+            "DataObject.delete": self._of_any_class,
+            "DataObject.exists": self._of_any_class,
             "Reference.add": self._reference,
             "Reference.delete": self._reference,
             "Reference.update": self._reference,
@@ -75,19 +78,21 @@ class Methods:
             "Batch.add_data_object": self._write,
             "Batch.delete_objects": self._many,
             "Batch.update_objects": self._updates,
-            "Batch.import_objects": self._by_class,
+            "Batch.import_objects": self._import,
         }
+        if not (writer := writers.get(f"{self._resource}.{definitions[0].name}")):
+            return []
+        method, by_name = _strict(definitions[-1]), definitions[-1].typed(definitions[-2:][0].returns)
+        dicts = ("data_object", "vector") if method.type_of("data_object") else ("where", "properties")
+        computed = list(_computed(by_name, *dicts))
+        first = [each for each in computed if each.type_of("class_name") == "_Computed_"]  # `unchecked(name)` fits all
+        last = [form for each in computed if each not in first for form in self._of_written_class(each)]
+        return [*first, *writer(method), _last_resort(method, is_query=self._resource == "Query"), *last]
+
+    def for_others(self, definitions: Sequence[Signature]) -> list[Signature]:
+        """Return the signatures of any other method, or none if it stays as it is."""
         key = f"{self._resource}.{definitions[0].name}"
         declared, method = list(definitions[:-1] or definitions), _strict(definitions[-1])
-        if key in writers:
-            by_name = definitions[-1].typed(declared[-1].returns)
-            last = _last_resort(method, is_query=self._resource == "Query")
-            dicts = ("data_object", "vector") if method.type_of("data_object") else ("where", "properties")
-            computed = list(_computed(by_name, *dicts))
-            first = [
-                each for each in computed if each.type_of("class_name") == "_Computed_"
-            ]  # `unchecked(name)` fits all
-            return [*first, *writers[key](method), last, *(each for each in computed if each not in first)]
         if key in _DEFINITIONS:
             name, *types = _DEFINITIONS[key]
             rough = method.typed(
@@ -124,16 +129,18 @@ class Methods:
             by_name = method.typed(uuid="_UUID_").required_up_to("uuid")
         else:
             yield typed.typed(data_object="queries.NeedsNoTenant")
-            typed = replace(typed, self_type=self._ready)
+            typed = replace(typed, self_type=READY)
             yield method.without("class_name").typed(data_object="wv.Model").required_keyword("tenant", "str | None")
         yield typed.typed(data_object="wv.Model")  # what is changed may know its tenant
-        yield from self._of_any_class(
-            by_name.typed(data_object="_PydanticModel_" + " | str" * (method.name != "add_data_object"))
-        )
-        yield from self._of_typed_class(by_name.typed(data_object="_KnownProperties", class_name="type[_SameClass]"))
+        others = "_PydanticModel_" + " | str" * (method.name != "add_data_object")
+        yield from self._of_any_class(by_name.typed(data_object=others, class_name="_KnownClass"))
         for item in self._classes:
             types = {"data_object": self._name(item, "Input"), "vector": _vectors(item)}
             yield from self._of_class(by_name.typed(**types), item)
+        # This dict has all properties of the schema. In a generic method, mypy would infer from each of them.
+        known = by_name.typed(data_object="_KnownProperties")
+        yield known.typed(class_name="type[queries.NeedsNoTenant]")
+        yield from self._with_tenant(known.typed(class_name="type[wv.Model]"))
 
     def _get(self, method: Signature) -> Iterator[Signature]:
         one, page = method.typed(uuid="_UUID_").required_up_to("uuid"), method.typed(uuid="None")
@@ -165,48 +172,52 @@ class Methods:
                 class_name=literal([item.name]), changes=changes, where=f"{self._name(item, 'Where')} | None"
             )
 
-    def _by_class(self, method: Signature) -> Iterator[Signature]:
-        if method.type_of("uuid").endswith("_Model_"):
-            yield method.typed(class_name="None")  # an object may know its tenant
-        yield from self._of_any_class(method.required_up_to("class_name"))
+    def _import(self, method: Signature) -> Iterator[Signature]:
+        return self._of_any_class(method.required("class_name", "_KnownClass"))
 
     def _reference(self, method: Signature) -> Iterator[Signature]:
         source = method.parameters[0].name
-        name = source.replace("uuid", "class_name")
         yield method.typed(**{source: "wv.Model"})  # it may know its tenant
-        if method.type_of(name).endswith("None"):
-            yield method.typed(**{name: "None"})
-        yield from self._of_any_class(method.required_up_to(name), name)
-
-    @property
-    def _ready(self) -> str:
-        return f"{self._owner}[queries.Ready]"
+        yield from self._of_any_class(method, source.replace("uuid", "class_name"))
 
     def _of_class(self, method: Signature, item: Class) -> Iterator[Signature]:
         named = method.typed(class_name=literal([item.name]))
         yield from self._with_tenant(named) if item.multi_tenant else [named]
 
     def _of_any_class(self, method: Signature, name: str = "class_name") -> Iterator[Signature]:
-        yield method.typed(**{name: "_ClassWithoutTenants"})
-        yield from self._with_tenant(method.typed(**{name: "_KnownClass"}))
+        """Without a class, an object may know its tenant."""
+        yield method.typed(**{name: method.type_of(name).replace("_KnownClass", "_ReadyClass")})
+        yield from self._given_tenant(method.required(name, "_KnownClass"))
 
     def _of_typed_class(self, method: Signature) -> Iterator[Signature]:
         """`method` is generic in `_SameClass`."""
-        types = {
-            item.name: re.sub(r"\b_SameClass\b", "_SameClassWithoutTenants", item.type) for item in method.parameters
-        }
-        yield method.typed(re.sub(r"\b_SameClass\b", "_SameClassWithoutTenants", method.returns), **types)
+        yield method.replaced("_SameClass", "_SameClassWithoutTenants")
         yield from self._with_tenant(method)
 
     def _with_tenant(self, method: Signature) -> Iterator[Signature]:
         """A multi-tenant class needs a tenant from the call or from the client."""
-        if not any(item.multi_tenant for item in self._classes):
+        if self._has_tenants:
+            yield replace(method, self_type=READY)
+        yield from self._given_tenant(method)
+
+    def _given_tenant(self, method: Signature) -> Iterator[Signature]:
+        if not self._has_tenants:
             return
         yield method.required_keyword("tenant", "str | None")
-        yield replace(method, self_type=self._ready)
         positions = [each.name for each in method.parameters if not each.is_keyword]
         if "tenant" in positions and (self._resource == "Batch" or len(positions) < 5):  # programs pass it by position
             yield method.required_up_to("tenant")
+
+    def _of_written_class(self, method: Signature) -> Iterator[Signature]:
+        """Let an overload for another computed argument ask for the tenant, unless objects may know theirs."""
+        if self._resource == "Query":
+            if tenants := [item.name for item in self._classes if item.multi_tenant]:
+                yield method.typed(f"queries.{self._prefix}UncheckedGet[_State]", class_name=literal(tenants))
+        elif self._has_tenants and method.type_of("class_name") and method.name != "update_objects":
+            optional = " | None" * method.type_of("class_name").endswith("None")
+            method = method.typed(class_name=f"_ReadyClass | type[wv.Model] | queries.ClassOf[_NeedsTenant]{optional}")
+            method = method.optional("tenant", "str | None | queries.TenantOf[_NeedsTenant]", "queries.NO_TENANT")
+        yield method
 
 
 def _for_typed_class(method: Signature) -> Signature:
@@ -244,18 +255,18 @@ def _computed(method: Signature, *dicts: str) -> Iterator[Signature]:
     """
     strict = _strict(method)
     for item in method.parameters:
-        if item.name != "class_name" and item.name not in dicts and item.type == strict.type_of(item.name):
+        is_class = item.name == "class_name" and item.type != "None"
+        if not is_class and item.name not in dicts and item.type == strict.type_of(item.name):
             continue
-        kinds = ["_BuiltDict_[_Computed_]" if item.name in dicts else "_Computed_"]
+        kind = "_BuiltDict_[_Computed_]" if item.name in dicts else "_Computed_"
         if item.name == "properties" or item.type.startswith("_Sequence_"):
-            kinds = ["_BuiltNames_[_Computed_]", *["_Computed_"] * (method.name != "export")]
-        for kind in kinds:
-            form = method.required(item.name, kind)
-            if item.name == "data_object":  # an empty dict fits, though it is not computed
-                form = form.typed(vector=_VECTORS)
-            if item.name != "class_name":  # the class may be a typed one
-                form = form.typed(method.returns.replace("_JsonObject_", "typing.Any"))
-            yield form.with_keywords(_GUARDS)
+            kind = "_BuiltNames_[_Computed_]" + " | _Computed_" * (method.name != "export")
+        form = method.required(item.name, kind)
+        if item.name == "data_object":  # an empty dict fits, though it is not computed
+            form = form.typed(vector=_VECTORS)
+        if item.name != "class_name":  # the class may be a typed one
+            form = form.typed(method.returns.replace("_JsonObject_", "typing.Any"))
+        yield form.with_keywords(_GUARDS)
 
 
 def _strict(method: Signature) -> Signature:

@@ -1,10 +1,11 @@
-"""Right code with v3's names and dicts, whose values are computed. pyright flags no line, mypy only the marked ones."""
+"""Code with v3's names and dicts, whose values are computed. Checkers flag only the marked lines."""
 
 from collections.abc import Mapping
 from typing import Any, TypeVar, assert_type
 
 from library import Article, ArticleGet, ArticleRow, ArticleWhere, AsyncArticleGet, AsyncTypedClient, TypedClient
 
+from weaviate import responses
 from weaviate.gql.get import GetBuilder, GetQuery
 
 Query = TypeVar("Query", bound=GetQuery[Any])
@@ -92,3 +93,15 @@ def names_are_variables(client: TypedClient, name: str, values: dict[str, str]) 
     client.schema.delete_class(name)  # mypy
     client.schema.add_class_tenants(name, [name])  # mypy
     client.backup.create(name, name)  # mypy
+    assert_type(client.schema.get(name), responses.Class)  # mypy
+
+
+def tenants_are_still_needed(client: TypedClient, built: dict[str, Any], names: list[str]) -> None:
+    client.query.get("Journal", names).with_tenant("anna").do()
+    client.with_options(tenant="anna").query.get("Journal", names).do()
+    client.query.get("Journal", names).with_limit(1).do()  # mistake
+    client.data_object.create(built, "Journal", tenant="anna")
+    client.batch.add_data_object(built, "Journal", None, None, "anna")
+    client.with_options(tenant="anna").data_object.create(built, "Journal")
+    client.data_object.create(built, "Journal")  # basedpyright
+    client.batch.delete_objects("Journal", built)  # basedpyright
