@@ -66,6 +66,8 @@ def class_to_ask(uuid: str, tenant: str | None) -> Flow[str | None]:
     """
     if tenant is not None:  # servers refuse such a call while any class has no tenants, like that of the checkpoint
         return None
+    # Without a class, servers look in all. They can answer 422 if one has tenants, so only 404 rules a checkpoint out:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/crud.go#L258-L263
     any_checkpoint = operations.amended(operations.objects_class_head.build("", CHECKPOINT_UUID), path="/objects/{id}")
     if (yield any_checkpoint).status_code == 404:
         return None

@@ -159,6 +159,7 @@ def read_nodes(class_name: str | None = None) -> Flow[list[JsonObject] | None]:
     if class_name is None:
         response = yield operations.nodes_get.build(output="minimal")
     else:
+        # Servers list shards only in the verbose output.
         response = yield operations.nodes_get_class.build(class_name, output="verbose")
     if response.status_code == 403:
         return None

@@ -41,6 +41,7 @@ def is_name_taken(text: str) -> bool:
 
 def is_unknown_class(response: HasStatusAndBody) -> bool:
     """Return True if a change of a class did not find it, as happens for the name of an alias."""
+    # Servers answer 404 to an update of the class, but 422 to a new property or a delete of tenants.
     return response.status_code == 404 or (response.status_code == 422 and _has("not found|not exist", response.text))
 
 
@@ -100,6 +101,7 @@ def alias_in_filter(text: str) -> str | None:
 
 def graphql_refusal(response: Response) -> str | None:
     """Return why the GraphQL API answers no queries of this client, None if it does."""
+    # A server without classes also answers 422, and /meta does not tell that the API is off. So the text decides.
     if response.status_code in {410, 422} and "graphql api is " in response.text:  # 410 on clusters with namespaces
         return "the GraphQL API is off"
     if response.status_code == 403 and "due to GraphQL introspection" in response.text:

@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-# Read single objects.
+# One object by its uuid, with or without a class name.
 
 
 T = TypeVar("T")
@@ -56,6 +56,7 @@ def get_object(
         tenant=tenant,
     )
     found = found_object((yield scoped(operation, class_name)), "Get object")
+    # Without a class name, servers take any class that has the uuid, even the copy of an unfinished migration.
     may_be_copy = class_name is None and found and split_version(found.get("class", ""))[1] > 1
     if may_be_copy and (name := (yield from class_to_ask(uuid, tenant))):
         return (
@@ -88,6 +89,7 @@ def is_stored(sent: JsonObject, consistency_level: str | None) -> Flow[bool]:
     wanted, found = ObjectContent.of(orjson.loads(encode_json(sent, "object"))), ObjectContent.of(stored)
     if not differences(wanted, found, {}):
         return True
+    # Servers rewrite some values by their data type: uuids come back in lower case, phone numbers with more fields.
     definition = yield from visible_class(stored.get("class") or sent["class"])
     return definition is not None and not differences(wanted, found, definition)
 

@@ -239,6 +239,7 @@ def may_be_restart(error: WeaviateBaseError) -> bool:
 
 def may_be_stored(error: WeaviateBaseError) -> bool:
     """Return False if the error of a write proves that the server has stored nothing."""
+    # Status 200 leaves it open too: after a panic, servers send that with an empty body.
     status = getattr(error, "status_code", 500)
     return error.sent if isinstance(error, WeaviateConnectionError) else status == 408 or not 300 <= status < 500
 

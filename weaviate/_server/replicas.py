@@ -67,6 +67,8 @@ def read_replicas(name: str) -> Flow[list[Replica] | None]:
     """Return the shards of a class on all healthy nodes, or None if the caller's role may not read them."""
     if (nodes := (yield from read_nodes(name))) is None:
         return None
+    # The request succeeds while nodes are down. Servers list these as UNAVAILABLE or TIMEOUT, without shards:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/nodes.go#L75-L94
     shards: list[JsonObject] = [
         item for node in nodes if node.get("status") == "HEALTHY" for item in node.get("shards") or ()
     ]
@@ -115,6 +117,8 @@ def _check_nodes(definition: JsonObject) -> Flow[None]:
 
 def find_on_any(name: str, tenant: str | None, where: JsonObject | None = None, prefix: str = "") -> Flow[Found]:
     """Return the matches that any replica has, of those whose uuids begin with `prefix`."""
+    # Servers refuse a batch delete without a filter, so "all objects" is a filter that every uuid matches:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/batch_delete.go#L138-L140
     operator, value = ("Like", f"{prefix}*") if prefix else ("GreaterThanEqual", _FIRST_UUID)
     by_uuid: JsonObject = {"path": ["id"], "operator": operator, "valueText": value}
     if where is not None:
@@ -125,6 +129,8 @@ def find_on_any(name: str, tenant: str | None, where: JsonObject | None = None, 
         raise ReplicasUnknownError(f"comparing the replicas of {name} needs the permission delete_data, for a dry run")
     results = section(decode_object(response, f"Find the objects on all replicas of {name}"), "results")
     objects: list[JsonObject] = results.get("objects") or []
+    # Servers count all matches, but list at most QUERY_MAXIMUM_RESULTS. A read-only shard lists one error instead:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L34-L38
     total, uuids = results.get("matches") or 0, [item.get("id") or "" for item in objects]
     return Found(total, uuids, total > len(uuids) or len(uuids) == results.get("limit"))
 

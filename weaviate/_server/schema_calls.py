@@ -56,6 +56,8 @@ def create_class(definition: JsonObject) -> Flow[None]:
     if section(definition, "invertedIndexConfig").get("usingBlockMaxWAND"):  # 1.30 sets it only if all are left out
         body["invertedIndexConfig"]["usingBlockMaxWAND"] = True
     response = yield operations.schema_objects_create.build(body=body)
+    # For the limit of collections, 1.30 answers 422. 1.39 answers 429, although it is no rate limit:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_schema.go#L97-L100
     if response.status_code in {422, 429} and has_too_many_classes(response.text):
         raise MigrationError(
             f"{definition['class']} can't be created, because the server has reached its limit of collections: "
@@ -118,6 +120,7 @@ def add_vectors(name: str, definition: JsonObject) -> Flow[None]:
     stored = yield from read_class(name)
     wanted, existing = section(definition, "vectorConfig"), section(stored, "vectorConfig")
     if wanted.keys() - existing.keys():
+        # Servers reset the settings that an update leaves out, so it has the whole stored definition.
         yield from update_class(stored | {"vectorConfig": wanted | existing})
 
 
@@ -215,6 +218,8 @@ def list_tenants(name: str) -> Flow[dict[str, str]]:
 
 def read_tenants(definition: JsonObject) -> Flow[dict[str, str]]:
     """`list_tenants`, also for a class that has none."""
+    # For a class without multi-tenancy, servers answer with an error, not with an empty list:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/cluster/schema/schema.go#L352-L354
     return (yield from list_tenants(definition["class"])) if has_tenants(definition) else {}
 
 
@@ -229,6 +234,7 @@ def set_tenants(definition: JsonObject, tenants: Iterable[str], status: str) -> 
     """Give tenants a status. Missing ones are created if they are to be active."""
     wanted = dict.fromkeys(tenants, status)
     existing = yield from ensure_tenants(definition, wanted if status == "HOT" else {})
+    # Servers accept the creation of a tenant that exists, but keep its status. Only an update changes that.
     if changed := {tenant: status for tenant in wanted if existing.get(tenant, status) != status}:
         yield from update_tenants(definition["class"], changed)
 

@@ -258,6 +258,8 @@ def names_in_backup(storage: str, backup_id: str, names: list[str]) -> Flow[list
     if response.status_code in {403, 404, 405, 422, 501}:  # not for this role, or not in this version
         return names
     backups = decode(response, "List backups")
+    # Servers leave out the backups that the caller may not read, so there may be none:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/backup/scheduler.go#L587-L590
     found = [item for item in backups if item.get("id") == backup_id] if is_list(backups) else []
     classes: list[str] = [name for item in found for name in item.get("classes") or ()]
     stored: list[str] = []

@@ -249,4 +249,5 @@ def _points_to(beacon: str, class_name: str | None, uuid: str) -> bool:
         found_class, found = target_of(beacon)
     except ValueError:
         return False
+    # A stored beacon may lack the class: servers add it only if the property has a single target class.
     return found == uuid and (class_name is None or found_class in {None, class_name})

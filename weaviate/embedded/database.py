@@ -340,8 +340,7 @@ def free_ports(count: int) -> list[int]:
 
 # The Weaviate version and the node name that an embedded server's data folder was written with.
 #
-# Weaviate opens data only for a node with the same name, and upgrades it for good, so both are kept in a note beside
-# it.
+# Weaviate opens data only for a node with the same name, and upgrades it for good. So a note beside the data has both.
 
 
 _NOTE = "weaviate-embedded.json"

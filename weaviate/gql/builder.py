@@ -337,8 +337,7 @@ _cached_class_name = lru_cache(maxsize=1024)(_checked_class_name)
 
 # Searches by an array of shape (1, n), which is a multi-vector if its target is one.
 #
-# Servers don't refuse a plain vector for such a target in GraphQL and in hybrid searches: they rank the objects
-# wrongly.
+# In GraphQL and in hybrid searches, servers accept a plain vector for such a target, and rank the objects wrongly.
 
 
 _FIRST_WITH_MULTI_VECTORS = (1, 29)

@@ -49,6 +49,7 @@ def change_by_calls(wanted: JsonObject, version: tuple[int, ...]) -> Flow[None]:
     """Add the missing properties, and change the settings that the server can change."""
     stored = yield from schema_calls.read_class(wanted["class"])
     name = stored["class"]
+    # Servers refuse an update of the class that has new properties, so these come first.
     yield from schema_calls.add_properties(name, omit(properties_by_name(wanted), *properties_by_name(stored)).values())
     stored = yield from schema_calls.read_class(name)
     difference = compare_class(WantedClass(wanted, {}), stored, version)

@@ -176,12 +176,14 @@ def keyword_filter(search: JsonObject, definition: JsonObject, release: tuple[in
         words[item["name"]] = by_analyzer[analyzer]
     if operator == "AndCross" and len(by_analyzer) > 1:
         raise QueryValueError(f"the operator AndCross needs one tokenization, but {', '.join(words)} have several")
+    # A search for only stopwords finds nothing, but servers refuse a filter for them.
     if not any(words.values()):
         return no_object()
     if operator == "AndCross":
         (shared,) = by_analyzer.values()
         places = ([condition(name, "Equal", valueText=word) for name in words] for word in shared)
         return combined("And", *(combined("Or", *each) for each in places))
+    # With And, servers want all words within one property.
     contains = "ContainsAll" if operator == "And" else "ContainsAny"
     return combined("Or", *(condition(name, contains, valueText=each) for name, each in words.items() if each))
 
@@ -217,6 +219,8 @@ def _words(text: str, item: JsonObject, definition: JsonObject, release: tuple[i
     """Return the tokens that a search looks for in a property. It drops stopwords only for `word`."""
     if release < _FIRST_WITH_TOKENS:
         return _own_words(text, item, definition)
+    # The endpoint drops stopwords from "query" for every tokenization, unlike the search:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_tokenize.go#L229-L238
     tokens = yield from _tokens(text, item, definition)
     words: list[str] = list(
         filter(None, dict.fromkeys(tokens["query" if item["tokenization"] == "word" else "indexed"] or ()))

@@ -358,6 +358,7 @@ def complete_for_aliases(
 
 
 def _unknown_class(error: object) -> str | None:
+    # The error of a filter has the path [root, class]. Errors of the whole query have the path null.
     if not is_object(error) or len(error.get("path") or ()) != 2:
         return None
     return alias_in_filter(str(error.get("message")))

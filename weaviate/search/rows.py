@@ -48,6 +48,7 @@ class AdditionalFields:
             {field.key: _reader(field, self._type) for field in part if field.name != "__typename"}
             for part in self._parts
         ]
+        # Even without a search, GraphQL has the score "0" and the explanation "". References have neither.
         never_null = _STORED if is_reference else _STORED | _SCORES
         self.is_never_null = not never_null.isdisjoint(field.name for field in self._fields)
 
@@ -68,6 +69,7 @@ class AdditionalFields:
                 names = [item.name for item in field.selection.fields if item.name != "__typename"]
                 request["vectors"] = [*request.get("vectors", ()), *names]
             elif name == "certainty":
+                # Messages round the certainty to float32, and GraphQL does not. So it is computed from the distance.
                 request |= {"certainty": True, "distance": True}
             elif name in _STORED or name in _FOUND:
                 request["uuid" if name == "id" else name] = True
@@ -117,6 +119,7 @@ def _rerank_reader(fields: Sequence[Field], type_name: str) -> Callable[[AnyDict
     def read(metadata: AnyDict) -> list[JsonObject] | None:
         if not metadata.get("rerankScorePresent"):
             return None
+        # GraphQL wraps the one score in a list.
         return [select_from({"score": metadata.get("rerankScore", 0)}, fields, type_name)]
 
     return read
@@ -139,15 +142,18 @@ _distance = _when_present("distance", _finite)
 
 
 def _certainty(metadata: AnyDict) -> float | None:
+    # Servers leave the certainty out unless the metric is cosine. The distance alone does not tell that.
     distance = _distance(metadata) if metadata.get("certaintyPresent") else None
     return None if distance is None else certainty_of(distance)
 
 
 def _query_profile(metadata: AnyDict) -> str | None:
+    # GraphQL has the profile as JSON in a string.
     profile = metadata.get("queryProfile")
     return None if profile is None else orjson.dumps(profile["shards"], option=orjson.OPT_SORT_KEYS).decode()
 
 
+# GraphQL has times and scores as strings, and a missing vector as an empty list.
 _READERS: dict[str, Callable[[AnyDict], Any]] = {
     "certainty": _certainty,
     "creationTimeUnix": _when_present("creationTimeUnix", str),

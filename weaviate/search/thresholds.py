@@ -104,6 +104,7 @@ class LaterModules:
     def joined(self, rows: list[JsonObject], results: list[JsonObject]) -> list[JsonObject]:
         """Return the rows of the search with the results of the modules. Objects that were deleted are missing."""
         key = self._additional.key
+        # Servers put the result of a grouped task into the first row. After reranking, that may be another object.
         grouped = None if self._grouped is None else rows[0][key][self._grouped.key]
         by_uuid = {result[key].pop(UUID.key): result[key] for result in results}
         joined: list[JsonObject] = []
@@ -121,7 +122,7 @@ class LaterModules:
         return joined
 
 
-# Searches with a distance or certainty by GraphQL: all objects within it, and modules for these alone.
+# Find the searches that have a threshold, and answer them in several requests.
 
 
 Send: TypeAlias = "Callable[[QueryLike, str | None], Flow[JsonObject]]"

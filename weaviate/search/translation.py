@@ -252,6 +252,7 @@ def _translate(root: Field) -> dict[str, _Query]:
 def foreign_object(query: Field) -> tuple[str, str] | None:
     """Return the class and the uuid in the beacon of `nearObject`, if that is another class than the query's."""
     near = query.arguments.get("nearObject")
+    # Servers ignore the beacon if there is an id too.
     if not near or near.get("id") or not near.get("beacon"):
         return None
     try:
@@ -284,6 +285,8 @@ def by_vector_of(query: Field, class_name: str, uuid: str) -> Flow[Field]:
 
 def _vector(found: JsonObject, name: str | None) -> Any:
     vectors = vectors_of(found)
+    # As on the server, "default" also names the unnamed vector, and a single named vector needs no name:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/near_params_vector.go#L268-L297
     if (unnamed := vectors.pop(UNNAMED, None)) and name in {None, DEFAULT_VECTOR}:
         return unnamed
     if name is None and len(vectors) == 1:
