@@ -88,7 +88,7 @@ def lacking(what: str) -> str:
     return f"local mode does not have {what}: connect to a real Weaviate server for it"
 
 
-# A request as handlers see it, and their answer.
+# What a handler takes and returns.
 
 
 CONSISTENCY_LEVELS = ("ONE", "QUORUM", "ALL")

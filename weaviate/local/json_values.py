@@ -12,7 +12,7 @@ import orjson
 from weaviate.local.exchange import Refusal
 from weaviate.types import is_object
 
-# Helpers for decoded JSON.
+# Read values that may be missing or malformed: objects, lists, uuids and durations.
 
 
 UUID = re.compile(r"[0-9a-f]{8}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{4}-?[0-9a-f]{12}", re.IGNORECASE)

@@ -211,6 +211,7 @@ def text_of(collection: Collection, vector: str, properties: Mapping[str, Any]) 
     chosen = settings.get("textFields" if module.startswith("multi2") else "properties")
     parts = list(_property_texts(collection, module, chosen, properties))
     has_name = settings.get("vectorizeClassName", is_first_rule or not WITHOUT_CLASS_NAME.fullmatch(module))
+    # With no text and no `properties`, the server embeds the class name even if `vectorizeClassName` is false.
     if has_name is not False or not (parts or chosen):
         parts.insert(0, _words(collection.name))
     text = " ".join(parts)
@@ -238,6 +239,7 @@ def _value_texts(value: Any, data_type: str) -> list[str]:
         case "text" | "text[]" | "blob" | "int" | "int[]" | "number" | "number[]" | "boolean" | "boolean[]":
             return list(map(value_text, items))
         case "date":
+            # The server formats the date anew, without the fraction of a second.
             return [re.sub(r"\.\d+", "", str(value))]
         case "object" | "object[]" if items:
             return [json_text(value)]

@@ -218,6 +218,8 @@ def linked_class(definition: Mapping[str, Any], named: str, store: Store) -> Col
 def _data_type_at(path: Sequence[str], collection: Collection, store: Store) -> str:
     """Return the data type of what a filter compares. References are compared by their number."""
     name = path[-1]
+    # Unlike GraphQL, messages know the uuid only as `_id`, and take times only as dates, not as milliseconds:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/grpc/v1/filters.go#L303-L306
     if name == "_id":
         return "text"
     if name in TIMES:

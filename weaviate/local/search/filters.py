@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from weaviate.local.storage.store import Store
 
 
-# Filters: parse a `where` clause, and check it against the schema.
+# The syntax of a clause, and the type of value that each path takes.
 
 
 BRANCHES = frozenset({"And", "Or", "Not"})
@@ -153,6 +153,7 @@ def _check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
     base = data_type.removesuffix("[]")
     if base == "uuid" and clause.operator not in COMPARISONS | CONTAINS:
         raise Refusal(f"'{name}' is of type {data_type}: filters can't use {clause.operator}")
+    # The server converts nothing here: it refuses even valueInt for a number. A uuid takes valueText.
     wanted = "text" if base == "uuid" else base
     if clause.kind != wanted and not (clause.kind == "string" and wanted == "text"):
         raise Refusal(f"'{name}' is of type {data_type}: use {value_key(wanted)}, not {value_key(clause.kind)}")

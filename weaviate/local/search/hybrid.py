@@ -167,6 +167,8 @@ def explained(each: Fused, id: str, *, ranked: bool) -> str:
             f"\nHybrid (Result Set {name}) Document {id} contributed {shortest_float(contribution)} to the score"
             for name, _, contribution in each.parts
         )
+    # For this fusion, the server names the last search first:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/hybrid/hybrid_fusion.go#L138-L141
     return " - ".join(
         f"\nHybrid (Result Set {name}) Document {id}: original score {shortest_float(score)}, normalized score:"
         f" {shortest_float(contribution)}"
