@@ -968,7 +968,7 @@ class TypedClient(_Client_[_RestT_co_]):
     batch: _Batch[queries.TenantMissing, _ClassWithoutTenants]
     cluster: _Cluster[queries.TenantMissing, _ClassWithoutTenants]
     data_object: _DataObject[queries.TenantMissing, _ClassWithoutTenants]
-    query: _Query[queries.TenantMissing, typing.Any]
+    query: _Query[queries.TenantMissing, str]
     schema: _Schema[queries.TenantMissing, _ClassWithoutTenants]
     @typing.overload
     def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str) -> TenantClient[_RestT_co_]: ...
@@ -983,7 +983,7 @@ class TenantClient(TypedClient[_RestT_co_]):
     batch: _Batch[queries.Ready, _KnownClass]
     cluster: _Cluster[queries.Ready, _KnownClass]
     data_object: _DataObject[queries.Ready, _KnownClass]
-    query: _Query[queries.Ready, typing.Any]
+    query: _Query[queries.Ready, str]
     schema: _Schema[queries.Ready, _KnownClass]
 
 class AsyncTypedClient(_AsyncClient_[_AsyncRestT_co_]):
@@ -992,7 +992,7 @@ class AsyncTypedClient(_AsyncClient_[_AsyncRestT_co_]):
     batch: _AsyncBatch[queries.TenantMissing, _ClassWithoutTenants]
     cluster: _AsyncCluster[queries.TenantMissing, _ClassWithoutTenants]
     data_object: _AsyncDataObject[queries.TenantMissing, _ClassWithoutTenants]
-    query: _AsyncQuery[queries.TenantMissing, typing.Any]
+    query: _AsyncQuery[queries.TenantMissing, str]
     schema: _AsyncSchema[queries.TenantMissing, _ClassWithoutTenants]
     @typing.overload
     def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str) -> AsyncTenantClient[_AsyncRestT_co_]: ...
@@ -1007,5 +1007,5 @@ class AsyncTenantClient(AsyncTypedClient[_AsyncRestT_co_]):
     batch: _AsyncBatch[queries.Ready, _KnownClass]
     cluster: _AsyncCluster[queries.Ready, _KnownClass]
     data_object: _AsyncDataObject[queries.Ready, _KnownClass]
-    query: _AsyncQuery[queries.Ready, typing.Any]
+    query: _AsyncQuery[queries.Ready, str]
     schema: _AsyncSchema[queries.Ready, _KnownClass]

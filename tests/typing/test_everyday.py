@@ -117,3 +117,14 @@ def test_mistakes_are_found_right_forms_pass_and_results_are_typed(checker: str,
     print(f"{checker} has Any in {len(untyped)} of {len(types)} results: {untyped}")
     assert len(types) == len(RESULTS)
     assert len(untyped) <= 3
+
+
+def test_no_resource_of_a_client_has_any_as_an_argument(tmp_path: Path) -> None:
+    """From mypy 2.5 on, that makes the result of overloads `Any`, and so ends all checks of a query."""
+    schema = DATA / "introspection" / "library.schema.json"
+    codegen(["classes", "--client", f"--schema={schema}", f"--out={tmp_path / 'library.py'}"])
+
+    arguments = re.findall(r"^    \w+: _\w+\[(queries\..*)\]$", tmp_path.joinpath("library.pyi").read_text(), re.M)
+
+    assert len(arguments) >= 4
+    assert [each for each in arguments if "Any" in each] == []

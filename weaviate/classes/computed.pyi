@@ -42,16 +42,17 @@ if MYPY:
     Computed = Unchecked
     COMPUTED: Any
 
-    class _Dict(Protocol[_T_contra]):
+    class _Dict(Protocol[_T_contra, _T_co]):
         def __getitem__(self, key: _T_contra, /) -> object: ...
         def keys(self) -> Iterable[str]: ...
 
-    class _List(Protocol[_T_contra]):
+    class _List(Protocol[_T_contra, _T_co]):
         def append(self, name: _T_contra, /) -> None: ...
 
-    BuiltDict: TypeAlias = _Dict[_T]
-    BuiltNames: TypeAlias = _List[_T]
-    BuiltPath: TypeAlias = _List[Unchecked]
+    # From 2.5 on, mypy also infers from the items, unless the context is a recursive alias.
+    BuiltDict: TypeAlias = _Dict[_T, BuiltDict[_T]]
+    BuiltNames: TypeAlias = _List[_T, BuiltNames[_T]]
+    BuiltPath: TypeAlias = _List[Unchecked, BuiltPath]
     Untyped: TypeAlias = Never  # beside anything but TypedDicts, mypy no longer names a wrong key
 
 else:

@@ -205,7 +205,8 @@ def _attributes(owner: str, prefix: str, arguments: str) -> Iterator[str]:
     for name, (_, _, place) in _RESOURCES.items():
         if place.startswith(f"{owner}."):
             # mypy spells out the arguments for each overload that doesn't fit, and queries need no list of classes.
-            given = f"{arguments.partition(',')[0]}, typing.Any" if name == "Query" else arguments
+            # With `Any` in its place, mypy 2.5 takes the overloads for ambiguous, and a query is `Any`.
+            given = f"{arguments.partition(',')[0]}, str" if name == "Query" else arguments
             yield f"    {place.partition('.')[2]}: _{prefix}{name}[{given}]"
 
 
