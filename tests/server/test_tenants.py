@@ -32,6 +32,14 @@ def test_tenants_come_and_go(client, shared):
 
 
 @pytest.mark.since("1.30")
+def test_a_tenant_with_two_statuses_is_refused(client, shared):
+    with pytest.raises(UnexpectedStatusCodeException, match="ada.* (multiple times|twice)"):
+        client.schema.add_class_tenants(shared, [Tenant("ada"), Tenant("ada", COLD)])
+
+    assert statuses(client, shared) == {}
+
+
+@pytest.mark.since("1.30")
 def test_newer_names_of_statuses(client, shared):
     client.schema.add_class_tenants(shared, [Tenant("ada"), Tenant("bob", TenantActivityStatus.INACTIVE)])
 

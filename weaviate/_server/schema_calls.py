@@ -235,7 +235,7 @@ def set_tenants(definition: JsonObject, tenants: Iterable[str], status: str) -> 
     wanted = dict.fromkeys(tenants, status)
     existing = yield from ensure_tenants(definition, wanted if status == "HOT" else {})
     # Servers accept the creation of a tenant that exists, but keep its status. Only an update changes that.
-    if changed := {tenant: status for tenant in wanted if existing.get(tenant, status) != status}:
+    if changed := [(tenant, status) for tenant in wanted if existing.get(tenant, status) != status]:
         yield from update_tenants(definition["class"], changed)
 
 
@@ -244,15 +244,15 @@ def ensure_tenants(definition: JsonObject, statuses: Mapping[str, str]) -> Flow[
     existing = yield from read_tenants(definition)
     missing = [(tenant, status) for tenant, status in statuses.items() if tenant not in existing]
     for start in range(0, len(missing), _TENANTS_PER_REQUEST):
-        yield from add_tenants(definition["class"], dict(missing[start : start + _TENANTS_PER_REQUEST]))
+        yield from add_tenants(definition["class"], missing[start : start + _TENANTS_PER_REQUEST])
     return {**statuses, **existing}
 
 
-def add_tenants(name: str, statuses: Mapping[str, str]) -> Flow[None]:
+def add_tenants(name: str, statuses: Sequence[tuple[str, str]]) -> Flow[None]:
     expect((yield operations.tenants_create.build(name, body=_tenants(statuses))), f"Add tenants to class {name}", 200)
 
 
-def update_tenants(name: str, statuses: Mapping[str, str]) -> Flow[None]:
+def update_tenants(name: str, statuses: Sequence[tuple[str, str]]) -> Flow[None]:
     """Set the status of tenants. An empty list is sent too, so that the server reports a class without tenants."""
     tenants = _tenants(statuses)
     for start in range(0, len(tenants) or 1, _TENANTS_PER_REQUEST):
@@ -260,8 +260,8 @@ def update_tenants(name: str, statuses: Mapping[str, str]) -> Flow[None]:
         expect(response, f"Update tenants of class {name}", 200)
 
 
-def _tenants(statuses: Mapping[str, str]) -> list[JsonObject]:
-    return [{"activityStatus": status, "name": tenant} for tenant, status in statuses.items()]
+def _tenants(statuses: Sequence[tuple[str, str]]) -> list[JsonObject]:
+    return [{"activityStatus": status, "name": tenant} for tenant, status in statuses]
 
 
 # Deletes. In a migration, only the gate calls them.

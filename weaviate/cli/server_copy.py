@@ -172,7 +172,7 @@ class ServerCopy:
                     stack.enter_context(_activated(self._source, part.source, tenant))
                     self._inactive.add((part.target, tenant))
                 elif (part.target, tenant) in self._inactive:
-                    self._target.run(schema_calls.update_tenants, target.objects.name, {tenant: "HOT"})
+                    self._target.run(schema_calls.update_tenants, target.objects.name, [(tenant, "HOT")])
                     self._inactive.remove((part.target, tenant))
                 for name in {part.target, *referred_classes(target.definition)}:
                     if (name, tenant) in self._inactive:
@@ -210,11 +210,11 @@ def _check_same(wanted: JsonObject, existing: JsonObject) -> None:
 @contextmanager
 def _activated(side: Side, name: str, tenant: str) -> Generator[None]:
     try:
-        side.run(schema_calls.update_tenants, name, {tenant: "HOT"})
+        side.run(schema_calls.update_tenants, name, [(tenant, "HOT")])
         yield
     finally:
         try:
-            side.run(schema_calls.update_tenants, name, {tenant: "COLD"})
+            side.run(schema_calls.update_tenants, name, [(tenant, "COLD")])
         except KeyboardInterrupt:  # the next run would not know that the tenant was inactive
-            side.run(schema_calls.update_tenants, name, {tenant: "COLD"})
+            side.run(schema_calls.update_tenants, name, [(tenant, "COLD")])
             raise

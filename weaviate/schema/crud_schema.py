@@ -391,16 +391,16 @@ def _get_tenant(class_name: str, name: str, release: tuple[int, ...]) -> Flow[Te
     return Tenant(found["name"], TenantActivityStatus(found.get("activityStatus") or "HOT"))
 
 
-def _statuses(tenants: Iterable[Tenant]) -> dict[str, str]:
-    statuses: dict[str, str] = {}
+def _statuses(tenants: Iterable[Tenant]) -> list[tuple[str, str]]:
+    """Return names and statuses. A name that is given twice stays so, for the server to refuse."""
+    statuses: list[tuple[str, str]] = []
     for tenant in _listed(tenants, "Tenant"):
         if not isinstance(tenant, Tenant):
             raise AttributeError(  # noqa: TRY004 - v3's exception
                 f'a tenant must be a weaviate.Tenant, such as weaviate.Tenant("name"); {type_name(tenant)} was given'
             )
-        statuses[check_type(tenant.name, str, "the name of a tenant")] = TenantActivityStatus(
-            tenant.activity_status
-        ).value
+        name = check_type(tenant.name, str, "the name of a tenant")
+        statuses.append((name, TenantActivityStatus(tenant.activity_status).value))
     return statuses
 
 
