@@ -23,7 +23,8 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from weaviate.batch.engine import Engine, calling_back
-from weaviate.batch.failures import Failure, Report, Results
+from weaviate.batch.failures import Failure, Report
+from weaviate.batch.queue import Results
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Iterable

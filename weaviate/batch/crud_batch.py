@@ -41,8 +41,7 @@ if TYPE_CHECKING:
     from weaviate.classes.record import A, Model
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import Connection
-    from weaviate.files.records import FileOptions
-    from weaviate.files.sources import IfExists, Objects, UuidSource, VectorSource
+    from weaviate.files.sources import FileOptions, IfExists, Objects, UuidSource, VectorSource
     from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, PydanticModel, VectorInput
 

@@ -5,9 +5,8 @@ from __future__ import annotations
 import warnings
 from collections import Counter
 from dataclasses import dataclass
-from functools import cached_property, reduce
-from itertools import chain
-from typing import TYPE_CHECKING, NamedTuple
+from functools import cached_property
+from typing import TYPE_CHECKING
 
 from weaviate.batch.results import BatchSnapshot
 from weaviate.exceptions import BatchError
@@ -16,7 +15,6 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
 
     from weaviate.batch.items import Kind
-    from weaviate.batch.queue import ItemQueue
     from weaviate.batch.results import FailedItem
     from weaviate.batch.settings import BatchSettings
 
@@ -61,7 +59,7 @@ class Report:
     unlisted: tuple[_Unlisted, ...] = ()
 
     def __add__(self, other: Report) -> Report:
-        return Report(self.failures + other.failures, _sum(self.counts, other.counts), self.unlisted + other.unlisted)
+        return Report(self.failures + other.failures, sum_of(self.counts, other.counts), self.unlisted + other.unlisted)
 
     def read_number(self) -> int:
         """Return the number of failures, which counts as reading them. Only the first call looks at all."""
@@ -101,27 +99,8 @@ class Report:
         return Report(tuple(each for each in self.failures if each not in gone), self.counts, unlisted)
 
 
-class Results(NamedTuple):
-    """What a caller sees of a batch: blocks that have ended, and queues that are in use."""
-
-    ended: Report
-    queues: Sequence[ItemQueue]
-
-    def read(self, kind: Kind) -> list[FailedItem]:
-        """Return the failed items of a kind to the program."""
-        self.ended.read_unlisted()
-        return read(chain(self.ended.failures, *(queue.failures() for queue in self.queues)), kind)
-
-    def read_number(self) -> int:
-        """Return the number of failures, which counts as reading them. Programs ask after every item."""
-        return self.ended.read_number() + sum(queue.read_number_failed() for queue in self.queues)
-
-    def counts(self) -> BatchSnapshot:
-        """Return the number of items in each state."""
-        return reduce(_sum, (queue.snapshot() for queue in self.queues), self.ended.counts)
-
-
-def _sum(first: BatchSnapshot, second: BatchSnapshot) -> BatchSnapshot:
+def sum_of(first: BatchSnapshot, second: BatchSnapshot) -> BatchSnapshot:
+    """Return the counts of two blocks together."""
     return BatchSnapshot(*(getattr(first, name) + getattr(second, name) for name in BatchSnapshot.__match_args__))
 
 

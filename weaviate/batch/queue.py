@@ -5,10 +5,11 @@ from __future__ import annotations
 import threading
 from collections import deque
 from dataclasses import replace
-from itertools import takewhile
-from typing import TYPE_CHECKING
+from functools import reduce
+from itertools import chain, takewhile
+from typing import TYPE_CHECKING, NamedTuple
 
-from weaviate.batch.failures import Failure, Report
+from weaviate.batch.failures import Failure, Report, read, sum_of
 from weaviate.batch.items import SENT, STORED, Item, State
 from weaviate.batch.outcomes import LateWrites
 from weaviate.batch.results import BatchSnapshot, FailedItem
@@ -421,3 +422,23 @@ class ItemQueue:
                 pending=pending,
                 sent=len(self._unfinished) - pending,
             )
+
+
+class Results(NamedTuple):
+    """What a caller sees of a batch: blocks that have ended, and queues that are in use."""
+
+    ended: Report
+    queues: Sequence[ItemQueue]
+
+    def read(self, kind: Kind) -> list[FailedItem]:
+        """Return the failed items of a kind to the program."""
+        self.ended.read_unlisted()
+        return read(chain(self.ended.failures, *(queue.failures() for queue in self.queues)), kind)
+
+    def read_number(self) -> int:
+        """Return the number of failures, which counts as reading them. Programs ask after every item."""
+        return self.ended.read_number() + sum(queue.read_number_failed() for queue in self.queues)
+
+    def counts(self) -> BatchSnapshot:
+        """Return the number of items in each state."""
+        return reduce(sum_of, (queue.snapshot() for queue in self.queues), self.ended.counts)

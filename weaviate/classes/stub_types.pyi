@@ -30,8 +30,7 @@ from weaviate.data.crud_data import DataObject
 from weaviate.data.export import AsyncExport, Export
 from weaviate.data.references.crud_references import Reference
 from weaviate.data.replication import ConsistencyLevel
-from weaviate.files.records import FileOptions
-from weaviate.files.sources import AsyncObjects, IfExists, Objects, UuidSource, VectorSource
+from weaviate.files.sources import AsyncObjects, FileOptions, IfExists, Objects, UuidSource, VectorSource
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.argument_checker import Where
 from weaviate.gql.get import GetBuilder, LinkTo

@@ -26,8 +26,8 @@ if TYPE_CHECKING:
     from weaviate.client import Client
     from weaviate.files.import_plan import ImportRequest
     from weaviate.files.import_report import Note
-    from weaviate.files.records import FileOptions
-    from weaviate.files.row_import import ReadPart
+    from weaviate.files.row_reader import ReadPart
+    from weaviate.files.sources import FileOptions
 
 
 _SHOWN_ROWS = 5

@@ -29,7 +29,6 @@ from weaviate.connect.protobuf import encode
 from weaviate.connect.repeatable import is_paid, is_repeatable, may_be_timeout, may_have_run, timeout_error
 from weaviate.connect.retry import will_pass
 from weaviate.connect.server_apis import ServerApis
-from weaviate.connect.startup import wait_until_ready
 from weaviate.connect.transport import Request, Timeouts, connection_error, extend_message
 from weaviate.exceptions import (
     QueryValueError,
@@ -152,10 +151,6 @@ class BaseConnection:
         fork.apis = copy(self.apis)
         fork.apis.choice, fork.apis.has_messages = "auto" if use_messages else "graphql", use_messages
         return fork
-
-    def wait_until_ready(self, period: int) -> Steps[None]:
-        """Return the steps of `Connection.wait_for_weaviate`."""
-        return wait_until_ready(self, period)
 
     @property
     def message_tables(self) -> MessageTables:

@@ -39,6 +39,7 @@ class Connection(BaseConnection):
     """
 
     _transport: Transport
+    wait_until_ready = wait_until_ready
 
     def __init__(
         self,
@@ -138,6 +139,7 @@ class AsyncConnection(BaseConnection):
     """Sends the requests of an asyncio client. It has no transport before `open` and after `close`."""
 
     _transport: AsyncTransport
+    wait_until_ready = wait_until_ready
 
     def __init__(
         self, *, url: ServerUrl, headers: tuple[tuple[str, str], ...] = (), timeouts: Timeouts, retry: RetryPolicy

@@ -7,13 +7,10 @@ installed, direct connections are those of `speedups.py`.
 
 from __future__ import annotations
 
-import math
 import os
-import ssl
 import threading
-import time
 import zlib
-from contextlib import closing, suppress
+from contextlib import closing
 from dataclasses import replace
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, ClassVar, Self, TypeAlias
@@ -24,30 +21,19 @@ from weaviate._core.arguments import release_numbers
 from weaviate.config import MAX_CONNECTIONS
 from weaviate.connect.network import Network, is_loopback
 from weaviate.connect.pool import KEEP_ALIVE, Exchange, Head, IdleConnections
-from weaviate.connect.transport import LARGE_BODY, Response, request_error, shortest
+from weaviate.connect.streams import Backend, is_end_of_wait
+from weaviate.connect.transport import Response, request_error, shortest
 from weaviate.exceptions import SNIPPET_LENGTH, ResponseCannotBeDecodedException, WeaviateConnectionError
 
 if TYPE_CHECKING:
-    from socket import socket
     from ssl import SSLContext
 
-    from weaviate.connect.async_http import AsyncBackend
+    from weaviate.connect.async_streams import AsyncBackend
     from weaviate.connect.encoding import ServerUrl
     from weaviate.connect.pool import RawResponse
     from weaviate.connect.speedups import HttptoolsConnection
     from weaviate.connect.transport import Deadline, Request
 
-_SMALL_REQUEST = 64 * 1024
-"""Bytes. Headers and body of a smaller request are sent in one piece."""
-
-_SLICE = 1024 * 1024
-"""Bytes. A larger body is sent in slices, with a check of the deadline before each."""
-
-_LARGE_READ = 256 * 1024
-"""Bytes. A large body is read in pieces of this size, because httpcore2 takes time for each piece."""
-
-_WAKE_SECONDS = 0.5
-"""Python sees Ctrl-C only after a wait if the signal arrived just before it, and on Windows in any case."""
 
 _OLDEST_HTTPTOOLS = (0, 6, 3)
 
@@ -162,16 +148,9 @@ class HttpTranslation:
 
     def _error(self, request: Request, deadline: Deadline, error: Exception) -> WeaviateConnectionError:
         sent, timeout = not isinstance(error, _NOT_SENT), isinstance(error, _TIMEOUTS)
-        timeout = timeout or _is_end_of_wait(error.__cause__)
+        timeout = timeout or is_end_of_wait(error.__cause__)
         proxy = str(self._proxy) if self._proxy is not None and self._proxy.scheme == "https" else None
         return request_error(request, str(self._url), deadline, error, timeout=timeout, sent=sent, secure_proxy=proxy)
-
-
-def _is_end_of_wait(error: BaseException | None) -> bool:
-    """Return True if a socket's own timeout has passed. A timeout of the system has a number, and ends the socket."""
-    # With the coarse clock of Windows, `ssl` can report the end of a timeout by these errors.
-    is_of_tls = isinstance(error, (ssl.SSLWantReadError, ssl.SSLWantWriteError))
-    return is_of_tls or (isinstance(error, TimeoutError) and error.errno is None)
 
 
 def _joined(pairs: list[tuple[bytes, bytes]]) -> dict[str, str]:
@@ -305,104 +284,3 @@ class _H11Connection(BaseH11Connection):
 
 
 _Connection: TypeAlias = "_H11Connection | HttptoolsConnection"
-
-
-class Backend(httpcore2.SyncBackend):
-    """Opens the stream of one connection."""
-
-    def __init__(self, exchange: Exchange) -> None:
-        self.exchange = exchange
-        self.stream: _Stream | None = None
-
-    def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> _Stream:
-        """Connect before the deadline."""
-        self.stream = _Stream(super().connect_tcp(host, port, self.exchange.connect_timeout()), self.exchange)
-        return self.stream
-
-    def close(self) -> None:
-        """Close the stream."""
-        if self.stream is not None:
-            self.stream.close()
-
-
-def _pieces(buffers: list[bytes]) -> list[Any]:
-    """Return a small request in one piece, and a large one in slices."""
-    if sum(map(len, buffers)) <= _SMALL_REQUEST:
-        return [b"".join(buffers)]
-    return [memoryview(buffer)[start : start + _SLICE] for buffer in buffers for start in range(0, len(buffer), _SLICE)]
-
-
-class _SocketIo(httpcore2.NetworkStream):
-    """Reads and writes like a stream of httpcore2, whose context manager for errors takes longer than the rest."""
-
-    def __init__(self, connected: socket) -> None:
-        self._socket = connected
-
-    def read(self, max_bytes: int, timeout: float | None = None) -> bytes:
-        try:
-            self._socket.settimeout(timeout)
-            return self._socket.recv(max_bytes)
-        except OSError as error:
-            raise (httpcore2.ReadTimeout if isinstance(error, TimeoutError) else httpcore2.ReadError)(error) from error
-
-    def write(self, buffer: bytes, timeout: float | None = None) -> None:
-        rest = memoryview(buffer)
-        try:
-            self._socket.settimeout(timeout)
-            while rest:  # `sendall` would have one timeout for all waits
-                rest = rest[self._socket.send(rest) :]
-        except OSError as error:
-            raise (httpcore2.WriteTimeout if isinstance(error, TimeoutError) else httpcore2.WriteError)(
-                error
-            ) from error
-
-
-class _Stream(httpcore2.NetworkStream):
-    """A stream that stops every wait at the deadline.
-
-    It sends a request when its response is read. So a response that is there before can't be the answer to it.
-    """
-
-    def __init__(self, stream: httpcore2.NetworkStream, exchange: Exchange) -> None:
-        self._stream, self._exchange = stream, exchange
-        exchange.socket = stream.get_extra_info("socket")
-        self._io: httpcore2.NetworkStream = _SocketIo(stream.get_extra_info("socket"))
-
-    def write(self, buffer: bytes, *_: Any, **__: Any) -> None:
-        self._exchange.unsent.append(buffer)  # deferred to `read`
-
-    def read(self, max_bytes: int, *_: Any, **__: Any) -> bytes:
-        exchange = self._exchange
-        if unsent := exchange.unsent:
-            exchange.unsent = []
-            with suppress(httpcore2.WriteError):  # the server may have answered before it closed the connection
-                for part in _pieces(unsent):
-                    self._io.write(part, exchange.read_timeout())
-        data = self._receive(_LARGE_READ if exchange.received > LARGE_BODY else max_bytes)
-        exchange.is_answered |= bool(data)
-        return data
-
-    def _receive(self, max_bytes: int) -> bytes:
-        left = self._exchange.read_timeout()
-        end = math.inf if left is None else time.monotonic() + left
-        while left is None or left > 2 * _WAKE_SECONDS:
-            try:
-                return self._io.read(max_bytes, _WAKE_SECONDS)
-            except (httpcore2.ReadTimeout, httpcore2.ReadError) as error:
-                if not _is_end_of_wait(error.__cause__):
-                    raise
-            left = max(end - time.monotonic(), 0.001)  # 0 would make the socket non-blocking
-        return self._io.read(max_bytes, left)
-
-    def close(self) -> None:
-        self._stream.close()
-
-    def start_tls(self, ssl_context: SSLContext, server_hostname: str | None = None, *_: Any, **__: Any) -> _Stream:
-        is_inside_tls = isinstance(self._exchange.socket, ssl.SSLSocket)  # of a proxy: then httpcore2 encrypts
-        self._stream = self._stream.start_tls(ssl_context, server_hostname, self._exchange.connect_timeout())
-        self._exchange.socket = self._stream.get_extra_info("socket")
-        self._io = self._stream if is_inside_tls else _SocketIo(self._stream.get_extra_info("socket"))
-        return self
-
-    def get_extra_info(self, info: str) -> Any:
-        return self._stream.get_extra_info(info)

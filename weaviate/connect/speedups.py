@@ -18,10 +18,10 @@ from weaviate.connect.pool import Head
 if TYPE_CHECKING:
     from ssl import SSLContext
 
-    from weaviate.connect.async_http import AsyncBackend
+    from weaviate.connect.async_streams import AsyncBackend
     from weaviate.connect.encoding import ServerUrl
-    from weaviate.connect.http import Backend
     from weaviate.connect.pool import RawResponse
+    from weaviate.connect.streams import Backend
 
 B = TypeVar("B", bound="Backend | AsyncBackend")
 

@@ -28,8 +28,6 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
 
     from weaviate.files.import_report import RepeatedKeys
-    from weaviate.files.records import FileOptions
-    from weaviate.files.sources import Source
     from weaviate.files.value_types import ValueType
 
 _CODES = re.compile(
@@ -124,18 +122,20 @@ class ColumnSurvey:
 class CellSurvey:
     """The possible types of a column of strings. `data_type`: that of its property, or None for a new one."""
 
-    def __init__(self, name: str, data_type: str | None, source: Source, options: FileOptions, *, is_key: bool) -> None:
+    def __init__(
+        self, name: str, data_type: str | None, options: Mapping[str, Any], *, is_key: bool, is_sheet: bool
+    ) -> None:
         self.name = name
         self.is_new, self.is_int = data_type is None, data_type == "int"
         self.null_lines: dict[str, int] = {}
         self.marks: dict[str, tuple[int, str]] = {}
         """The first number with a decimal point, with a decimal comma, and with what can be either."""
-        self._data_type, self._is_key, self._is_sheet = data_type, is_key, source.is_sheet
+        self._data_type, self._is_key, self._is_sheet = data_type, is_key, is_sheet
         self._reads_strings = bool(options.get("detect_types")) and not _CODES.search(name)
-        detects = self.is_new and (self._reads_strings or source.is_sheet or is_pandas_index(name))
+        detects = self.is_new and (self._reads_strings or is_sheet or is_pandas_index(name))
         tests: dict[str, Callable[[str], bool]] = {**_TESTS, "date": partial(_is_date, options.get("date_order"))}
-        self._tests = tests if detects and (source.is_sheet or not is_key) else {}
-        self._numbers = ({"."} if source.is_sheet else {".", ","}) if detects else set[str]()
+        self._tests = tests if detects and (is_sheet or not is_key) else {}
+        self._numbers = ({"."} if is_sheet else {".", ","}) if detects else set[str]()
         self._has_fraction = {".": False, ",": False}
         self._has_values = self._has_typed_cells = self._needs_decimal = self._is_like_no_list = False
         self._surplus_of_commas = 0

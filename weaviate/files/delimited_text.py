@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Iterable, Iterator, Sequence
 
     from weaviate.files.input_bytes import InputText
-    from weaviate.files.records import FileOptions
+    from weaviate.files.sources import FileOptions
     from weaviate.files.table_header import Line
 
 _SEPARATORS = ",;\t|"

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
-    from weaviate.files.row_import import Destination, ReadPart
+    from weaviate.files.row_reader import Destination, ReadPart
     from weaviate.search.query_api import QueryApi
     from weaviate.types import JsonObject
 

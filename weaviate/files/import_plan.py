@@ -24,8 +24,7 @@ from weaviate.files.column_names import (
 from weaviate.files.column_survey import CellSurvey, ColumnSurvey, decimal_marks
 from weaviate.files.exported_schema import adapted
 from weaviate.files.import_report import FileError, Note, RepeatedKeys
-from weaviate.files.records import FileOptions
-from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS
+from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS, FileOptions
 from weaviate.files.value_types import ValueType
 from weaviate.files.values import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES, VECTOR
 from weaviate.types import is_list_or_tuple, is_mapping
@@ -173,9 +172,11 @@ class ImportPlan:
             if self.names.vectors_of(name) or name.startswith(ABOUT):
                 return column
             if self.source.has_cells:
-                column.cells = CellSurvey(name, data_type, self.source, self.request.options, is_key=is_key)
+                column.cells = CellSurvey(
+                    name, data_type, self.request.options, is_key=is_key, is_sheet=self.source.is_sheet
+                )
             elif data_type in NUMBER_TYPES or data_type is None:  # the class may not be known yet
-                column.strings = CellSurvey(name, data_type or "number", self.source, {}, is_key=is_key)
+                column.strings = CellSurvey(name, data_type or "number", {}, is_key=is_key, is_sheet=False)
             is_open = data_type in _MAY_HOLD_STRINGS and self.source.is_file and not self.source.has_cells
             if data_type is None or is_open or name in self.source.index:
                 column.values = ValueType(keeps_digits=self.source.is_file or is_key)

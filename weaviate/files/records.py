@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from abc import abstractmethod
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal, TypedDict
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import ABOUT
 from weaviate._core.hints import did_you_mean
@@ -16,14 +16,14 @@ from weaviate.files.import_report import FileError, Note, RecordError
 from weaviate.files.input_bytes import STANDARD_INPUT, InputText, open_input
 from weaviate.files.json_records import check_single_object, json_records
 from weaviate.files.sources import SURVEYED_ROWS, Part, Source, survey_rows, with_additional
+from weaviate.files.sources import FileOptions as FileOptions  # noqa: PLC0414 - stubs of version 0.4.0 look here
 from weaviate.files.spreadsheet import EscapedCell, find_sheet_header, sheet_names, sheet_rows
 from weaviate.files.table_sources import ParquetSource
 from weaviate.types import is_object
 from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping, Sequence
-    from os import PathLike
+    from collections.abc import Collection, Iterator
 
     from weaviate.files.sources import Columns
     from weaviate.files.table_header import Header
@@ -55,49 +55,6 @@ def file_kind(path: str) -> str:
     if not Path(path).exists():
         raise FileNotFoundError(f"the file {path} does not exist")
     return kind
-
-
-class FileOptions(TypedDict, total=False):
-    """Options for a file whose content does not tell how to read it."""
-
-    encoding: str | None
-    """The encoding of a text without a byte-order mark, such as "cp1252". Default: UTF-8."""
-
-    separator: str | None
-    """The character between the cells of a CSV file. Default: comma, semicolon, tab or "|", as the lines show."""
-
-    decimal: str | None
-    """The decimal mark of a CSV file: "." or ",". Default: as each column shows."""
-
-    null: str | None
-    """A text that stands for no value, such as "NULL". Columns that are no texts know the common ones."""
-
-    skip_lines: int | None
-    """The number of lines before the names of the columns."""
-
-    columns: Sequence[str] | None
-    """The names of the columns, if the file has no line with them."""
-
-    rename: Mapping[str, str] | None
-    """The properties for columns, such as {"Show Number": "number"}."""
-
-    detect_types: bool
-    """Find the data types of the columns of a CSV file that are no properties yet. By default they are texts."""
-
-    date_order: Literal["dmy", "mdy"] | None
-    """The order of day and month in dates such as 03/04/2024. Without it they are no dates."""
-
-    quoting: bool | None
-    """False if quotes in a CSV file are characters like others, True if they enclose cells."""
-
-    sheet: str | int | None
-    """The name of a sheet of an Excel file, or its number from 1. Default: the first."""
-
-    rows_key: str | None
-    """The key under which a JSON file has its rows, such as "data" or "data.Get.Article". "." for none."""
-
-    schema: str | PathLike[str] | None
-    """A JSON file with the definition for a class that is missing. Default: the one that came with an export."""
 
 
 def check_options(options: FileOptions) -> None:

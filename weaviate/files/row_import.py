@@ -7,7 +7,7 @@ import time
 from collections import deque
 from collections.abc import Mapping
 from contextlib import suppress
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from operator import itemgetter
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -29,7 +29,7 @@ from weaviate.files.import_plan import ImportPlan, ImportRequest
 from weaviate.files.import_report import CompactCounter, FileError, Note, ReplacedRows, Tally
 from weaviate.files.object_source import PART_ROWS, ObjectSource, RowGroups, detached
 from weaviate.files.records import check_options, open_file
-from weaviate.files.row_reader import KEY_ADVICE, RowReader
+from weaviate.files.row_reader import KEY_ADVICE, Destination, ReadPart, RowReader
 from weaviate.files.sources import PART_BYTES, ROW_ERRORS, SURVEYED_ROWS, Part, Source, size_of, survey_rows
 from weaviate.files.table_sources import TableSource, open_table
 
@@ -46,59 +46,6 @@ _UUID_OF = itemgetter(1)
 _TABLE_ROWS = 200
 _WAITING_SECONDS = 1.0
 """Rows of a slow source don't wait longer for later ones."""
-
-
-class Destination:
-    """A class and tenant, with the plan for its rows. Only lists of failed objects have more than one."""
-
-    def __init__(self, plan: ImportPlan, *, knows_class: bool, may_have_objects: bool) -> None:
-        self.plan = plan
-        self.class_name, self.tenant = plan.request.class_name, plan.request.tenant
-        self.knows_class, self.may_have_objects = knows_class, may_have_objects
-        self.reader = RowReader(plan)
-        self.planned: set[Any] = set()
-        """The columns whose targets are known. `seen` also has those without a value so far."""
-        self.seen: set[Any] = set()
-        self.renumbers = False
-        """True if rows whose key repeats get their own uuids, because the user has not said that it is one."""
-
-    def covers(self, part: Part) -> bool:
-        """Return True if the plan has a target for each value."""
-        planned = self.planned
-        if not self.knows_class and self.plan.source.is_stream and _has_strings(part):
-            return False
-        if part.types and planned.issuperset(part.types):
-            return True
-        for row in part.rows:
-            if row.__class__ is dict and not planned.issuperset(row):
-                for name in row.keys() - planned:
-                    if isinstance(name, str) and (row[name] is not None or name not in self.seen):
-                        return False
-        return True
-
-    def follow_plan(self) -> None:
-        """Read rows by the plan as it is now."""
-        plan = self.plan
-        sees_class = self.knows_class and (plan.definition is not None or not self.may_have_objects)
-        self.reader = RowReader(plan, plan.inferred if sees_class else ())
-        self.reader.wants_older = self.may_have_objects
-        self.seen = set(plan.columns)
-        self.planned = {name for name, it in plan.columns.items() if it.first is not None or plan.source.has_cells}
-        self.renumbers = plan.derives_uuids and plan.request.uuid is None and not plan.merges_rows
-
-
-@dataclass(slots=True)
-class ReadPart:
-    """The rows of a part as objects.
-
-    `numbers`: the number of rows before each. `repeats`: that of those with its uuid, where references need it.
-    """
-
-    destination: Destination
-    part: Part
-    entries: list[Entry]
-    numbers: Sequence[int]
-    repeats: Sequence[int] = ()
 
 
 class RowImport:
@@ -436,10 +383,6 @@ def _with_vector(entry: Entry, compute: Callable[[Any], Any], item: Any) -> Entr
         return entry if isinstance(values, Exception) else (values, uuid, detached(compute(item)))
     except ROW_ERRORS as error:
         return error, uuid, None
-
-
-def _has_strings(part: Part) -> bool:
-    return str in {value.__class__ for row in part.rows if row.__class__ is dict for value in row.values()}
 
 
 def _is_typed(part: Part) -> bool:

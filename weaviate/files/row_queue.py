@@ -22,7 +22,8 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
 
     from weaviate.batch.engine import Engine
-    from weaviate.files.row_import import Destination, ReadPart, RowImport
+    from weaviate.files.row_import import RowImport
+    from weaviate.files.row_reader import Destination, ReadPart
     from weaviate.types import JsonObject
 
 LINKED_ROWS = 2000

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from contextlib import suppress
+from dataclasses import dataclass
 from functools import partial
 from itertools import repeat
 from types import NoneType
@@ -38,7 +39,7 @@ from weaviate.files.values import (
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping
+    from collections.abc import Collection, Iterator, Mapping, Sequence
 
     from weaviate.files.import_plan import ImportPlan, Target
     from weaviate.files.sources import Part
@@ -409,6 +410,63 @@ class RowReader:
                 with suppress(*ROW_ERRORS):
                     found[name] = next(iter(self.values({name: cell}).values()), None)
         return found
+
+
+class Destination:
+    """A class and tenant, with the plan for its rows. Only lists of failed objects have more than one."""
+
+    def __init__(self, plan: ImportPlan, *, knows_class: bool, may_have_objects: bool) -> None:
+        self.plan = plan
+        self.class_name, self.tenant = plan.request.class_name, plan.request.tenant
+        self.knows_class, self.may_have_objects = knows_class, may_have_objects
+        self.reader = RowReader(plan)
+        self.planned: set[Any] = set()
+        """The columns whose targets are known. `seen` also has those without a value so far."""
+        self.seen: set[Any] = set()
+        self.renumbers = False
+        """True if rows whose key repeats get their own uuids, because the user has not said that it is one."""
+
+    def covers(self, part: Part) -> bool:
+        """Return True if the plan has a target for each value."""
+        planned = self.planned
+        if not self.knows_class and self.plan.source.is_stream and _has_strings(part):
+            return False
+        if part.types and planned.issuperset(part.types):
+            return True
+        for row in part.rows:
+            if row.__class__ is dict and not planned.issuperset(row):
+                for name in row.keys() - planned:
+                    if isinstance(name, str) and (row[name] is not None or name not in self.seen):
+                        return False
+        return True
+
+    def follow_plan(self) -> None:
+        """Read rows by the plan as it is now."""
+        plan = self.plan
+        sees_class = self.knows_class and (plan.definition is not None or not self.may_have_objects)
+        self.reader = RowReader(plan, plan.inferred if sees_class else ())
+        self.reader.wants_older = self.may_have_objects
+        self.seen = set(plan.columns)
+        self.planned = {name for name, it in plan.columns.items() if it.first is not None or plan.source.has_cells}
+        self.renumbers = plan.derives_uuids and plan.request.uuid is None and not plan.merges_rows
+
+
+@dataclass(slots=True)
+class ReadPart:
+    """The rows of a part as objects.
+
+    `numbers`: the number of rows before each. `repeats`: that of those with its uuid, where references need it.
+    """
+
+    destination: Destination
+    part: Part
+    entries: list[Entry]
+    numbers: Sequence[int]
+    repeats: Sequence[int] = ()
+
+
+def _has_strings(part: Part) -> bool:
+    return str in {value.__class__ for row in part.rows if row.__class__ is dict for value in row.values()}
 
 
 def _content_names(kept: dict[str, str | None], *, is_file: bool) -> dict[str, str]:

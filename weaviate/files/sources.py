@@ -6,7 +6,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sized
 from dataclasses import dataclass
 from itertools import chain
-from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias
+from typing import TYPE_CHECKING, Any, Literal, Protocol, TypeAlias, TypedDict
 
 from weaviate._core.definitions import ABOUT
 from weaviate.types import is_list_or_tuple, is_object
@@ -50,6 +50,50 @@ IfExists: TypeAlias = Literal["replace", "skip"]
 
 Columns: TypeAlias = "Callable[[str], ColumnSurvey]"
 """Returns the survey of a column by its name."""
+
+
+class FileOptions(TypedDict, total=False):
+    """Options for a file whose content does not tell how to read it."""
+
+    encoding: str | None
+    """The encoding of a text without a byte-order mark, such as "cp1252". Default: UTF-8."""
+
+    separator: str | None
+    """The character between the cells of a CSV file. Default: comma, semicolon, tab or "|", as the lines show."""
+
+    decimal: str | None
+    """The decimal mark of a CSV file: "." or ",". Default: as each column shows."""
+
+    null: str | None
+    """A text that stands for no value, such as "NULL". Columns that are no texts know the common ones."""
+
+    skip_lines: int | None
+    """The number of lines before the names of the columns."""
+
+    columns: Sequence[str] | None
+    """The names of the columns, if the file has no line with them."""
+
+    rename: Mapping[str, str] | None
+    """The properties for columns, such as {"Show Number": "number"}."""
+
+    detect_types: bool
+    """Find the data types of the columns of a CSV file that are no properties yet. By default they are texts."""
+
+    date_order: Literal["dmy", "mdy"] | None
+    """The order of day and month in dates such as 03/04/2024. Without it they are no dates."""
+
+    quoting: bool | None
+    """False if quotes in a CSV file are characters like others, True if they enclose cells."""
+
+    sheet: str | int | None
+    """The name of a sheet of an Excel file, or its number from 1. Default: the first."""
+
+    rows_key: str | None
+    """The key under which a JSON file has its rows, such as "data" or "data.Get.Article". "." for none."""
+
+    schema: str | PathLike[str] | None
+    """A JSON file with the definition for a class that is missing. Default: the one that came with an export."""
+
 
 ASSIGNED_ID = "assignedId"
 """The field of `_additional` with the uuid of a failed row whose `id` is not unique."""

@@ -34,7 +34,8 @@ if TYPE_CHECKING:
     from weaviate.classes.record import Model
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
-    from weaviate.files.row_import import ReadPart, RowImport
+    from weaviate.files.row_import import RowImport
+    from weaviate.files.row_reader import ReadPart
     from weaviate.types import JsonObject
 
 

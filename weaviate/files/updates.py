@@ -29,9 +29,9 @@ from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseE
 from weaviate.files.bulk import read_rows, read_rows_async, start_rows, start_rows_async
 from weaviate.files.import_plan import ImportRequest
 from weaviate.files.kept_vectors import ReadRefusedError
-from weaviate.files.records import FileOptions
-from weaviate.files.row_import import ReadPart, RowImport
-from weaviate.files.sources import ROW_ERRORS, size_of
+from weaviate.files.row_import import RowImport
+from weaviate.files.row_reader import ReadPart
+from weaviate.files.sources import ROW_ERRORS, FileOptions, size_of
 from weaviate.files.update_changes import Changes, Matches
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.where import plain_where, where_node

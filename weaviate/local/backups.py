@@ -23,14 +23,14 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping
 
     from weaviate.local.exchange import LocalRequest
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.store import Store
 
 BACKUP, RESTORE, CLASSES = "backup_config.json", "restore_config.json", "classes.db"
 GIGABYTE = 2**30
 
 
-def create(server: Server, request: LocalRequest) -> LocalResponse:
+def create(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST /backups/{backend}."""
     body = mapping(request.body)
     id: str = body.get("id") or ""
@@ -64,7 +64,7 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, {**_show(folder), "classes": classes, "status": "STARTED"})
 
 
-def restore(server: Server, request: LocalRequest) -> LocalResponse:
+def restore(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST /backups/{backend}/{id}/restore. Classes that exist make it fail, as its status tells."""
     folder = _backup_folder(server, request, request.path["id"])
     classes = _choose_classes(mapping(request.body), _read(folder / BACKUP)["classes"])
@@ -87,7 +87,7 @@ def restore(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, {**_show(folder), "classes": classes, "status": "STARTED"})
 
 
-def _open_copy(server: Server, folder: Path) -> Store:
+def _open_copy(server: ServerState, folder: Path) -> Store:
     from weaviate.local.storage.sqlite import open_store  # data in memory need no sqlite3
 
     return open_store(str(folder / CLASSES), server.store.now)
@@ -108,19 +108,19 @@ def _choose_classes(body: Mapping[str, Any], existing: Iterable[str]) -> list[st
     return chosen
 
 
-def status(server: Server, request: LocalRequest) -> LocalResponse:
+def status(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET /backups/{backend}/{id}."""
     folder = _backup_folder(server, request, request.path["id"])
     return LocalResponse(200, {**_show(folder), **_show_state(folder, "status", "startedAt", "completedAt")})
 
 
-def restore_status(server: Server, request: LocalRequest) -> LocalResponse:
+def restore_status(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET /backups/{backend}/{id}/restore."""
     folder = _backup_folder(server, request, request.path["id"], 500)
     return LocalResponse(200, {**_show(folder), **_read(folder / RESTORE)})
 
 
-def list_all(server: Server, request: LocalRequest) -> LocalResponse:
+def list_all(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET /backups/{backend}."""
     folders = sorted(each.parent for each in _backups_folder(server, request).glob(f"*/{BACKUP}"))
     return LocalResponse(
@@ -128,20 +128,20 @@ def list_all(server: Server, request: LocalRequest) -> LocalResponse:
     )
 
 
-def cancel(server: Server, request: LocalRequest) -> LocalResponse:
+def cancel(server: ServerState, request: LocalRequest) -> LocalResponse:
     """DELETE /backups/{backend}/{id}. A finished backup can't be canceled."""
     if (_backup_folder(server, request, request.path["id"]) / BACKUP).exists():
         raise Refusal(f"backup '{request.path['id']}' is already finished")
     return LocalResponse(204)
 
 
-def cancel_restore(server: Server, request: LocalRequest) -> LocalResponse:
+def cancel_restore(server: ServerState, request: LocalRequest) -> LocalResponse:
     """DELETE /backups/{backend}/{id}/restore. There is nothing to cancel."""
     _backup_folder(server, request, request.path["id"])
     return LocalResponse(204)
 
 
-def _backup_folder(server: Server, request: LocalRequest, id: str, error_status: int = 422) -> Path:
+def _backup_folder(server: ServerState, request: LocalRequest, id: str, error_status: int = 422) -> Path:
     """Return the folder of a backup, which need not exist."""
     root = _backups_folder(server, request, error_status)
     if not re.fullmatch(r"[a-z0-9_-]+", id):
@@ -149,7 +149,7 @@ def _backup_folder(server: Server, request: LocalRequest, id: str, error_status:
     return root / id
 
 
-def _backups_folder(server: Server, request: LocalRequest, error_status: int = 422) -> Path:
+def _backups_folder(server: ServerState, request: LocalRequest, error_status: int = 422) -> Path:
     """Return the folder of all backups."""
     if request.path["backend"] != "filesystem" or server.settings.backups is None:
         raise Refusal(
@@ -190,6 +190,6 @@ def _show_state(folder: Path, *names: str) -> dict[str, Any]:
     return {**{name: state[name] for name in names}, "size": state["size"] / GIGABYTE}
 
 
-def _now(server: Server) -> str:
+def _now(server: ServerState) -> str:
     """Return the current time."""
     return date_text(server.store.now() * 10**6)

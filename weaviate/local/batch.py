@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from weaviate.local.exchange import LocalRequest
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.store import Store
     from weaviate.local.vectorizer import Draft
@@ -55,7 +55,7 @@ def _result(error: str) -> Body:
     return {"status": "FAILED", "errors": {"error": [{"message": error}]}} if error else {"status": "SUCCESS"}
 
 
-def add_objects(server: Server, request: LocalRequest) -> LocalResponse:
+def add_objects(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST /batch/objects. Objects that exist are replaced. Each object has its own result."""
     bodies = objects(mapping(request.body).get("objects"))
     for body in bodies:
@@ -67,7 +67,7 @@ def add_objects(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, [_show_item(server.store, item, now) for item in store_objects(server, bodies)])
 
 
-def store_objects(server: Server, bodies: list[Body]) -> list[BatchEntry]:
+def store_objects(server: ServerState, bodies: list[Body]) -> list[BatchEntry]:
     """Add or replace objects, and return an entry for each."""
     store = server.store
     _create_all_tenants(server, bodies)
@@ -84,7 +84,7 @@ def store_objects(server: Server, bodies: list[Body]) -> list[BatchEntry]:
     return items
 
 
-def _create_all_tenants(server: Server, bodies: list[Body]) -> None:
+def _create_all_tenants(server: ServerState, bodies: list[Body]) -> None:
     """Create missing tenants. If one can't be created, the whole batch is refused, after auto-schema has run."""
     store = server.store
     tenants: dict[str, dict[str, None]] = {}
@@ -101,7 +101,7 @@ def _create_all_tenants(server: Server, bodies: list[Body]) -> None:
         raise
 
 
-def _prepare_item(server: Server, body: Body) -> BatchEntry:
+def _prepare_item(server: ServerState, body: Body) -> BatchEntry:
     """Check an object."""
     item = BatchEntry(body, class_of(body, server.store), body.get("id") or str(uuid.uuid4()))
     try:
@@ -117,7 +117,7 @@ def _prepare_item(server: Server, body: Body) -> BatchEntry:
     return item
 
 
-def _add_all_vectors(server: Server, items: list[BatchEntry]) -> None:
+def _add_all_vectors(server: ServerState, items: list[BatchEntry]) -> None:
     """Make missing vectors with one call of the vectorizer. If it fails, the objects without vectors fail."""
     drafts = [item.draft for item in items if item.draft is not None]
     try:
@@ -165,7 +165,7 @@ def _show_value(value: Any, definition: Mapping[str, Any] | None) -> Any:
     return shown
 
 
-def add_references(server: Server, request: LocalRequest) -> LocalResponse:
+def add_references(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST /batch/references. Each reference has its own result."""
     bodies = objects(request.body)
     for body in bodies:
@@ -230,7 +230,7 @@ def _check_ends(store: Store, source: Collection, id: str, target: BeaconTarget,
             raise Refusal(f"{collection.name}/{each} does not exist in tenant '{tenant}'")
 
 
-def delete_objects(server: Server, request: LocalRequest) -> LocalResponse:
+def delete_objects(server: ServerState, request: LocalRequest) -> LocalResponse:
     """DELETE /batch/objects: delete what a filter finds, or show it with `dryRun`."""
     body = mapping(request.body)
     match: Body = mapping(body.get("match"))

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
 
     from weaviate.local.exchange import LocalRequest
     from weaviate.local.search.filters import WhereClause
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import Partition, StoredObject
     from weaviate.local.storage.store import Store
@@ -36,7 +36,7 @@ DEFAULT_NEIGHBORS = 3
 NEVER = "0001-01-01T00:00:00.000Z"
 
 
-def create(server: Server, request: LocalRequest) -> LocalResponse:
+def create(server: ServerState, request: LocalRequest) -> LocalResponse:
     """Answer POST /v1/classifications."""
     body: dict[str, Any] = request.body or {}
     classifier = Classifier.from_body(server.store, body)
@@ -53,7 +53,7 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(201, {**shown, "status": "running", "meta": meta})
 
 
-def get(server: Server, request: LocalRequest) -> LocalResponse:
+def get(server: ServerState, request: LocalRequest) -> LocalResponse:
     """Answer GET /v1/classifications/{id}."""
     return LocalResponse(200, or_404(server.store.classifications.get(request.path["id"])))
 

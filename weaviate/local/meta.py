@@ -9,7 +9,7 @@ from weaviate.local.modules import MODULE, module_names
 
 if TYPE_CHECKING:
     from weaviate.local.exchange import LocalRequest
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
 
 VERSION = "1.39.0"
@@ -39,7 +39,7 @@ LINKS = (
 )
 
 
-def root(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001 - all handlers have the same arguments
+def root(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001 - all handlers have the same arguments
     """GET /v1."""
     links = [
         {"href": f"/v1{path}", "name": name}
@@ -49,12 +49,12 @@ def root(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG00
     return LocalResponse(200, {"links": links})
 
 
-def meta(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
+def meta(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
     """GET /v1/meta."""
     return LocalResponse(200, information(server))
 
 
-def information(server: Server) -> dict[str, Any]:
+def information(server: ServerState) -> dict[str, Any]:
     """Return the body of `/v1/meta`. The user's functions and backups are shown as modules."""
     modules: dict[str, Any] = {}
     if server.settings.backups is not None:
@@ -73,17 +73,17 @@ def information(server: Server) -> dict[str, Any]:
     }
 
 
-def probe(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
+def probe(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
     """GET /v1/.well-known/live and ready."""
     return LocalResponse(200)
 
 
-def openid(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
+def openid(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
     """GET /v1/.well-known/openid-configuration: there is no login by OpenID Connect."""
     return LocalResponse(404)
 
 
-def nodes(server: Server, request: LocalRequest) -> LocalResponse:
+def nodes(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET /v1/nodes and /v1/nodes/{className}."""
     output = request.query.get("output") or "minimal"
     if output not in ("minimal", "verbose"):

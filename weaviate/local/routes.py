@@ -17,7 +17,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from weaviate.local.exchange import LocalRequest, LocalResponse
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +26,7 @@ class Route:
 
     method: str
     template: str
-    handler: Callable[[Server, LocalRequest], LocalResponse]
+    handler: Callable[[ServerState, LocalRequest], LocalResponse]
     required: bool = True
 
 

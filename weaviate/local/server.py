@@ -9,7 +9,6 @@ import time
 import weakref
 from contextlib import contextmanager
 from dataclasses import replace
-from functools import cached_property
 from typing import TYPE_CHECKING, Any
 from urllib.parse import parse_qsl
 
@@ -30,7 +29,7 @@ from weaviate.local.exchange import (
     router,
 )
 from weaviate.local.modules import ModuleFunction
-from weaviate.local.server_settings import Settings
+from weaviate.local.server_settings import ServerState, Settings
 from weaviate.local.storage.store import Store
 from weaviate.warnings import warn_caller
 
@@ -38,9 +37,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Generator
 
     from weaviate.connect.transport import Deadline, Request
-    from weaviate.local.graphql.execution import Queries
     from weaviate.local.routes import Route
-    from weaviate.local.vectorizer import Vectorizer
 
 PROBES = ("/v1/.well-known/live", "/v1/.well-known/ready")
 WITHOUT_KEY = ("/", "/.well-known/openid-configuration")
@@ -58,7 +55,7 @@ def _milliseconds() -> int:
     return time.time_ns() // 1_000_000
 
 
-class Server:
+class Server(ServerState):
     """A server with its data in memory, or in the file `path`, which it shares with other servers of this process.
 
     It answers one request at a time. `now` returns the time in milliseconds. The other functions are those of `Client`.
@@ -75,30 +72,23 @@ class Server:
         reranker: Callable[[str, list[str]], Any] | None = None,
     ) -> None:
         self.path = path
-        self.settings = settings or Settings()
-        self.generator = None if generator is None else ModuleFunction("generator", generator)
-        self.reranker = None if reranker is None else ModuleFunction("reranker", reranker)
-        self.vectorizer: Vectorizer | None = None
+        generate = None if generator is None else ModuleFunction("generator", generator)
+        rerank = None if reranker is None else ModuleFunction("reranker", reranker)
+        embed = None
         if vectorizer is not None:
             from weaviate.local.vectorizer import Vectorizer
 
-            self.vectorizer = Vectorizer(vectorizer)
+            embed = Vectorizer(vectorizer)
         if path is None or path == ":memory:":
-            self.store = Store(now)
+            store = Store(now)
             self._close = None
         else:
             from weaviate.local.storage.sqlite import FILES
 
-            self.store = FILES.open(path, now)
-            self._close = weakref.finalize(self, FILES.close, self.store)
+            store = FILES.open(path, now)
+            self._close = weakref.finalize(self, FILES.close, store)
             self._close.atexit = False  # batches may be sent after the finalizers at exit
-
-    @cached_property
-    def queries(self) -> Queries:
-        """The state that GraphQL keeps between queries. graphql-core is slow to import, so the first query loads it."""
-        from weaviate.local.graphql.execution import Queries
-
-        return Queries(self)
+        super().__init__(settings or Settings(), store, embed, generate, rerank)
 
     def answer(
         self,

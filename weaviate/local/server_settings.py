@@ -1,17 +1,21 @@
-"""Settings of the local server, and the environment variables that `python -m weaviate.local` reads them from."""
+"""What handlers get of the local server: its settings, which may come from the environment, its data and modules."""
 
 from __future__ import annotations
 
 import socket
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import seconds_of
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
+
+    from weaviate.local.modules import ModuleFunction
+    from weaviate.local.storage.store import Store
+    from weaviate.local.vectorizer import Vectorizer
 
 VARIABLES = """\
 environment variables:
@@ -106,3 +110,16 @@ def data_file(environ: Mapping[str, str]) -> str | None:
         return None
     Path(folder).mkdir(parents=True, exist_ok=True)
     return str(Path(folder, "weaviate-local.db"))
+
+
+@dataclass(eq=False)
+class ServerState:
+    """The data of a server, and the user's functions that stand in for modules."""
+
+    settings: Settings
+    store: Store
+    vectorizer: Vectorizer | None
+    generator: ModuleFunction | None
+    reranker: ModuleFunction | None
+    queries: Any = None
+    """What GraphQL keeps between queries. graphql-core is slow to import, so the first query creates it."""

@@ -6,7 +6,7 @@ deleted only after a proof, in the same run, that its successor is the class tha
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Protocol
 
 from weaviate._core.definitions import has_tenants, referred_classes
 from weaviate._server import schema_calls
@@ -30,10 +30,19 @@ if TYPE_CHECKING:
     from weaviate._server.catalog import Inventory
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CheckpointKeeper
-    from weaviate.migration.class_mirror import ClassMirror
     from weaviate.migration.object_access import ObjectAccess
     from weaviate.migration.shard_states import Replicas
     from weaviate.types import JsonObject
+
+
+class Mirror(Protocol):
+    """What the gate asks of `ClassMirror`, which in turn deletes through the gate."""
+
+    writes: evidence.Writes
+
+    def catch_up(self, title: str) -> Flow[int]: ...
+
+    def is_source_read_only(self, version: tuple[int, ...]) -> Flow[bool]: ...
 
 
 class Gate:
@@ -68,7 +77,7 @@ class Gate:
                 raise MigrationError(f"{name} refers to {order.source} now: apply the schema again for a new plan")
         return copy
 
-    def check_writers(self, mirror: ClassMirror) -> Flow[None]:
+    def check_writers(self, mirror: Mirror) -> Flow[None]:
         """Check that the run saw no writes that a refill would lose or undo."""
         if self._order.refills and "writers" not in self._accept and (yield from mirror.writes.can_be_lost()):
             raise MigrationError(
@@ -76,7 +85,7 @@ class Gate:
                 "which can lose writes and undo deletes. Pause them and apply the schema again, or --accept writers"
             )
 
-    def prove(self, mirror: ClassMirror, replicas: Replicas, *, is_alone: bool) -> Flow[bool]:
+    def prove(self, mirror: Mirror, replicas: Replicas, *, is_alone: bool) -> Flow[bool]:
         """Open the gate if the read-only source and its copy are equal on all replicas. False asks for another try.
 
         `is_alone` is True if no other program can reach the source, which then need not be read-only.
@@ -95,7 +104,7 @@ class Gate:
         self._is_open = was_read_only and not changes
         return (yield from self.is_still_open(mirror))
 
-    def is_still_open(self, mirror: ClassMirror) -> Flow[bool]:
+    def is_still_open(self, mirror: Mirror) -> Flow[bool]:
         """Repeat the quick checks. A node that restarts forgets that a shard is read-only."""
         copy = yield from self.check_classes()
         if self._is_open and self.copy_identity:  # a class whose tenants are empty has none

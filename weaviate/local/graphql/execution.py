@@ -56,7 +56,7 @@ if TYPE_CHECKING:
     from graphql import DocumentNode, GraphQLResolveInfo, GraphQLSchema, SelectionNode
 
     from weaviate.local.search.near import Near
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
 
 
@@ -66,7 +66,7 @@ CACHED_DOCUMENTS = 100
 class Queries:
     """The GraphQL schema of one server, and the documents that were parsed with it."""
 
-    def __init__(self, server: Server) -> None:
+    def __init__(self, server: ServerState) -> None:
         self.server = server
         self.version = -1
         self.schema: GraphQLSchema
@@ -169,7 +169,7 @@ def _plain_numbers(value: Any) -> Any:
 class Root:
     """The query. Its fields are `Get`, `Aggregate` and `Explore`."""
 
-    server: Server
+    server: ServerState
 
     def resolve(self, name: str, info: GraphQLResolveInfo[Any], arguments: Mapping[str, Any]) -> Any:
         """Return the objects for `Explore`, or the classes for `Get` and `Aggregate`."""
@@ -182,7 +182,7 @@ class Root:
 class Classes:
     """`Get` or `Aggregate`. Its fields are the classes."""
 
-    server: Server
+    server: ServerState
     aggregated: bool
 
     def resolve(self, name: str, info: GraphQLResolveInfo[Any], arguments: Mapping[str, Any]) -> Sequence[Any]:
@@ -215,7 +215,7 @@ def _has_beacon_fragment(node: SelectionNode) -> bool:
 
 
 def get_results(
-    server: Server, collection: Collection, arguments: Mapping[str, Any], info: GraphQLResolveInfo[Any]
+    server: ServerState, collection: Collection, arguments: Mapping[str, Any], info: GraphQLResolveInfo[Any]
 ) -> list[RowResolver | GroupResolver]:
     """Return the results of one class."""
     nodes = [node for node in fields(info, selections(info.field_nodes)) if node.name.value == "_additional"]
@@ -281,7 +281,7 @@ def _check_tenant(info: GraphQLResolveInfo[Any], rows: Sequence[Row], selected: 
 DEFAULT_LIMIT = 20
 
 
-def explore(server: Server, arguments: Mapping[str, Any], selected: AbstractSet[str]) -> list[Members]:
+def explore(server: ServerState, arguments: Mapping[str, Any], selected: AbstractSet[str]) -> list[Members]:
     """Return the nearest objects of all classes. `selected` are the fields that the query asks for."""
     near = near_argument(arguments)
     if near is None:
@@ -310,7 +310,7 @@ def explore(server: Server, arguments: Mapping[str, Any], selected: AbstractSet[
     return [_result(*each) for each in sorted(found)[offset : offset + limit]]
 
 
-def _search_anywhere(server: Server, near: Near, collections: Sequence[Collection]) -> VectorSearch:
+def _search_anywhere(server: ServerState, near: Near, collections: Sequence[Collection]) -> VectorSearch:
     """Look up the vector to search for in the first class that has it. An object without a vector has an empty one."""
     problem = Refusal("there is no class to search")
     for collection in collections:

@@ -9,15 +9,15 @@ from weaviate.local.json_values import excerpt, mapping, objects
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
 
 
-def query(server: Server, request: LocalRequest) -> LocalResponse:
+def query(server: ServerState, request: LocalRequest) -> LocalResponse:
     """Answer POST /v1/graphql."""
     return LocalResponse(200, _result(server, mapping(request.body)))
 
 
-def query_batch(server: Server, request: LocalRequest) -> LocalResponse:
+def query_batch(server: ServerState, request: LocalRequest) -> LocalResponse:
     """Answer POST /v1/graphql/batch. A query that fails does not stop the others."""
     bodies = objects(request.body)
     if not bodies:
@@ -25,7 +25,7 @@ def query_batch(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, [_result_or_error(server, body) for body in bodies])
 
 
-def _result_or_error(server: Server, body: dict[str, Any]) -> dict[str, Any]:
+def _result_or_error(server: ServerState, body: dict[str, Any]) -> dict[str, Any]:
     """Return the result of one query of a batch."""
     try:
         return _result(server, body)
@@ -33,7 +33,7 @@ def _result_or_error(server: Server, body: dict[str, Any]) -> dict[str, Any]:
         return {"errors": [{"locations": None, "message": refusal.message, "path": None}]}
 
 
-def _result(server: Server, body: dict[str, Any]) -> dict[str, Any]:
+def _result(server: ServerState, body: dict[str, Any]) -> dict[str, Any]:
     """Return `data`, `errors` or both."""
     variables: Any = body.get("variables")
     if not body.get("query"):
@@ -42,4 +42,7 @@ def _result(server: Server, body: dict[str, Any]) -> dict[str, Any]:
         raise Refusal("there is no GraphQL without classes: create a class first")
     if variables is not None and not is_object(variables):
         raise Refusal(f"variables must be an object, {excerpt(variables)} was given")
-    return server.queries.run(body["query"], mapping(variables), body.get("operationName") or None)
+    from weaviate.local.graphql.execution import Queries
+
+    queries = server.queries = server.queries or Queries(server)
+    return queries.run(body["query"], mapping(variables), body.get("operationName") or None)

@@ -21,12 +21,12 @@ from weaviate.types import is_list, is_object
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
 
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.store import Store
     from weaviate.types import JsonObject
 
 
-def answer_batch_objects(server: Server, request: JsonObject) -> JsonObject:
+def answer_batch_objects(server: ServerState, request: JsonObject) -> JsonObject:
     """Add or replace objects. One that fails does not stop the others."""
     bodies: dict[int, JsonObject] = {}
     errors: dict[int, str] = {}
@@ -97,7 +97,7 @@ def _references_of(message: JsonObject, store: Store) -> JsonObject:
     return found
 
 
-def answer_batch_references(server: Server, request: JsonObject) -> JsonObject:
+def answer_batch_references(server: ServerState, request: JsonObject) -> JsonObject:
     """Add references. One that fails does not stop the others."""
     errors: list[JsonObject] = []
     for index, each in enumerate(request["references"]):
@@ -111,7 +111,7 @@ def answer_batch_references(server: Server, request: JsonObject) -> JsonObject:
     return {"errors": errors}
 
 
-def answer_batch_delete(server: Server, request: JsonObject) -> JsonObject:
+def answer_batch_delete(server: ServerState, request: JsonObject) -> JsonObject:
     """Delete what a filter finds. The objects of a dry run count as successful, unlike in the REST API."""
     store, tenant = server.store, request["tenant"] or ""
     collection = store.require(request["collection"])

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
     from weaviate.local.search.aggregation import ObjectMetrics, Statistics
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
     from weaviate.types import JsonObject
 
@@ -39,7 +39,7 @@ FIGURES = {
 """The kinds of statistics. Servers return the figures of numbers and dates on request, the others always."""
 
 
-def answer_aggregate(server: Server, request: JsonObject) -> JsonObject:
+def answer_aggregate(server: ServerState, request: JsonObject) -> JsonObject:
     """Answer an `AggregateRequest`."""
     collection = server.store.require(request["collection"])
     arguments = {**search_arguments(request, collection, server.store), "limit": request["limit"]}
@@ -106,7 +106,7 @@ def _grouped_by(collection: Collection, path: list[str], value: str) -> JsonObje
 # The methods of the message API: an encoded request in, an encoded reply out.
 
 
-def answer_message(server: Server, method: str, content: bytes) -> bytes:
+def answer_message(server: ServerState, method: str, content: bytes) -> bytes:
     """Answer a call of one of `METHODS`. The caller holds the lock of the store."""
     started = time.perf_counter()
     try:
@@ -117,7 +117,7 @@ def answer_message(server: Server, method: str, content: bytes) -> bytes:
     return encode(f"{method}Reply", {"took": time.perf_counter() - started, **reply})
 
 
-def _answer_tenants_get(server: Server, request: JsonObject) -> JsonObject:
+def _answer_tenants_get(server: ServerState, request: JsonObject) -> JsonObject:
     """List the tenants of a class: all, or those of the given names that exist."""
     collection = server.store.require(request["collection"])
     collection.check_multi_tenant()
@@ -133,7 +133,7 @@ def _answer_tenants_get(server: Server, request: JsonObject) -> JsonObject:
     }
 
 
-METHODS: Mapping[str, Callable[[Server, JsonObject], JsonObject]] = {
+METHODS: Mapping[str, Callable[[ServerState, JsonObject], JsonObject]] = {
     "Aggregate": answer_aggregate,
     "BatchDelete": answer_batch_delete,
     "BatchObjects": answer_batch_objects,

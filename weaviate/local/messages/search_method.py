@@ -22,7 +22,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
     from weaviate.local.search.generation import ResultT
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
     from weaviate.types import JsonObject
 
@@ -31,7 +31,7 @@ HIT_METADATA = ("uuid", "vector", "vectors", "distance")
 """The metadata that the objects of groups have."""
 
 
-def answer_search(server: Server, request: JsonObject) -> JsonObject:
+def answer_search(server: ServerState, request: JsonObject) -> JsonObject:
     """Answer a `SearchRequest`."""
     return SearchCall(server, request).reply()
 
@@ -39,7 +39,7 @@ def answer_search(server: Server, request: JsonObject) -> JsonObject:
 class SearchCall:
     """A checked `SearchRequest`."""
 
-    def __init__(self, server: Server, request: JsonObject) -> None:
+    def __init__(self, server: ServerState, request: JsonObject) -> None:
         self.server = server
         self.request = request
         self.collection = server.store.require(request["collection"])
@@ -199,7 +199,7 @@ class ModuleCalls:
                 names += self.generate["groupedResult"]["properties"] or collection.properties
         return [name.strip() for name in names]
 
-    def apply(self, server: Server, results: Sequence[ResultT]) -> Sequence[ResultT]:
+    def apply(self, server: ServerState, results: Sequence[ResultT]) -> Sequence[ResultT]:
         """Rerank and generate."""
         if self.rerank is not None:
             results = rerank(server, results, self.rerank)

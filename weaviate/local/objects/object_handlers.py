@@ -21,12 +21,12 @@ if TYPE_CHECKING:
     from collections.abc import Iterable, Mapping, Sequence
 
     from weaviate.local.exchange import LocalRequest
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import StoredObject
 
 
-def create(server: Server, request: LocalRequest) -> LocalResponse:
+def create(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST /objects."""
     body = mapping(request.body)
     given = check_id(body.get("id"))
@@ -47,7 +47,7 @@ def create(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, shown)
 
 
-def validate(server: Server, request: LocalRequest) -> LocalResponse:
+def validate(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST /objects/validate: check an object without storing it."""
     body = mapping(request.body)
     check_id(body.get("id"))
@@ -58,7 +58,7 @@ def validate(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200)
 
 
-def list_objects(server: Server, request: LocalRequest) -> LocalResponse:
+def list_objects(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET /objects: a page of the objects of one class, or of all."""
     include = _included(request)
     offset, limit = request.integer("offset") or 0, request.integer("limit")
@@ -91,7 +91,7 @@ def list_objects(server: Server, request: LocalRequest) -> LocalResponse:
 
 
 def _page_of(
-    server: Server, collection: Collection, request: LocalRequest, offset: int, limit: int
+    server: ServerState, collection: Collection, request: LocalRequest, offset: int, limit: int
 ) -> Iterable[StoredObject]:
     """Return a page of the objects of a class."""
     from weaviate.local.search.sorting import check_cursor, check_page, first_sorted, sort_keys
@@ -115,7 +115,7 @@ def _tenant_of(request: LocalRequest) -> str:
     return request.tenant if "className" in request.path else ""
 
 
-def _find_object(server: Server, request: LocalRequest) -> tuple[Collection, StoredObject]:
+def _find_object(server: ServerState, request: LocalRequest) -> tuple[Collection, StoredObject]:
     """Return the object of the path. Raises status 404 without a body if it does not exist."""
     id = check_id(request.path["id"])
     if "className" in request.path:
@@ -129,7 +129,7 @@ def _find_object(server: Server, request: LocalRequest) -> tuple[Collection, Sto
     raise empty(404)
 
 
-def get(server: Server, request: LocalRequest) -> LocalResponse:
+def get(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET /objects/{className}/{id}, and without the class."""
     check_id(request.path["id"])
     include = _included(request)
@@ -144,13 +144,13 @@ def get(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, shown | {"vectorWeights": None})
 
 
-def head(server: Server, request: LocalRequest) -> LocalResponse:
+def head(server: ServerState, request: LocalRequest) -> LocalResponse:
     """HEAD /objects/{className}/{id}, and without the class."""
     _find_object(server, request)
     return LocalResponse(204)
 
 
-def replace(server: Server, request: LocalRequest) -> LocalResponse:
+def replace(server: ServerState, request: LocalRequest) -> LocalResponse:
     """PUT /objects/{className}/{id}, and without the class."""
     id, body = check_id(request.path["id"]), mapping(request.body)
     given = check_id(body.get("id"))
@@ -173,7 +173,7 @@ def replace(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, {**_show(collection, stored, tenant), **show_given_vectors(draft.vectors, body)})
 
 
-def update(server: Server, request: LocalRequest) -> LocalResponse:
+def update(server: ServerState, request: LocalRequest) -> LocalResponse:
     """PATCH /objects/{className}/{id}, and without the class. Nulls remove properties, references are added."""
     id = check_id(request.path["id"])
     if request.body is None:
@@ -204,7 +204,7 @@ def update(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(204)
 
 
-def delete(server: Server, request: LocalRequest) -> LocalResponse:
+def delete(server: ServerState, request: LocalRequest) -> LocalResponse:
     """DELETE /objects/{className}/{id}, and without the class. With a class, a missing object is no error."""
     id = check_id(request.path["id"])
     request.check_consistency()
@@ -218,7 +218,7 @@ def delete(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(204)
 
 
-def add_reference(server: Server, request: LocalRequest) -> LocalResponse:
+def add_reference(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST .../references/{propertyName}. A reference can be there twice."""
     (given,) = _check_beacons(request, [mapping(request.body)])
     collection = _source_class(server, request)
@@ -229,7 +229,7 @@ def add_reference(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200)
 
 
-def replace_references(server: Server, request: LocalRequest) -> LocalResponse:
+def replace_references(server: ServerState, request: LocalRequest) -> LocalResponse:
     """PUT .../references/{propertyName}."""
     given = _check_beacons(request, objects(request.body))
     collection = _source_class(server, request)
@@ -240,7 +240,7 @@ def replace_references(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200)
 
 
-def delete_reference(server: Server, request: LocalRequest) -> LocalResponse:
+def delete_reference(server: ServerState, request: LocalRequest) -> LocalResponse:
     """DELETE .../references/{propertyName}. Removes all equal references. A missing one is no error."""
     (given,) = _check_beacons(request, [mapping(request.body)])
     collection = _source_class(server, request)
@@ -264,7 +264,7 @@ def _check_beacons(request: LocalRequest, bodies: list[dict[str, Any]]) -> list[
     return beacons
 
 
-def _source_class(server: Server, request: LocalRequest) -> Collection:
+def _source_class(server: ServerState, request: LocalRequest) -> Collection:
     """Return the class of the path, or of its object if the path has no class."""
     check_id(request.path["id"])
     if "className" not in request.path:

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from array import array
     from collections.abc import Iterable, Mapping
 
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.store import Store
 
@@ -53,7 +53,7 @@ def class_of(body: Body, store: Store) -> str:
     return store.aliases.get(name, name)
 
 
-def prepare(server: Server, body: Body, *, may_create: bool = True) -> Draft:
+def prepare(server: ServerState, body: Body, *, may_create: bool = True) -> Draft:
     """Return an object in the form that is stored. Creates missing classes, properties and tenants.
 
     Without `may_create`, the class must exist. Errors of auto-schema have status 500 with it, and 422 without.
@@ -64,7 +64,7 @@ def prepare(server: Server, body: Body, *, may_create: bool = True) -> Draft:
         raise depth_refused(error) or error from None
 
 
-def _prepare(server: Server, body: Body, *, may_create: bool) -> Draft:
+def _prepare(server: ServerState, body: Body, *, may_create: bool) -> Draft:
     store = server.store
     name = class_of(body, store)
     if not name:
@@ -148,7 +148,7 @@ Definition = dict[str, Any]
 STRINGS = frozenset({"text", "date", "uuid"})
 
 
-def ensure(server: Server, class_name: str, values: Mapping[str, Any], *, may_create: bool) -> Collection:
+def ensure(server: ServerState, class_name: str, values: Mapping[str, Any], *, may_create: bool) -> Collection:
     """Return the class of an object with a property for each of its values."""
     store = server.store
     collection = store.collections.get(class_name)

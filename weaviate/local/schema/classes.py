@@ -26,7 +26,7 @@ from weaviate.types import is_list, is_object
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
 
 Document = dict[str, Any]
@@ -37,7 +37,7 @@ MAX_SHARDS = 100_000
 AS_IT_IS = "To take the class as it is, set production_schema=True, or --production-schema on the command line"
 
 
-def complete(body: Mapping[str, Any], server: Server) -> Document:
+def complete(body: Mapping[str, Any], server: ServerState) -> Document:
     """Return the definition of a new class with all defaults."""
     _check_enums(body)
     name = capitalised(body.get("class") or "")
@@ -60,7 +60,7 @@ def complete(body: Mapping[str, Any], server: Server) -> Document:
     return document
 
 
-def update(collection: Collection, body: Mapping[str, Any], server: Server) -> Document:
+def update(collection: Collection, body: Mapping[str, Any], server: ServerState) -> Document:
     """Return the definition of a class after an update. Settings that the body does not have are reset."""
     old = collection.document
     check_unchanged("the name", old["class"], capitalised(body.get("class") or ""))
@@ -108,7 +108,7 @@ def check_tenant(name: str) -> None:
         raise Refusal(f"'{name}' is not a valid tenant name: use 1 to 64 letters, digits, _ and -")
 
 
-def _properties(body: Mapping[str, Any], name: str, server: Server) -> list[Document] | None:
+def _properties(body: Mapping[str, Any], name: str, server: ServerState) -> list[Document] | None:
     """Return the properties of a class with all defaults, None if the body has none."""
     given = body.get("properties")
     return None if given is None else complete_all(objects(given), (), {name, *server.store.collections}.__contains__)
@@ -138,7 +138,7 @@ def _multi_tenancy(given: Mapping[str, Any]) -> Document:
     return settings
 
 
-def _vectors(body: Mapping[str, Any], server: Server) -> Document:
+def _vectors(body: Mapping[str, Any], server: ServerState) -> Document:
     """Return the settings of the default vector, or of the named vectors."""
     named: dict[str, Any] = mapping(body.get("vectorConfig"))
     if not named:
@@ -155,7 +155,7 @@ def _vectors(body: Mapping[str, Any], server: Server) -> Document:
     return {"vectorConfig": {name: _named_vector(name, config, server) for name, config in named.items()}}
 
 
-def _named_vector(name: str, config: Mapping[str, Any], server: Server) -> Document:
+def _named_vector(name: str, config: Mapping[str, Any], server: ServerState) -> Document:
     """Return the settings of a named vector."""
     if not PROPERTY.fullmatch(name) or len(name) > 230:
         raise Refusal(f"'{name}' is not a valid name for a vector: use up to 230 letters, digits and _")
@@ -169,7 +169,7 @@ def _named_vector(name: str, config: Mapping[str, Any], server: Server) -> Docum
     return {"vectorizer": given, **_vector_index(config, module, server, named=True)}
 
 
-def _updated_vectors(old: Document, body: Mapping[str, Any], server: Server) -> Document:
+def _updated_vectors(old: Document, body: Mapping[str, Any], server: ServerState) -> Document:
     """Return the settings of vectors after an update, which may add named vectors."""
     new: Document = {}
     if "vectorIndexType" in old:
@@ -204,7 +204,7 @@ def _updated_named_vector(name: str, old: Document, config: Mapping[str, Any]) -
     return {**old, "vectorIndexConfig": updated_index(old, config)}
 
 
-def _vectorizer(name: str | None, server: Server) -> str:
+def _vectorizer(name: str | None, server: ServerState) -> str:
     """Return the vectorizer of a class. The function that the client was given stands in for all that take texts."""
     if not name:
         return MODULE if server.vectorizer is not None and server.vectorizer.is_default else "none"
@@ -222,7 +222,7 @@ def _vectorizer(name: str | None, server: Server) -> str:
     return name
 
 
-def _vector_index(config: Mapping[str, Any], module: str, server: Server, *, named: bool) -> Document:
+def _vector_index(config: Mapping[str, Any], module: str, server: ServerState, *, named: bool) -> Document:
     """Return the type and the settings of a vector index, which must fit its vectorizer."""
     index = new_index(config)
     if index["vectorIndexType"] == "dynamic" and not server.settings.production_schema:
@@ -318,7 +318,7 @@ def _sharding_settings(given: Any) -> Mapping[str, Any]:
     return mapping(given)
 
 
-def _replication(given: Mapping[str, Any], server: Server, old: Document | None = None) -> Document:
+def _replication(given: Mapping[str, Any], server: ServerState, old: Document | None = None) -> Document:
     """Return the settings of replication. Whatever the factor is, objects are stored once."""
     factor = max(given.get("factor") or 1, 1)
     if factor > replication_factor(old or {}) and not server.settings.production_schema:

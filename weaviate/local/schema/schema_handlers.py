@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from collections.abc import Generator, Mapping
 
     from weaviate.local.exchange import LocalRequest
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
 
 STATUSES = {"HOT": "HOT", "ACTIVE": "HOT", "COLD": "COLD", "INACTIVE": "COLD"}
@@ -43,28 +43,28 @@ def _schema_errors() -> Generator[None]:
         raise schema_refused(refusal.message) from refusal
 
 
-def _find_class(server: Server, request: LocalRequest) -> Collection:
+def _find_class(server: ServerState, request: LocalRequest) -> Collection:
     """Return the class of the path. Raises status 404 without a body."""
     return or_404(server.store.find(request.path["className"]))
 
 
-def list_classes(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001 - all handlers have the same arguments
+def list_classes(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001 - all handlers have the same arguments
     """GET /schema."""
     return LocalResponse(200, {"classes": [each.document for each in server.store.collections.values()]})
 
 
-def create_class(server: Server, request: LocalRequest) -> LocalResponse:
+def create_class(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST /schema."""
     with _schema_errors():
         return LocalResponse(200, server.store.create_class(classes.complete(mapping(request.body), server)).document)
 
 
-def get_class(server: Server, request: LocalRequest) -> LocalResponse:
+def get_class(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET /schema/{className}."""
     return LocalResponse(200, _find_class(server, request).document)
 
 
-def update_class(server: Server, request: LocalRequest) -> LocalResponse:
+def update_class(server: ServerState, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}."""
     collection = or_404(server.store.find(request.path["className"], by_alias=False))
     with _schema_errors():
@@ -73,7 +73,7 @@ def update_class(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, collection.document)
 
 
-def delete_class(server: Server, request: LocalRequest) -> LocalResponse:
+def delete_class(server: ServerState, request: LocalRequest) -> LocalResponse:
     """DELETE /schema/{className}. A class that does not exist is no error."""
     collection = server.store.find(request.path["className"], by_alias=False)
     if collection is not None:
@@ -81,7 +81,7 @@ def delete_class(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200)
 
 
-def add_property(server: Server, request: LocalRequest) -> LocalResponse:
+def add_property(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST /schema/{className}/properties."""
     body = mapping(request.body)
     check_tokenizations([body])
@@ -94,7 +94,7 @@ def add_property(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, added)
 
 
-def delete_index(server: Server, request: LocalRequest) -> LocalResponse:
+def delete_index(server: ServerState, request: LocalRequest) -> LocalResponse:
     """DELETE /schema/{className}/properties/{propertyName}/index/{indexName}."""
     flag = f"index{capitalised(request.path['indexName'])}"
     if flag not in FLAGS:
@@ -107,7 +107,7 @@ def delete_index(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200)
 
 
-def tokenize(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
+def tokenize(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
     """POST /tokenize: the tokens of a text with the given settings. Words have the English stopwords by default."""
     body = mapping(request.body)
     tokenization = body.get("tokenization")
@@ -123,7 +123,7 @@ def tokenize(server: Server, request: LocalRequest) -> LocalResponse:  # noqa: A
     return _show_tokens(request, definition, inverted_index)
 
 
-def tokenize_property(server: Server, request: LocalRequest) -> LocalResponse:
+def tokenize_property(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST /schema/{className}/properties/{propertyName}/tokenize."""
     collection = _find_class(server, request)
     definition = or_404(collection.properties.get(uncapitalised(request.path["propertyName"])))
@@ -142,7 +142,7 @@ def _show_tokens(
     return LocalResponse(200, {"indexed": tokens, "query": [each for each in tokens if each not in stopwords]})
 
 
-def list_shards(server: Server, request: LocalRequest) -> LocalResponse:
+def list_shards(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET /schema/{className}/shards."""
     collection = server.store.require(request.path["className"], 404)
     return LocalResponse(
@@ -155,7 +155,7 @@ def list_shards(server: Server, request: LocalRequest) -> LocalResponse:
     )
 
 
-def update_shard(server: Server, request: LocalRequest) -> LocalResponse:
+def update_shard(server: ServerState, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}/shards/{shardName}. A shard that does not exist is no error."""
     collection = server.store.require(request.path["className"], 404, by_alias=False)
     status: str = mapping(request.body).get("status") or ""
@@ -167,7 +167,7 @@ def update_shard(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, {"status": status})
 
 
-def _find_tenants(server: Server, request: LocalRequest, *, by_alias: bool = False) -> Collection:
+def _find_tenants(server: ServerState, request: LocalRequest, *, by_alias: bool = False) -> Collection:
     """Return the class of the path, which must have multi-tenancy."""
     collection = server.store.require(request.path["className"], by_alias=by_alias)
     collection.check_multi_tenant()
@@ -198,7 +198,7 @@ def _show_tenants(tenants: Mapping[str, str | None]) -> list[dict[str, str]]:
     return [{"name": name, **({"activityStatus": status} if status else {})} for name, status in tenants.items()]
 
 
-def create_tenants(server: Server, request: LocalRequest) -> LocalResponse:
+def create_tenants(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST /schema/{className}/tenants. Tenants that exist are not changed."""
     tenants = _parse_tenants(request)
     collection = _find_tenants(server, request)
@@ -208,7 +208,7 @@ def create_tenants(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, _show_tenants(tenants))
 
 
-def update_tenants(server: Server, request: LocalRequest) -> LocalResponse:
+def update_tenants(server: ServerState, request: LocalRequest) -> LocalResponse:
     """PUT /schema/{className}/tenants. Tenants that do not exist are an error, but the others are updated."""
     tenants = _parse_tenants(request)
     if missing := [name for name, status in tenants.items() if status is None]:
@@ -222,25 +222,25 @@ def update_tenants(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, _show_tenants(tenants))
 
 
-def delete_tenants(server: Server, request: LocalRequest) -> LocalResponse:
+def delete_tenants(server: ServerState, request: LocalRequest) -> LocalResponse:
     """DELETE /schema/{className}/tenants. Tenants that do not exist are no error."""
     server.store.drop_tenants(_find_tenants(server, request), request.body or [])
     return LocalResponse(200)
 
 
-def list_tenants(server: Server, request: LocalRequest) -> LocalResponse:
+def list_tenants(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET /schema/{className}/tenants."""
     return LocalResponse(200, _show_tenants(_find_tenants(server, request, by_alias=True).tenants))
 
 
-def get_tenant(server: Server, request: LocalRequest) -> LocalResponse:
+def get_tenant(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET and HEAD /schema/{className}/tenants/{tenantName}."""
     collection = _find_tenants(server, request, by_alias=True)
     name = request.path["tenantName"]
     return LocalResponse(200, {"name": name, "activityStatus": or_404(collection.tenants.get(name))})
 
 
-def _alias_target(server: Server, request: LocalRequest) -> str:
+def _alias_target(server: ServerState, request: LocalRequest) -> str:
     """Return the class of the body, which must exist."""
     target = capitalised(mapping(request.body).get("class") or "")
     if target not in server.store.collections:
@@ -248,7 +248,7 @@ def _alias_target(server: Server, request: LocalRequest) -> str:
     return target
 
 
-def _find_alias(server: Server, request: LocalRequest) -> str:
+def _find_alias(server: ServerState, request: LocalRequest) -> str:
     """Return the alias of the path, which must exist."""
     alias = capitalised(request.path["aliasName"])
     if alias not in server.store.aliases:
@@ -256,7 +256,7 @@ def _find_alias(server: Server, request: LocalRequest) -> str:
     return alias
 
 
-def list_aliases(server: Server, request: LocalRequest) -> LocalResponse:
+def list_aliases(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET /aliases, of all classes or of one."""
     wanted = capitalised(request.query.get("class", ""))
     aliases = [
@@ -267,7 +267,7 @@ def list_aliases(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, {"aliases": aliases})
 
 
-def create_alias(server: Server, request: LocalRequest) -> LocalResponse:
+def create_alias(server: ServerState, request: LocalRequest) -> LocalResponse:
     """POST /aliases."""
     alias = capitalised(mapping(request.body).get("alias") or "")
     target = _alias_target(server, request)
@@ -280,20 +280,20 @@ def create_alias(server: Server, request: LocalRequest) -> LocalResponse:
     return LocalResponse(200, {"alias": alias, "class": target})
 
 
-def get_alias(server: Server, request: LocalRequest) -> LocalResponse:
+def get_alias(server: ServerState, request: LocalRequest) -> LocalResponse:
     """GET /aliases/{aliasName}."""
     alias = _find_alias(server, request)
     return LocalResponse(200, {"alias": alias, "class": server.store.aliases[alias]})
 
 
-def update_alias(server: Server, request: LocalRequest) -> LocalResponse:
+def update_alias(server: ServerState, request: LocalRequest) -> LocalResponse:
     """PUT /aliases/{aliasName}."""
     alias, target = _find_alias(server, request), _alias_target(server, request)
     server.store.save_alias(alias, target)
     return LocalResponse(200, {"alias": alias, "class": target})
 
 
-def delete_alias(server: Server, request: LocalRequest) -> LocalResponse:
+def delete_alias(server: ServerState, request: LocalRequest) -> LocalResponse:
     """DELETE /aliases/{aliasName}."""
     server.store.save_alias(_find_alias(server, request), None)
     return LocalResponse(204)

@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence, ValuesView
     from collections.abc import Set as AbstractSet
 
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import StoredObject
 
@@ -30,7 +30,7 @@ DEFAULT_OCCURRENCES = 5
 
 
 def aggregate(
-    server: Server, collection: Collection, arguments: Mapping[str, Any], selected: Iterable[str]
+    server: ServerState, collection: Collection, arguments: Mapping[str, Any], selected: Iterable[str]
 ) -> list[ObjectMetrics]:
     """Aggregate all objects as one, or by group. `selected` are the fields that the query asks for."""
     tenant: str = arguments.get("tenant") or ""
@@ -70,7 +70,7 @@ def _check_property(collection: Collection, name: str, *, indexed: bool) -> None
 
 
 def _searched_documents(
-    server: Server, collection: Collection, tenant: str, arguments: Mapping[str, Any]
+    server: ServerState, collection: Collection, tenant: str, arguments: Mapping[str, Any]
 ) -> AbstractSet[int] | None:
     """Return the documents that filter and search find, None without both."""
     limit: int | None = arguments.get("objectLimit")
@@ -92,7 +92,7 @@ def _searched_documents(
 
 
 def _nearest(
-    server: Server,
+    server: ServerState,
     collection: Collection,
     tenant: str,
     near: Near,
@@ -106,7 +106,7 @@ def _nearest(
 
 
 def _hybrid_documents(
-    server: Server,
+    server: ServerState,
     collection: Collection,
     tenant: str,
     argument: Mapping[str, Any],

@@ -16,8 +16,11 @@ from weaviate.local.storage.columns import float32s
 from weaviate.local.storage.partition import FEW, TextIndex
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterable, Mapping, Sequence
     from collections.abc import Set as AbstractSet
+
+    import numpy as np
+    from numpy.typing import NDArray
 
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import Partition
@@ -86,9 +89,7 @@ class Ranking:
         """Return documents with their scores in float32, best first. Equal scores stay in the order of insertion."""
         if len(self.partition.documents) > FEW:
             with suppress(ImportError):
-                from weaviate.local.search.numpy_search import best
-
-                return best(self, limit, allowed)
+                return _best_with_numpy(self, limit, allowed)
         scores = self.scores(allowed)
         singles = zip(scores, float32s(list(scores.values())), strict=True)
         return nsmallest(limit, singles, key=lambda pair: (-pair[1], pair[0]))
@@ -178,3 +179,46 @@ class Ranking:
                     frequency, length = having[-1].postings(word).frequency(document), having[-1].lengths[document]
                     parts += [f", BM25F_{word}_frequency:{frequency}", f", BM25F_{word}_propLength:{length}"]
         return "".join(parts)
+
+
+def _best_with_numpy(ranking: Ranking, limit: int, allowed: AbstractSet[int] | None) -> list[tuple[int, float]]:
+    """Return what `Ranking.best` does, in less time."""
+    import numpy as np
+
+    size = ranking.partition.next_document
+    scores, matches = np.zeros(size), np.zeros(size, np.bool_)
+    for query in ranking.queries:
+        least = ranking.least_words(query)
+        for index in query.indexes:
+            kept = _word_counts(ranking.counted(query, index), query.words, size) >= least if least > 1 else None
+            shortest, growth = ranking.length_terms(index)
+            damping = growth * np.array(index.lengths)
+            for word in query.words:
+                postings = index.postings(word)
+                documents, frequencies = np.array(postings.documents, np.intp), np.array(postings.frequencies)
+                if kept is not None:
+                    documents, frequencies = documents[kept[documents]], frequencies[kept[documents]]
+                weight = ranking.weight(query, index, word)
+                scores[documents] += weight * frequencies / (frequencies + shortest + damping[documents])
+                matches[documents] = True
+    documents = np.flatnonzero(matches) if allowed is None else np.fromiter(allowed, np.intp, len(allowed))
+    documents = documents[matches[documents]]
+    found = scores[documents].astype(np.float32)
+    if 0 < limit < len(found):
+        is_good = found >= np.partition(found, -limit)[-limit]
+        documents, found = documents[is_good], found[is_good]
+    order = np.lexsort((documents, -found))[:limit]
+    return list(zip(documents[order].tolist(), found[order].tolist(), strict=True))
+
+
+def _word_counts(indexes: Iterable[TextIndex], words: Iterable[str], size: int) -> NDArray[np.int32]:
+    """Return how many of the words each document has in some properties."""
+    import numpy as np
+
+    counts = np.zeros(size, np.int32)
+    for word in words:
+        has_word = np.zeros(size, np.bool_)
+        for index in indexes:
+            has_word[np.array(index.postings(word).documents, np.intp)] = True
+        counts += has_word
+    return counts

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping, Sequence
 
     from weaviate.local.modules import ModuleFunction
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
 
 ResultT = TypeVar("ResultT", bound=Row | RowGroup)
 # Prompts are filled by the rules of the server:
@@ -27,7 +27,7 @@ ResultT = TypeVar("ResultT", bound=Row | RowGroup)
 PLACEHOLDER = re.compile(r"\{([\w\s]*)\}", re.ASCII)
 
 
-def rerank(server: Server, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
+def rerank(server: ServerState, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
     """Sort results by the scores of the reranker. A value that is no string counts as an empty one."""
     reranker = require_function(server.reranker, "reranker", "reranker", "word_reranker")
     if not results:
@@ -43,7 +43,7 @@ def rerank(server: Server, results: Sequence[ResultT], argument: Mapping[str, An
     return [replace(result, rerank_score=score) for score, result in ranked]
 
 
-def generate(server: Server, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
+def generate(server: ServerState, results: Sequence[ResultT], argument: Mapping[str, Any]) -> list[ResultT]:
     """Add a text to each result for `singleResult`, and one to the first result for `groupedResult`."""
     generator = require_function(server.generator, "generative", "generator", "echo_generator")
     single: Mapping[str, Any] = argument.get("singleResult") or {}

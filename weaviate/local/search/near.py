@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from collections.abc import Set as AbstractSet
 
     from weaviate.local.search.result_rows import Row
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import Partition
 
@@ -200,7 +200,7 @@ def normalized(found: Mapping[int, float]) -> dict[int, float]:
     return {document: (distance - least) / spread if spread else 1.0 for document, distance in found.items()}
 
 
-def vector_search(near: Near, server: Server, collection: Collection, tenant: str) -> VectorSearch:
+def vector_search(near: Near, server: ServerState, collection: Collection, tenant: str) -> VectorSearch:
     """Look up the vectors that a near* argument stands for."""
     check_targets(collection, near.targets)
     names = tuple(near.targets or collection.searched_vectors)
@@ -249,7 +249,7 @@ class NoVector(Refusal):
 
 
 def _object_vector(
-    argument: Mapping[str, Any], name: str, server: Server, collection: Collection, tenant: str
+    argument: Mapping[str, Any], name: str, server: ServerState, collection: Collection, tenant: str
 ) -> array[float]:
     """Return a vector of the object that `id` or `beacon` names."""
     id: str = argument.get("id") or ""
@@ -267,7 +267,7 @@ def _object_vector(
 
 
 def _text_vectors(
-    argument: Mapping[str, Any], names: Sequence[str], server: Server, collection: Collection, tenant: str
+    argument: Mapping[str, Any], names: Sequence[str], server: ServerState, collection: Collection, tenant: str
 ) -> list[array[float]]:
     """Return the vector of the concepts for each target, moved towards and away from other texts and objects."""
     _check_vectorized(collection, names)

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
     from weaviate.local.search.near import Near
-    from weaviate.local.server import Server
+    from weaviate.local.server_settings import ServerState
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import StoredObject
 
@@ -45,7 +45,7 @@ class ObjectSearch:
 
     def __init__(
         self,
-        server: Server,
+        server: ServerState,
         collection: Collection,
         arguments: Mapping[str, Any],
         additional_fields: set[str],

@@ -1,0 +1,177 @@
+"""The socket of an asyncio connection, with the deadline and the limits of its request."""
+
+from __future__ import annotations
+
+import asyncio
+import select
+import sys
+from contextlib import asynccontextmanager
+from math import inf
+from typing import TYPE_CHECKING, Any, cast
+
+import httpcore2
+
+if TYPE_CHECKING:
+    from collections.abc import AsyncGenerator
+    from ssl import SSLContext
+
+    from weaviate.connect.pool import Exchange
+
+_READ_SIZE = 64 * 1024
+"""Bytes."""
+
+_MAX_UNREAD = 100
+"""Pieces of data that are received before reading is paused."""
+
+
+class AsyncBackend(httpcore2.AsyncNetworkBackend):
+    """Opens the stream of one connection."""
+
+    def __init__(self, exchange: Exchange) -> None:
+        self.exchange = exchange
+        self.stream: _AsyncStream | None = None
+
+    async def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> _AsyncStream:
+        """Connect before the deadline."""
+        stream = _AsyncStream(self.exchange)
+        async with _connecting(self.exchange):
+            await asyncio.get_running_loop().create_connection(lambda: stream, host, port)
+        self.stream = stream
+        return stream
+
+    def close(self) -> None:
+        """Close the stream."""
+        if self.stream is not None:
+            self.stream.close()
+
+
+class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
+    """The bytes of an asyncio transport. The streams of httpcore2, which use anyio, need twice the CPU time.
+
+    Without a buffer of its own, asyncio allocates 256 KiB for each read, which the system has to map and to clear.
+    """
+
+    _transport: asyncio.Transport
+    _waiter: asyncio.Future[None] | None = None
+    _timer: asyncio.TimerHandle | None = None
+    _waits_until = _timer_at = inf
+    _error: Exception | None = None
+    _is_lost = False
+
+    def __init__(self, exchange: Exchange) -> None:
+        self._exchange = exchange
+        self._loop = asyncio.get_running_loop()
+        self._buffer = memoryview(bytearray(_READ_SIZE))
+        self._received: list[bytes] = []
+
+    async def write(self, buffer: bytes, *_: Any, **__: Any) -> None:
+        if buffer:  # Python 3.12 and 3.13 would try to send an empty one forever
+            self._exchange.unsent.append(buffer)
+
+    async def read(self, *_: Any, **__: Any) -> bytes:
+        exchange = self._exchange
+        if exchange.unsent:
+            unsent, exchange.unsent = exchange.unsent, []
+            self._transport.writelines(unsent)
+        while not self._has_news:
+            unsent_bytes = self._transport.get_write_buffer_size()
+            await self._wait(exchange.read_timeout())
+            if not self._has_news and self._transport.get_write_buffer_size() >= unsent_bytes:
+                raise TimeoutError
+        received, self._received = self._received, []
+        if len(received) > _MAX_UNREAD:
+            self._transport.resume_reading()
+        if self._error and not received:
+            raise httpcore2.ReadError(str(self._error))
+        exchange.is_answered |= bool(received)
+        return b"".join(received)
+
+    @property
+    def _has_news(self) -> bool:
+        """True if `read` does not have to wait."""
+        return bool(self._received) or self._is_lost
+
+    def _wait(self, seconds: float | None) -> asyncio.Future[None]:
+        """Wait for news. Waits share one timer, because setting and canceling one takes as long as parsing a head."""
+        self._waiter = self._loop.create_future()
+        self._waits_until = inf if seconds is None else self._loop.time() + seconds
+        if self._waits_until < self._timer_at:
+            self._set_timer(self._waits_until)
+        return self._waiter
+
+    def _set_timer(self, at: float) -> None:
+        if self._timer is not None:
+            self._timer.cancel()
+        self._timer_at, self._timer = at, None if at == inf else self._loop.call_at(at, self._on_timer)
+
+    def _on_timer(self) -> None:
+        if self._waits_until > self._timer_at:  # it was set for an earlier wait
+            self._set_timer(self._waits_until)
+        else:
+            self._set_timer(inf)
+            self._wake()
+
+    def _wake(self) -> None:
+        if self._waiter is not None and not self._waiter.done():
+            self._waiter.set_result(None)
+
+    def close(self) -> None:
+        if not self._is_lost:
+            self._is_lost = True
+            self._transport.abort()
+
+    async def aclose(self) -> None:
+        self.close()
+
+    async def start_tls(self, ssl_context: SSLContext, server_hostname: str | None = None, *_: Any, **__: Any) -> Any:
+        start = asyncio.get_running_loop().start_tls
+        async with _connecting(self._exchange):
+            transport = await start(self._transport, self, ssl_context, server_hostname=server_hostname)
+        self._transport = cast("asyncio.Transport", transport)
+        return self
+
+    def get_extra_info(self, info: str) -> Any:
+        if info != "is_readable":
+            return self._transport.get_extra_info(info)
+        # The event loop may not have run since the server closed the connection.
+        return self._has_news or _has_input(self._transport.get_extra_info("socket").fileno())
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self._transport = cast("asyncio.Transport", transport)
+        self._exchange.socket = transport.get_extra_info("socket")
+
+    def get_buffer(self, sizehint: int) -> memoryview:  # noqa: ARG002 - reads are small
+        return self._buffer
+
+    def buffer_updated(self, nbytes: int) -> None:
+        self._received.append(bytes(self._buffer[:nbytes]))
+        self._wake()
+        if len(self._received) > _MAX_UNREAD:
+            self._transport.pause_reading()
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        self._error, self._is_lost = exc, True
+        self._exchange.socket = None
+        self._set_timer(inf)
+        self._wake()
+
+
+def _has_input(descriptor: int) -> bool:
+    if descriptor < 0:
+        return True
+    if sys.platform == "win32":
+        return bool(select.select([descriptor], [], [], 0)[0])
+    poll = select.poll()
+    poll.register(descriptor, select.POLLIN)
+    return bool(poll.poll(0))
+
+
+@asynccontextmanager
+async def _connecting(exchange: Exchange) -> AsyncGenerator[None]:
+    try:
+        async with asyncio.timeout(exchange.connect_timeout()):
+            yield
+    except TimeoutError as error:
+        raise httpcore2.ConnectTimeout(str(error)) from error
+    except OSError as error:
+        raise httpcore2.ConnectError(str(error)) from error
