@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import ast
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from graphlib import CycleError, TopologicalSorter
 from typing import TYPE_CHECKING
@@ -47,6 +47,11 @@ def read(folders: dict[str, Path]) -> list[Module]:
         for package, folder in folders.items()
         for file in sorted(folder.rglob("*.py"))
     ]
+
+
+def with_annotations(module: Module) -> Module:
+    """Return the module as if it also loaded what it imports only for annotations."""
+    return replace(module, loads=module.loads | module.declares)
 
 
 def import_circle(modules: list[Module]) -> list[str]:

@@ -25,6 +25,21 @@ def test_no_modules_import_each_other_in_a_circle():
     assert architecture.import_circle(architecture.read(source_folders())) == []
 
 
+def test_annotations_make_no_new_circle():
+    known = {
+        "weaviate.exceptions",  # the errors of a batch have its results
+        "weaviate.classes.record",  # `Model.additional` gives models
+    }
+    modules = [
+        module
+        if module.name in known or module.path.endswith("/__init__.py")
+        else architecture.with_annotations(module)
+        for module in architecture.read({"weaviate": ROOT / "weaviate"})
+    ]
+
+    assert architecture.import_circle(modules) == []
+
+
 def test_a_circle_through_a_lazy_import_is_noticed(tmp_path):
     (tmp_path / "a.py").write_text("from weaviate import b")
     (tmp_path / "b.py").write_text("def f():\n    from weaviate.a import g")
