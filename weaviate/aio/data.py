@@ -29,8 +29,8 @@ if TYPE_CHECKING:
     from weaviate.classes.record import A, Model
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import AsyncConnection
-    from weaviate.data.cursor import Cursor
     from weaviate.data.export import AsyncExport
+    from weaviate.data.object_reader import Cursor
     from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
 
@@ -357,7 +357,7 @@ class AsyncDataObject:
         `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
         `consistency_level` is that of `export`.
         """
-        from weaviate.data.cursor import Cursor
+        from weaviate.data.object_reader import Cursor
 
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
         level = consistency_value(consistency_level)

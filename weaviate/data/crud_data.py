@@ -22,8 +22,8 @@ if TYPE_CHECKING:
     from weaviate.classes.expressions import Condition
     from weaviate.classes.record import A, Model
     from weaviate.connect.connection import Connection
-    from weaviate.data.cursor import Cursor
     from weaviate.data.export import Export
+    from weaviate.data.object_reader import Cursor
     from weaviate.gql.argument_checker import Where
     from weaviate.types import UUID, AnyDict, ClassName, JsonObject, PydanticModel, VectorInput
 
@@ -361,7 +361,7 @@ class DataObject:
         >>> sorted(article["properties"]["title"] for article in client.data_object.iterate("Article"))
         ['Currents', 'Tides']
         """
-        from weaviate.data.cursor import Cursor
+        from weaviate.data.object_reader import Cursor
 
         tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
         level = consistency_value(consistency_level)

@@ -10,13 +10,13 @@ import orjson
 from weaviate._core.arguments import PRIMITIVE_TYPES, check_minimum, check_type, class_name_of
 from weaviate._core.definitions import UNNAMED, has_only_default_vector, properties_by_name, vectors_by_name
 from weaviate._core.uuids import uuid_before, uuid_number, uuid_text
-from weaviate._server.catalog import read_class
+from weaviate._server.catalog import is_hidden, read_class
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.objects import Pager
 from weaviate._server.patience import Patience
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall
-from weaviate.data.arrow_columns import ArrowColumns
-from weaviate.data.object_origin import with_tenant
+from weaviate.data.arrow_columns import ArrowColumns, unpacked
+from weaviate.data.object_origin import with_tenant, with_twins
 from weaviate.data.uuid_ranges import END, UuidRange, boundary, prefixes
 from weaviate.exceptions import (
     UnexpectedStatusCodeException,
@@ -38,6 +38,7 @@ if TYPE_CHECKING:
     from weaviate.search.query_api import QueryApi
     from weaviate.search.replies import FoundObject
     from weaviate.types import AnyDict, ClassName, JsonObject
+
 
 _MOST_OBJECTS = 9_999
 """Servers return at most 10,000 objects by default (QUERY_MAXIMUM_RESULTS). The matches of a filter take one more."""
@@ -363,3 +364,48 @@ def _within(where: JsonObject, start: int, end: int) -> JsonObject:
 def _names(values: Any, argument: str) -> list[str]:
     check_type(values, (list, tuple, set), argument)
     return [check_type(name, str, f"each of {argument}") for name in values]
+
+
+# The pages of `data_object.iterate`: the objects of a class or of a filter, in the order of their uuids.
+
+
+class Cursor(ObjectReader):
+    """Reads one page after the other: from the list of the class, or with a filter as an export does."""
+
+    job = "the iteration"
+
+    def begin(self, after: str, include: str | None) -> None:
+        """Start behind a uuid. `include` names the additional parts of objects."""
+        self._pager.after, self._parts, self._vectors = after, include, include is not None
+        self._rest = UuidRange(uuid_number(after) + 1 if after else 0)
+        if include not in {None, "vector"}:  # only the REST API has the other parts
+            self.read_only_uuids()
+
+    def next_objects(self) -> Flow[list[JsonObject]]:
+        """Return the next objects, and none at the end."""
+        if self._where is None:
+            page = yield from self.patience.repeat(self._next_listed, self.name)
+        else:
+            page = yield from self._next_matches()
+        if self._parts is not None:
+            page = yield from self.patience.repeat(partial(with_twins, page, self._connection), self.name)
+        return with_tenant(page, self.tenant, self._connection)
+
+    def _next_listed(self) -> Flow[list[JsonObject]]:
+        yield from self._reconcile()
+        return (yield from self._pager.next_page(self._parts))
+
+    def _next_matches(self) -> Flow[list[JsonObject]]:
+        try:
+            page = yield from self.next_page()
+        except UnexpectedStatusCodeException as error:
+            if self.columns is not None or not is_hidden(error):
+                raise
+            self.read_only_uuids()  # which needs no definition
+            page = yield from self.next_page()
+        while page and self._has_only_uuids:
+            listed = partial(self._pager.listed, [item["id"] for item in page], self._parts)
+            if objects := (yield from self.patience.repeat(listed, self.name)):
+                return objects
+            page = yield from self.next_page()  # all of these were deleted meanwhile
+        return sorted(unpacked(page), key=lambda item: item["id"])

@@ -3,24 +3,32 @@
 from __future__ import annotations
 
 import argparse
+import asyncio
 import sys
+import threading
+from concurrent.futures import CancelledError
 from contextlib import ExitStack, closing, contextmanager
 from importlib import metadata
 from importlib.util import find_spec
 from typing import TYPE_CHECKING
 
 from weaviate._core.terminal import CommandParser, escape_unknown_characters
-from weaviate.connect.flow import drive
+from weaviate.connect.async_http import AsyncHttpTransport
+from weaviate.connect.flow import drive, drive_async
 from weaviate.connect.http import HttpTransport
 from weaviate.connect.network import Network
-from weaviate.gateway.grpc_port import serving_grpc
+from weaviate.connect.transport import Request, Response
 from weaviate.gateway.limits import Limits
 from weaviate.gateway.proxy import Gateway, upstream_url
+from weaviate.local.grpc_server import AtEnd, GrpcServer
 from weaviate.local.http_server import HttpServer, wait_for_signal
 from weaviate.version import install_command
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Sequence
+
+    from weaviate.connect.encoding import ServerUrl
+
 
 DESCRIPTION = """\
 Answer GraphQL queries for a Weaviate server whose GraphQL API is off.
@@ -133,3 +141,39 @@ def main(arguments: Sequence[str] | None = None) -> int:
         sys.stderr.write(f"python -m weaviate.gateway: {error}\n")
         return 1
     return 0
+
+
+# The gRPC port of the gateway. Its requests run on an event loop, because blocking ones can't be canceled.
+
+
+_CLIENT_CLOSED_REQUEST = 499
+
+
+@contextmanager
+def serving_grpc(host: str, port: int, upstream: ServerUrl, limits: Limits, shutdown_timeout: int) -> Generator[int]:
+    """Answer calls at the port that is returned. The end of the `with` block waits for those that are running."""
+    transport = AsyncHttpTransport(upstream, Network(trust_env=True), max_connections=limits.max_connections)
+    gateway = Gateway(str(upstream), transport, limits)
+
+    def respond(request: Request, at_end: AtEnd | None = None) -> Response:
+        answer = asyncio.run_coroutine_threadsafe(drive_async(gateway.answer(request)), loop)
+        if at_end is not None and not at_end(answer.cancel):
+            answer.cancel()
+        try:
+            return answer.result()
+        except CancelledError:
+            return Response(_CLIENT_CLOSED_REQUEST, {})
+
+    server = GrpcServer(host, port, respond, limits.max_body_bytes, shutdown_timeout)
+    server.respond_or_cancel = respond
+    server.admit = lambda head: asyncio.run_coroutine_threadsafe(drive_async(gateway.admit(head)), loop).result()
+    with closing(asyncio.new_event_loop()) as loop:
+        thread = threading.Thread(target=loop.run_forever, name="weaviate-grpc-requests", daemon=True)
+        thread.start()
+        try:
+            with server:
+                yield server.port
+        finally:
+            asyncio.run_coroutine_threadsafe(transport.close(), loop).result()
+            loop.call_soon_threadsafe(loop.stop)
+            thread.join()
