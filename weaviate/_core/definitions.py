@@ -54,7 +54,7 @@ _ANY_INDEX = frozenset({"distance", "multivector"})
 
 def section(definition: Mapping[str, Any] | None, key: str) -> JsonObject:
     """Return a nested dict, such as a group of settings. It is empty if the key is missing or null."""
-    return (definition and definition.get(key)) or {}
+    return (definition or {}).get(key) or {}
 
 
 def omit(settings: JsonObject, *keys: str) -> JsonObject:
