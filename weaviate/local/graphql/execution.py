@@ -294,6 +294,8 @@ def explore(server: ServerState, arguments: Mapping[str, Any], selected: Abstrac
         check_targets(collection, near.targets)
     if near.argument.get("certainty") is not None or "certainty" in selected:
         check_certainty(collections[0], near)
+    # Here the server takes the limit 0 for the default, although `Get` refuses it:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/traverser_explore_concepts.go#L26-L28
     offset, limit = arguments.get("offset") or 0, arguments.get("limit") or DEFAULT_LIMIT
     if offset < 0 or limit < 0:
         raise Refusal("offset and limit must not be negative")
@@ -333,6 +335,7 @@ def _result(distance: float, class_name: str, id: str) -> Members:
             "className": class_name,
             "beacon": BeaconTarget("localhost", class_name, id).beacon,
             "distance": shortest_float(distance),
+            # The server rounds this certainty to float32, but not that of `Get`.
             "certainty": shortest_float(single(1 - distance / 2)),
         }
     )

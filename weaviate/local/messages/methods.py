@@ -46,6 +46,7 @@ def answer_aggregate(server: ServerState, request: JsonObject) -> JsonObject:
     for name in arguments.keys() & SEARCHES:
         if len(Near(name, arguments[name]).targets) > 1:
             raise Refusal(f"aggregates with {name} search a single vector, several target vectors was given")
+        # Without a search, the server ignores `objectLimit` in messages. GraphQL refuses it.
         arguments["objectLimit"] = request["objectLimit"]
     wanted: dict[str, JsonObject] = {
         uncapitalised(each["property"]): each[kind]
@@ -86,6 +87,7 @@ def _figures_of(statistics: Statistics, asked: JsonObject) -> JsonObject:
         whole = ("sum", "mode", "minimum", "maximum")
         figures |= {name: int64(figures[name]) for name in whole if figures.get(name) is not None}
     elif kind == "boolean":
+        # The percentages of no objects are NaN in messages, where GraphQL has null.
         figures = {name: nan if value is None else value for name, value in figures.items()}
     elif kind == "text" and (items := statistics.figure("topOccurrences", asked.get("topOccurencesLimit"))):
         figures["topOccurences"] = {"items": items}  # the server's spelling
@@ -103,7 +105,7 @@ def _grouped_by(collection: Collection, path: list[str], value: str) -> JsonObje
             return {"path": path, "text": value}
 
 
-# The methods of the message API: an encoded request in, an encoded reply out.
+# Dispatch by the name of the method, and the method `TenantsGet`.
 
 
 def answer_message(server: ServerState, method: str, content: bytes) -> bytes:

@@ -160,6 +160,8 @@ def ensure(server: ServerState, class_name: str, values: Mapping[str, Any], *, m
         try:
             if uncapitalised(name) not in known:
                 new.append(_define(name, value, store))
+            # The server infers a type for every value, even if its property exists:
+            # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L165-L170
             elif _needs_check(value):
                 _type_of(value, store, nested=False)
         except Refusal as refusal:
@@ -224,6 +226,8 @@ def _merge(definitions: Iterable[Definition]) -> list[Definition]:
 def _type_of(value: Any, store: Store, *, nested: bool) -> list[str]:
     """Return the data type for a value. References have one for each class."""
     if is_list(value):
+        # The server does not wait for a real value: an empty list makes a text[] property, and null a text property:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/auto_schema.go#L232-L234
         return _list_type(value, store, nested=nested) if value else ["text[]"]
     if is_object(value):
         # With any third key, the server sees a nested object:
@@ -240,6 +244,7 @@ def _scalar_type(value: Any) -> str:
     """Return the data type for a string, number or boolean."""
     if isinstance(value, bool):
         return "boolean"
+    # By default, the server makes whole numbers "number" too, never "int".
     if isinstance(value, int | float):
         return "number"
     if parse_date(value) is not None:
