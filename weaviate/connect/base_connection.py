@@ -344,9 +344,8 @@ class BaseConnection:
     def _follow_redirects(self, request: Request, deadline: Deadline, attempt: int) -> Steps[Outcome]:
         for _ in range(_MAX_REDIRECTS):
             started = self.clock()
-            outcome: Outcome
             try:
-                outcome = yield Send(self._transport, request, deadline)
+                outcome: Outcome = yield Send(self._transport, request, deadline)
             except WeaviateConnectionError as error:
                 # The traceback refers to this frame, and would keep the client alive until the next garbage collection.
                 outcome = error.with_traceback(None)

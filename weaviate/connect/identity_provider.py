@@ -138,9 +138,8 @@ class IdentityProvider:
     def _send(self, endpoint: Endpoint, request: Request) -> Steps[Response]:
         started = self.clock()
         limits = Deadline(_READ_TIMEOUT, _READ_TIMEOUT, started + _TOTAL_TIMEOUT, self.clock, _TOTAL_TIMEOUT)
-        response: Response | None
         try:
-            response = yield Send(self.transports(endpoint.origin), request, limits)
+            response: Response | None = yield Send(self.transports(endpoint.origin), request, limits)
         except ResponseCannotBeDecodedException:
             response = None
         if response is None or len(response.content) > MAX_RESPONSE_BYTES:  # not shown, it may begin with a token

@@ -333,7 +333,7 @@ class RowReader:
         return ""
 
     def _uuid(self, row: JsonObject, values: JsonObject, key: str | None, position: int) -> str | None:
-        assigned = values.pop(ASSIGNED, key)
+        assigned: str | None = values.pop(ASSIGNED, key)
         if callable(self._plan.request.uuid):
             return key
         key = assigned

@@ -175,7 +175,10 @@ def _merged_geo(values: Sequence[Mapping[str, float]]) -> dict[str, float]:
 
 
 MERGED: Mapping[str, Callable[[Sequence[Any]], Any]] = {
-    **dict.fromkeys(("text", "date", "uuid", "blob"), _merged_text),
+    "text": _merged_text,
+    "date": _merged_text,
+    "uuid": _merged_text,
+    "blob": _merged_text,
     "number": lambda values: sum(values) / len(values),
     "int": lambda values: int(sum(values) / len(values)),
     "boolean": lambda values: sum(values) * 2 >= len(values),
