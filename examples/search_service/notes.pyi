@@ -129,6 +129,11 @@ _SameClass = _TypeVar_("_SameClass", bound=wv.Model)
 _SameClassWithoutTenants = _TypeVar_("_SameClassWithoutTenants", bound=queries.NeedsNoTenant)
 _Vector = _TypeVar_("_Vector", bound=str)
 
+_Note_TextEnds: typing.TypeAlias = typing.Literal["body", "tags", "title"]
+_Note_IntEnds: typing.TypeAlias = typing.Literal["len(body)", "len(tags)", "len(title)"]
+_Note_NullEnds: typing.TypeAlias = typing.Literal["body", "tags", "title"]
+_Note_Vectors = _TypedDict_("_Note_Vectors", {"meaning": list[float]})
+
 NoteProperty: typing.TypeAlias = typing.Literal["body", "tags", "title"]
 _Note_Selected: typing.TypeAlias = NoteProperty | dicts.Selected
 _Note_Names: typing.TypeAlias = typing.Literal["body", "tags", "title"]
@@ -138,26 +143,35 @@ NoteNearImage: typing.TypeAlias = dicts.NearImage[typing.Literal["meaning"]]
 NoteNearObject: typing.TypeAlias = dicts.NearObject[typing.Literal["meaning"]]
 NoteNearText: typing.TypeAlias = dicts.NearText[typing.Literal["meaning"]]
 NoteNearVector: typing.TypeAlias = dicts.NearVector[typing.Literal["meaning"]]
-_Note_NullPaths: typing.TypeAlias = typing.Literal["body", "tags", "title"]
-_Note_TextPaths: typing.TypeAlias = typing.Literal["body", "tags", "title", "id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"]
-_Note_IntPaths: typing.TypeAlias = typing.Literal["len(body)", "len(tags)", "len(title)"]
+_Note_Steps: typing.TypeAlias = typing.Never
+_Note_NullPaths: typing.TypeAlias = _Note_NullEnds
+_Note_TextPaths: typing.TypeAlias = _Note_TextEnds | typing.Literal["id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"]
+_Note_IntPaths: typing.TypeAlias = _Note_IntEnds
 _Note_DatePaths: typing.TypeAlias = typing.Literal["_creationTimeUnix", "_lastUpdateTimeUnix"]
-_Note_Paths: typing.TypeAlias = _Note_NullPaths | _Note_TextPaths | _Note_IntPaths | _Note_DatePaths
-class _Note_AnyFilter(dicts.AnyFilter, total=False):
-    path: list[_Note_Paths]
-    operands: list[_Note_AnyFilter]
-class _Note_Filter(_Note_AnyFilter, dicts.Unfit): ...
 class _Note_NullFilter(dicts.NullFilter[_Note_NullPaths]): ...
 class NoteSort(dicts.Sort[_Note_Names]): ...
-class _Note_Operands(dicts.Operands):
-    operands: _Sequence_[NoteWhere | dicts.Untyped]
-NoteWhere: typing.TypeAlias = dicts.TextFilter[_Note_TextPaths] | dicts.StringFilter[_Note_TextPaths] | dicts.TextListFilter[_Note_TextPaths] | dicts.IntFilter[_Note_IntPaths] | dicts.IntListFilter[_Note_IntPaths] | dicts.DateFilter[_Note_DatePaths] | dicts.DateListFilter[_Note_DatePaths] | _Note_NullFilter | _Note_Operands | dicts.ComputedFilter
-_Note_Vectors = _TypedDict_("_Note_Vectors", {"meaning": list[float]})
+_Note_Comparison: typing.TypeAlias = dicts.TextFilter[_Note_TextPaths] | dicts.StringFilter[_Note_TextPaths] | dicts.TextListFilter[_Note_TextPaths] | dicts.IntFilter[_Note_IntPaths] | dicts.IntListFilter[_Note_IntPaths] | dicts.DateFilter[_Note_DatePaths] | dicts.DateListFilter[_Note_DatePaths] | _Note_NullFilter
+
+if dicts.MYPY:
+    class _Note_Operands(dicts.Combined[_Note_Comparison]): ...
+    class _Note_Filter(dicts.Unfit): ...
+
+else:
+    class _Note_Operands(dicts.Operands):
+        operands: _Sequence_[NoteWhere | dicts.Untyped]
+    _Note_Paths: typing.TypeAlias = _Note_NullPaths | _Note_TextPaths | _Note_IntPaths | _Note_DatePaths
+    class _Note_AnyFilter(dicts.AnyFilter, total=False):
+        path: list[_Note_Paths]
+        operands: list[_Note_AnyFilter]
+    class _Note_Filter(_Note_AnyFilter, dicts.Unfit): ...
+
 NoteData = _TypedDict_("NoteData", {"body": str | None, "tags": _SequenceNotStr_[str] | None, "title": str | None}, total=False)
 _Note_Input = _TypedDict_("_Note_Input", {"body": _ReadOnly_[str | None], "tags": _ReadOnly_[_SequenceNotStr_[str] | None], "title": _ReadOnly_[str | None]}, total=False)
 NoteRow = _TypedDict_("NoteRow", {"body": str | None, "tags": list[str] | None, "title": str | None, "_additional": dicts.Additional[_Note_Vectors], "__typename": str})
 _Note_Stored = _TypedDict_("_Note_Stored", {"body": str, "tags": list[str], "title": str})
 _Note_Metrics = _TypedDict_("_Note_Metrics", {"body": dicts.TextMetrics, "tags": dicts.TextMetrics, "title": dicts.TextMetrics, "meta": dicts.Count, "groupedBy": dicts.GroupedBy})
+
+NoteWhere: typing.TypeAlias = _Note_Comparison | _Note_Operands | dicts.ComputedFilter
 NoteGet: typing.TypeAlias = queries.Get[_AnyState, typing.Literal["Note"], NoteRow, NoteWhere, _Note_Filter, _Note_Names, NoteSort, _Note_Texts, _Note_Keywords, typing.Literal["meaning"]]
 AsyncNoteGet: typing.TypeAlias = queries.AsyncGet[_AnyState, typing.Literal["Note"], NoteRow, NoteWhere, _Note_Filter, _Note_Names, NoteSort, _Note_Texts, _Note_Keywords, typing.Literal["meaning"]]
 NoteAggregate: typing.TypeAlias = queries.Aggregate[_AnyState, typing.Literal["Note"], _Note_Metrics, NoteWhere, _Note_Filter, _Note_Names, _Note_Keywords, typing.Literal["meaning"]]

@@ -171,6 +171,9 @@ else:
 
     ComputedFilter: TypeAlias = _ComputedPath | _BuiltOperands | _OperandVariables
 
+class Combined(Operands, Generic[_T]):
+    operands: Sequence[_T | Combined[_T]]
+
 class ComputedOperator(_Values, Generic[_T]):
     path: Sequence[str]
     operator: _T

@@ -124,7 +124,7 @@ def stub(classes: Sequence[Class]) -> str:
             sources.imported(home, name)
     parts = [part for item in classes for part in class_sources(item, is_stub=True)]
     parts.append(_VARIABLES)
-    parts += ["\n".join(dicts.lines(item)) + "\n" for item in classes]
+    parts += dicts.sections()
     parts.append("\n".join([*_schema_names(classes), dicts.any_input()]) + "\n")
     parts += ["\n".join(_resources(name, sources, classes, dicts)) + "\n" for name in _RESOURCES]
     parts += ["\n".join(_clients(prefix, sources)) + "\n" for prefix in ("", "Async")]

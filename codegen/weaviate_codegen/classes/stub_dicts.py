@@ -9,7 +9,7 @@ from weaviate_codegen.classes.class_settings import stored_name
 from weaviate_codegen.classes.module import literal
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping, Sequence
+    from collections.abc import Callable, Iterator, Mapping, Sequence
 
     from weaviate_codegen.classes.schema import Class, Property
 
@@ -47,6 +47,7 @@ _FILTERS = {
     "Null": (),
 }
 _TIMES = ("_creationTimeUnix", "_lastUpdateTimeUnix")
+_COMMON_PATHS = {"Text": ("id", "_id", *_TIMES), "Date": _TIMES}
 _BOOSTS = (2, 3, 4, 5, 10)
 _REFERENCE_DEPTH = 2
 _WRITTEN = ("Data", "Input", "Known")
@@ -99,8 +100,23 @@ class Dicts:
             name += "_"
         return name
 
-    def lines(self, item: Class) -> Iterator[str]:
-        """Yield the definitions for a class. Names come before their uses, which saves mypy passes over the file."""
+    def sections(self) -> Iterator[str]:
+        """Yield the definitions for all classes.
+
+        mypy analyzes the whole file once more if one of them uses itself or a name further down.
+        """
+        yield from self._for_each_class(self._shared)
+        yield from self._for_each_class(self._names)
+        if self._classes:
+            yield "\n".join(["if dicts.MYPY:", *self._for_each_class(self._nested_for_mypy, indent="    ")])
+            yield "\n".join(["else:", *self._for_each_class(self._nested_for_pyright, indent="    ")])
+        yield from self._for_each_class(self._objects)
+        yield from self._for_each_class(self._queries)
+
+    def _for_each_class(self, write: Callable[[Class], Iterator[str]], indent: str = "") -> Iterator[str]:
+        return ("".join(f"{indent}{line}\n" for line in write(item)) for item in self._classes.values())
+
+    def _names(self, item: Class) -> Iterator[str]:
         kinds = {stored_name(each.name): kind_of(each) for each in item.properties}
         texts = [name for name, kind in kinds.items() if kind == "text"]
         aliases = {
@@ -113,16 +129,21 @@ class Dicts:
                 search: f"dicts.{search}[{literal(item.vectors)}]"
                 for search in ("NearImage", "NearObject", "NearText", "NearVector")
             },
-            **self._filters(item),
+            "Steps": literal(self._reachable(item)[0]),
+            "NullPaths": literal(()),
         }
-        where = aliases.pop("Where")
+        aliases |= {f"{kind}Paths": paths for kind, paths in self._filter_paths(item).items()}
         yield from (f"{self.name(item, what)}: typing.TypeAlias = {type_}" for what, type_ in aliases.items())
-        yield from self._completed(item)
-        yield f"class {self.name(item, 'Operands')}(dicts.Operands):"
-        yield f"    operands: _Sequence_[{self.name(item, 'Where')} | dicts.Untyped]"
-        yield f"{self.name(item, 'Where')}: typing.TypeAlias = {where}"
-        yield from self._objects(item)
-        yield from self._queries(item)
+        # pyright completes names in no generic TypedDict.
+        yield f"class {self.name(item, 'NullFilter')}(dicts.NullFilter[{self.name(item, 'NullPaths')}]): ..."
+        yield f"class {self.name(item, 'Sort')}(dicts.Sort[{self.name(item, 'Names')}]): ..."
+        filters = [
+            f"dicts.{name}[{self.name(item, f'{kind}Paths')}]"
+            for kind in self._filter_paths(item)
+            for name in _FILTERS[kind]
+        ]
+        comparisons = " | ".join([*filters, self.name(item, "NullFilter")])
+        yield f"{self.name(item, 'Comparison')}: typing.TypeAlias = {comparisons}"
 
     def any_input(self) -> str:
         """Return the definition of a dict that takes the properties of all classes, also by their names in Python."""
@@ -144,6 +165,8 @@ class Dicts:
 
     def _queries(self, item: Class) -> Iterator[str]:
         """Yield the types of queries. Without a parameter, they take a query with or without its tenant."""
+        where = f"{self.name(item, 'Comparison')} | {self.name(item, 'Operands')} | dicts.ComputedFilter"
+        yield f"{self.name(item, 'Where')}: typing.TypeAlias = {where}"
         parts = {
             "Get": ("Row", "Where", "Filter", "Names", "Sort", "Texts", "Keywords"),
             "Aggregate": ("Metrics", "Where", "Filter", "Names", "Keywords"),
@@ -155,31 +178,33 @@ class Dicts:
         stored = f"dicts.Stored[{self.name(item, 'Stored')}, {self.name(item, 'Vectors')}]"
         yield f"{self.name(item, 'Object')}: typing.TypeAlias = {stored}"
 
-    def _completed(self, item: Class) -> Iterator[str]:
-        """Yield the dicts in which editors complete names. pyright does that in no generic TypedDict."""
-        any_filter = self.name(item, "AnyFilter")
+    def _nested_for_mypy(self, item: Class) -> Iterator[str]:
+        """Yield the filters that contain filters. Their recursion is in the package, which pyright infers badly."""
+        yield f"class {self.name(item, 'Operands')}(dicts.Combined[{self.name(item, 'Comparison')}]): ..."
+        yield f"class {self.name(item, 'Filter')}(dicts.Unfit): ..."
+
+    def _nested_for_pyright(self, item: Class) -> Iterator[str]:
+        any_filter, paths = self.name(item, "AnyFilter"), self.name(item, "Paths")
+        kinds = dict.fromkeys(["Null", *self._filter_paths(item)])
+        yield f"class {self.name(item, 'Operands')}(dicts.Operands):"
+        yield f"    operands: _Sequence_[{self.name(item, 'Where')} | dicts.Untyped]"
+        yield f"{paths}: typing.TypeAlias = {' | '.join(self.name(item, f'{kind}Paths') for kind in kinds)}"
         yield f"class {any_filter}(dicts.AnyFilter, total=False):"
-        yield f"    path: list[{self.name(item, 'Paths')}]"
+        yield f"    path: list[{paths}]"
         yield f"    operands: list[{any_filter}]"
         yield f"class {self.name(item, 'Filter')}({any_filter}, dicts.Unfit): ..."
-        yield f"class {self.name(item, 'NullFilter')}(dicts.NullFilter[{self.name(item, 'NullPaths')}]): ..."
-        yield f"class {self.name(item, 'Sort')}(dicts.Sort[{self.name(item, 'Names')}]): ..."
 
-    def _filters(self, item: Class) -> dict[str, str]:
+    def _filter_paths(self, item: Class) -> dict[str, str]:
         """A list has one type for all its items, so the steps of a path through references are valid in any order."""
         steps, reached = self._reachable(item)
-        aliases: dict[str, str] = {"NullPaths": literal(())}
-        filters: list[str] = []
-        for kind, names in _FILTERS.items():
-            if paths := [path for each in reached for path in self._paths[each].get(kind, ())]:
-                aliases[f"{kind}Paths"] = literal([*paths, *steps])
-                filters += [f"dicts.{name}[{self.name(item, f'{kind}Paths')}]" for name in names]
-        aliases["Paths"] = " | ".join(self.name(item, what) for what in aliases)
-        return aliases | {
-            "Where": " | ".join(
-                [*filters, self.name(item, "NullFilter"), self.name(item, "Operands"), "dicts.ComputedFilter"]
-            )
-        }
+        paths: dict[str, str] = {}
+        for kind in _FILTERS:
+            ends = [self.name(self._classes[each], f"{kind}Ends") for each in reached if self._paths[each][kind]]
+            if kind in _COMMON_PATHS:
+                ends.append(literal(_COMMON_PATHS[kind]))
+            if ends:
+                paths[kind] = " | ".join([*ends, self.name(item, "Steps")] if steps else ends)
+        return paths
 
     def _reachable(self, item: Class) -> tuple[list[str], list[str]]:
         """Return the references and classes that paths of filters go through, and the classes that they end in."""
@@ -193,25 +218,32 @@ class Dicts:
             reached = list(dict.fromkeys([item.name, *(step for step in steps if step in self._classes)]))
         return steps, reached
 
-    def _objects(self, item: Class) -> Iterator[str]:
+    def _shared(self, item: Class) -> Iterator[str]:
+        """Yield what the filters and rows of other classes use too."""
+        for kind, paths in self._paths[item.name].items():
+            if paths:
+                yield f"{self.name(item, f'{kind}Ends')}: typing.TypeAlias = {literal(paths)}"
         vectors = {name: "list[list[float]]" if name in item.multi_vectors else "list[float]" for name in item.vectors}
         yield _typed_dict(self.name(item, "Vectors"), vectors)
-        added = {"_additional": f"dicts.Additional[{self.name(item, 'Vectors')}]", "__typename": "str"}
         for form in "Data", "Input", "Row", "Stored":
             for nested in item.nested:
                 inner = {each.name: self._value(each, form) for each in nested.properties}
                 yield _typed_dict(f"_{nested.identifier}_{form}", inner, total=form not in _WRITTEN)
-            keys = {stored_name(each.name): self._value(each, form) for each in item.properties}
-            if form in _WRITTEN:  # the server takes both spellings
-                keys |= {each.name: keys[stored_name(each.name)] for each in item.properties}
-            if form == "Row":
-                keys |= added
-            if form == "Row" and item.name in self._linked:  # pyright's stack overflows in a long chain of references
-                links = {
-                    stored_name(each.name): "typing.Any" for each in item.properties if kind_of(each) == "reference"
-                }
-                yield _typed_dict(self.name(item, "Linked"), keys | links)
-            yield _typed_dict(self.name(item, form), keys, total=form not in _WRITTEN)
+        if item.name in self._linked:  # pyright's stack overflows in a long chain of references
+            links = {stored_name(each.name): "typing.Any" for each in item.properties if kind_of(each) == "reference"}
+            yield _typed_dict(self.name(item, "Linked"), self._keys(item, "Row") | links)
+
+    def _keys(self, item: Class, form: str) -> dict[str, str]:
+        keys = {stored_name(each.name): self._value(each, form) for each in item.properties}
+        if form in _WRITTEN:  # the server takes both spellings
+            keys |= {each.name: keys[stored_name(each.name)] for each in item.properties}
+        if form == "Row":
+            keys |= {"_additional": f"dicts.Additional[{self.name(item, 'Vectors')}]", "__typename": "str"}
+        return keys
+
+    def _objects(self, item: Class) -> Iterator[str]:
+        for form in "Data", "Input", "Row", "Stored":
+            yield _typed_dict(self.name(item, form), self._keys(item, form), total=form not in _WRITTEN)
         metrics = {stored_name(each.name): f"dicts.{_DATA_TYPES[kind_of(each)].metrics}" for each in item.properties}
         yield _typed_dict(self.name(item, "Metrics"), metrics | {"meta": "dicts.Count", "groupedBy": "dicts.GroupedBy"})
 
@@ -241,8 +273,6 @@ def _paths(item: Class) -> dict[str, list[str]]:
             paths["Null"].append(name)
             if kind == "text" or each.data_types[0].endswith("[]"):
                 paths["Int"].append(f"len({name})")
-    paths["Text"] += ["id", "_id", *_TIMES]
-    paths["Date"] += _TIMES
     return paths
 
 
