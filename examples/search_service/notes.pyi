@@ -94,9 +94,9 @@ from weaviate.classes.stub_types import responses as _responses_
 
 class _NoteProperties(wv.Properties):
     additional = wv.Additional[typing.Literal["meaning"]]()
-    body: wv.Text = wv.Text("body")
-    tags: wv.TextList = wv.TextList("tags")
-    title: wv.Text = wv.Text("title")
+    body: wv.Text = ...
+    tags: wv.TextList = ...
+    title: wv.Text = ...
 
 class Note(_NoteProperties, wv.Model):
     """A note of one customer."""

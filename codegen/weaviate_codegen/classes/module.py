@@ -46,7 +46,7 @@ def module(classes: Sequence[Class], *, with_client: bool = False) -> str:
 
 def class_sources(item: Class, *, is_stub: bool = False) -> list[str]:
     """Return the source code of the Python classes for one class."""
-    parts = [*map(_nested_class, item.nested), *_class(item, is_stub=is_stub)]
+    parts = [*(_nested_class(each, is_stub=is_stub) for each in item.nested), *_class(item, is_stub=is_stub)]
     if forward_name(item.identifier) != item.identifier:
         parts.append(f"{forward_name(item.identifier)}: typing.TypeAlias = {item.identifier}\n")
     return parts
@@ -71,7 +71,7 @@ def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
         else f"Additional[{names}]"
     )
     lines = [f"class _{item.identifier}Properties(wv.Properties):", f"    additional = wv.{added}()"]
-    yield "\n".join([*lines, *_properties(item.properties)]) + "\n"
+    yield "\n".join([*lines, *_properties(item.properties, is_stub=is_stub)]) + "\n"
     path = f"_{item.identifier}Path"
     lines = [
         f"class {item.identifier}(_{item.identifier}Properties, wv.Model):",
@@ -105,19 +105,21 @@ def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
     )
 
 
-def _nested_class(nested: Nested) -> str:
+def _nested_class(nested: Nested, *, is_stub: bool) -> str:
     lines = [f"class {nested.identifier}(wv.Nested):", _docstring(f"The value of {nested.place}.")]
-    inner = _properties(nested.properties)
+    inner = _properties(nested.properties, is_stub=is_stub)
     return "\n".join([*lines, *([""] if inner else []), *inner]) + "\n"
 
 
-def _properties(properties: Iterable[Property]) -> list[str]:
+def _properties(properties: Iterable[Property], *, is_stub: bool) -> list[str]:
     lines: list[str] = []
     for item in properties:
         runtime = item.type.partition("[")[0]
         start = f"    {item.attribute}: wv.{item.type} = wv.{runtime}("
         arguments = [f'"{item.name}"', *item.arguments]
-        if len(start) + len(", ".join(arguments)) + 1 <= WIDTH:
+        if is_stub:
+            lines.append(f"    {item.attribute}: wv.{item.type} = ...")
+        elif len(start) + len(", ".join(arguments)) + 1 <= WIDTH:
             lines.append(f"{start}{', '.join(arguments)})")
         else:
             lines += [start, *(f"        {argument}," for argument in arguments), "    )"]
