@@ -105,3 +105,11 @@ def tenants_are_still_needed(client: TypedClient, built: dict[str, Any], names: 
     client.with_options(tenant="anna").data_object.create(built, "Journal")
     client.data_object.create(built, "Journal")  # basedpyright
     client.batch.delete_objects("Journal", built)  # basedpyright
+
+
+def filters_nest(query: ArticleGet, one: ArticleWhere, many: list[ArticleWhere], built: dict[str, Any]) -> ArticleWhere:
+    query.with_where({"operator": "Or", "operands": [one, {"operator": "And", "operands": many}]})
+    query.with_where({"operator": "Or", "operands": [{"operator": "Not", "operands": [one]}]})
+    query.with_where({"operator": "Or", "operands": [{"operator": "Not", "operands": [built]}]})  # mypy
+    query.with_where({"operator": "Or", "operands": [{"operator": "Xor", "operands": many}]})  # mypy
+    return {"operator": "Or", "operands": [{"operator": "Not", "operands": [{"operator": "And", "operands": many}]}]}
