@@ -7,29 +7,21 @@ from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import (
-    CHOSEN_BY_THE_SERVER,
-    COMPRESSION,
-    as_allowed,
     has_tenants,
-    is_multi_vector,
     names_of_hashes,
-    omit_everywhere,
-    portable,
     properties_by_name,
     reference_targets,
     referred_classes,
     section,
-    vectors_by_name,
-    with_vectors,
     without_named_vectors,
     without_properties,
 )
 from weaviate._core.marks import is_later_version, marked_alias, split_version
 from weaviate._server import aliases, catalog, schema_calls
+from weaviate.cli.class_definitions import differences
 from weaviate.cli.connection_options import UsageError
 from weaviate.cli.object_copy import ClassEnd, CopyCheck, ObjectCopy, ObjectWriter, Side, Written
 from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.migration.class_comparison import mismatches
 from weaviate.migration.gate import delete_if_half_created
 
 if TYPE_CHECKING:
@@ -226,28 +218,3 @@ def _activated(side: Side, name: str, tenant: str) -> Generator[None]:
         except KeyboardInterrupt:  # the next run would not know that the tenant was inactive
             side.run(schema_calls.update_tenants, name, [(tenant, "COLD")])
             raise
-
-
-# Class definitions on their way from one server to another: what is copied, and what counts as different.
-
-
-__all__ = ["as_allowed", "differences", "names_of_hashes", "portable"]
-
-# What doesn't change the contents of a class.
-_NOT_COMPARED = CHOSEN_BY_THE_SERVER | COMPRESSION | {"description", "replicationConfig", "vectorIndexType"}
-
-
-def differences(wanted: JsonObject, existing: JsonObject) -> list[str]:
-    """Return what is different at the target, without the settings that its version of the server does not have."""
-    stored = vectors_by_name(existing)
-    vectors = {name: _comparable(vector, stored.get(name, vector)) for name, vector in vectors_by_name(wanted).items()}
-    found = mismatches(*(omit_everywhere(_NOT_COMPARED, each) for each in (with_vectors(wanted, vectors), existing)))
-    return [each.text for each in found if each.kind != "unset"]
-
-
-def _comparable(vector: JsonObject, stored: JsonObject) -> JsonObject:
-    """Return a vector without the settings that another type of index lacks, or has with other defaults."""
-    if vector.get("vectorIndexType") == stored.get("vectorIndexType"):
-        return vector
-    distance, multivector = section(vector, "vectorIndexConfig").get("distance"), {"enabled": is_multi_vector(vector)}
-    return vector | {"vectorIndexConfig": {"distance": distance, "multivector": multivector}}

@@ -34,7 +34,7 @@ from weaviate.exceptions import (
 from weaviate.gateway.limits import Limits, has_more_tokens
 from weaviate.gql.execute import QueryText
 from weaviate.local.http_server import BodyLimit
-from weaviate.search.graphql_errors import KnownNames
+from weaviate.search.known_names import KnownNames
 from weaviate.search.query_api import answer_by_messages
 from weaviate.types import is_list, is_object
 

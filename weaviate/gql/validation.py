@@ -138,6 +138,10 @@ def _unless_equal(known: ServerClasses | None) -> Flow[ServerClasses]:
     return known if known is not None and known == found else found
 
 
+def schema_errors() -> None:
+    """Do nothing. Pickles of 0.3.0 name this function in their `SchemaCheck`, which is replaced when they load."""
+
+
 def is_about_addition(error: str, tables: MessageTables) -> bool:
     """Return True for an error about a name that a client's messages have gained. The installed schema lacks those."""
     found = _UNKNOWN_NAME.match(error)

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from weaviate.connect.transport import Response
     from weaviate.search.answer_vectors import KeyPath
     from weaviate.search.fields import Field, Selection
-    from weaviate.search.graphql_errors import KnownNames
+    from weaviate.search.known_names import KnownNames
     from weaviate.types import JsonObject
 
 _MOST_TEMPLATES = 256

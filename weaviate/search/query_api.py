@@ -36,8 +36,8 @@ from weaviate.search.answer_vectors import KeyPath, convert_vectors, vector_path
 from weaviate.search.class_repairs import ClassRepair
 from weaviate.search.default_vector import answer_with_default_vectors
 from weaviate.search.fields import selected_fields
-from weaviate.search.graphql_errors import KnownNames
 from weaviate.search.introspection import answer_introspection, is_introspection
+from weaviate.search.known_names import KnownNames
 from weaviate.search.prepared_queries import PreparedQuery, prepared
 from weaviate.search.query_nodes import with_arguments
 from weaviate.search.repairs import answer_repaired

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
     from weaviate.connect.flow import Flow
     from weaviate.search.fields import Field
-    from weaviate.search.graphql_errors import KnownNames
+    from weaviate.search.known_names import KnownNames
     from weaviate.types import JsonObject
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from weaviate.cli.server_copy import as_allowed
+from weaviate.cli.class_definitions import as_allowed
 
 HNSW = {"vectorIndexType": "hnsw", "vectorIndexConfig": {"distance": "l2-squared", "ef": 5, "rq": {"enabled": True}}}
 FLAT = {"vectorIndexType": "flat", "vectorIndexConfig": {"distance": "dot", "bq": {"enabled": True}}}

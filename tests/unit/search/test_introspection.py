@@ -9,7 +9,7 @@ from tests.unit.search.support import reply_with
 from tests.unit.support import answer, connection_over
 from weaviate.connect.server_apis import ServerApis
 from weaviate.gql.execute import QueryText
-from weaviate.search.graphql_errors import KnownNames
+from weaviate.search.known_names import KnownNames
 from weaviate.search.query_api import answer_by_messages
 
 ARTICLE = {"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]}

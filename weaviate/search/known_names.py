@@ -1,0 +1,115 @@
+"""Find unknown classes and properties in a query, which messages refuse in other words or leave without a value."""
+
+from __future__ import annotations
+
+import difflib
+from typing import TYPE_CHECKING, Any
+
+from graphql import FieldNode, NamedTypeNode, Visitor, visit
+
+from weaviate._core.definitions import referred_classes
+from weaviate._server.catalog import Catalog, find_class, read_classes, read_meta
+from weaviate.gql.validation import ServerClasses, document_shape, is_about_addition
+from weaviate.search.graphql_errors import is_unknown_class, name_errors
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable
+
+    from graphql.language import DocumentNode
+
+    from weaviate.connect.flow import Flow
+    from weaviate.connect.server_apis import ServerApis
+    from weaviate.types import JsonObject
+
+
+class KnownNames:
+    """Checks the names in the queries of one credential, by the definitions of the classes that each query names.
+
+    Every error comes from definitions that were just fetched. Only that a query had no error is remembered, until that
+    expires or the client changes the schema. Safe for use by several threads.
+    """
+
+    def __init__(self, apis: ServerApis, catalog: Catalog | None = None) -> None:
+        self.tables = apis.message_tables
+        self._catalog = catalog or Catalog(apis)
+
+    def errors(self, document: DocumentNode, *, fresh: bool = False) -> Flow[list[JsonObject]]:
+        """Return the errors that GraphQL has for unknown names. Raises the error of a look-up that fails.
+
+        `fresh` fetches the definitions even if the query was valid a moment ago.
+        """
+        shape = document_shape(document)
+        before, is_current = self._catalog.recall(shape)
+        if is_current and not fresh:
+            return []
+        errors: list[JsonObject] = []
+
+        def check() -> Flow[ServerClasses | None]:
+            names = _ClassNames.of(document)
+            definitions = yield from _fetch(names)
+            is_same = is_current and before.definitions == definitions
+            classes = before if is_same else ServerClasses(definitions, (yield from read_meta()))
+            found = [] if classes == before else (yield from _explained_errors(document, classes, names))
+            errors.extend(error for error in found if not is_about_addition(error["message"], self.tables))
+            return None if errors else classes
+
+        yield from self._catalog.learn(shape, check())
+        return errors
+
+
+def _fetch(names: Iterable[str]) -> Flow[dict[str, JsonObject]]:
+    found: dict[str, JsonObject] = {}
+    for name in names:
+        if "class" in (definition := (yield from find_class(name)) or {}):
+            found[name] = definition
+    return found
+
+
+def _explained_errors(document: DocumentNode, classes: ServerClasses, names: list[str]) -> Flow[list[JsonObject]]:
+    """Return the errors of a document. Only for an unknown class, the list of all confirms it and has similar names."""
+
+    def errors_with(definitions: dict[str, JsonObject]) -> list[JsonObject]:
+        targets = {name: {"class": name} for name in sorted(referred_classes(*definitions.values()))}
+        return name_errors(document, ServerClasses(targets | definitions, classes.meta).schema)
+
+    known = classes.definitions
+    errors = errors_with(known)
+    if any("reference" in error["message"] or "Obj'" in error["message"] for error in errors):
+        # The advice for a reference names properties of its classes.
+        known = (yield from _fetch(sorted(referred_classes(*known.values()) - known.keys()))) | known
+        errors = errors_with(known)
+    if known and not any(map(is_unknown_class, errors)):
+        return errors
+    by_name = yield from read_classes()
+    similar = [match for name in names or [""] for match in difflib.get_close_matches(name, by_name, cutoff=0)]
+    return errors_with({name: by_name[name] for name in similar} | known)
+
+
+class _ClassNames(Visitor):
+    """Collects the fields below `Get` and `Aggregate`, and the types of fragments."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self._names: dict[str, None] = {}
+
+    @classmethod
+    def of(cls, document: DocumentNode) -> list[str]:
+        visit(document, visitor := cls())
+        return [name for name in visitor._names if name]
+
+    def enter_field(self, node: FieldNode, *context: Any) -> None:
+        name = node.name.value
+        parents = [item.name.value for item in context[-1] if isinstance(item, FieldNode)]
+        # A field without a parent is a root field, or stands in a fragment.
+        if parents in (["Get"], ["Aggregate"]) or not (parents or name in _ROOTS or name[0].islower()):
+            self._names["" if name[0] == "_" else name[0].upper() + name[1:]] = None
+
+    def enter_named_type(self, node: NamedTypeNode, key: str, *_: Any) -> None:
+        if key == "type_condition":
+            self._names[node.name.value.lstrip("_")] = None
+
+    def enter_argument(self, *_: Any) -> Any:
+        return self.SKIP
+
+
+_ROOTS = frozenset({"Aggregate", "Explore", "Get"})
