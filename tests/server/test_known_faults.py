@@ -103,10 +103,16 @@ def test_a_sort_with_missing_values(client, name, repaired, back_end):
 
 def test_sorts_and_pages_across_shards(client, make_class, repaired, back_end):
     types = {"n": "int", "rank": "int", "place": "geoCoordinates"}
-    name = make_class(*map(prop, types, types.values()), shardingConfig={"desiredCount": 2})
-    for n in range(24):  # shards return the first ones written, and are merged by uuid
-        client.data_object.create({"n": n, "rank": n}, name, uid(30 - n))
-    query = client.query.get(name, ["n"]).with_where({"operator": "And", "operands": [ALL, ALL]}).with_limit(12)
+    for _ in range(3):  # servers spread objects over shards at random, which can hide the fault
+        name = make_class(*map(prop, types, types.values()), shardingConfig={"desiredCount": 2})
+        for n in range(24):  # shards return the first ones written, and are merged by uuid
+            client.data_object.create({"n": n, "rank": n}, name, uid(30 - n))
+        query = client.query.get(name, ["n"]).with_where({"operator": "And", "operands": [ALL, ALL]}).with_limit(12)
+        if back_end.is_local or "DISABLE_GRAPHQL" in back_end.env:
+            break
+        as_written = client.rest.graphql.post(body={"query": query.copy().with_sort(by("rank")).build()})
+        if numbers(as_written.to_dict()) != [*range(12)]:
+            break
 
     repaired(faults.SORT_OF_SHARDS, query.copy().with_sort(by("rank")), right=[*range(12)], is_noted=False)
     assert query.copy().with_sort(by("rank")).with_limit(1).do()["data"]["Get"][name] == [{"n": 0}]

@@ -193,12 +193,8 @@ def test_shards_are_closed_and_opened(client, make_class):
     shards = client.schema.get_class_shards(name)
     assert [shard["status"] for shard in shards] == ["READY", "READY"]
 
-    for _ in range(20):  # a busy server has listed a new shard as READY right after it was closed
-        assert client.schema.update_class_shard(name, "READONLY", shards[0]["name"]) == {"status": "READONLY"}
-        statuses = sorted(shard["status"] for shard in client.schema.get_class_shards(name))
-        if "READONLY" in statuses:
-            break
-    assert statuses == ["READONLY", "READY"]
+    assert client.schema.update_class_shard(name, "READONLY", shards[0]["name"]) == {"status": "READONLY"}
+    assert sorted(shard["status"] for shard in client.schema.get_class_shards(name)) == ["READONLY", "READY"]
     assert client.schema.update_class_shard(name, "READY") == [{"status": "READY"}] * 2
     assert {shard["status"] for shard in client.schema.get_class_shards(name)} == {"READY"}
 
