@@ -14,6 +14,8 @@ import weaviate
 from tests.search import modules
 from tests.search.comparison import difference
 from tests.servers import NEWEST
+from weaviate._core.arguments import release_numbers
+from weaviate._core.server_faults import REFERENCE_AFTER_MODULE
 from weaviate.connect.encoding import ServerUrl
 from weaviate.connect.http import HttpTransport
 from weaviate.gateway import Gateway
@@ -225,6 +227,34 @@ def test_references_do_not_disturb_a_generation(world, generation, selected):
     _, calls = world.same_as_v3(query.with_generate(**generation))
 
     assert calls["generate"] == ("grouped_task" in generation)  # to a single prompt, a reference has no value
+
+
+WRITER = "by { ... on Writer { name } }"
+
+
+def test_a_search_with_a_threshold_returns_the_reference_that_its_task_names(world):
+    query = world.client.query.get("Report", [WRITER]).with_near_text({"concepts": ["sea"], "distance": 0.1})
+
+    rows, _ = world.same_as_v3(query.with_generate(grouped_task="Who?", grouped_properties=["title", "by"]))
+
+    assert rows[0]["by"] == [{"name": "Ann"}]
+
+
+@pytest.mark.parametrize(
+    "module", ['groupedResult: {task: "Who?", properties: ["title", "by"]}', 'singleResult: {prompt: "{by}"}']
+)
+@pytest.mark.parametrize(
+    ("reference", "fragment"), [(WRITER, ""), ("by { ...Name }", "fragment Name on Writer { name }")]
+)
+def test_a_reference_that_is_selected_after_a_module_that_names_it(world, module, reference, fragment):
+    query = f"{{Get {{Report(limit: 1) {{_additional {{generate({module}) {{error}}}} {reference}}}}}}} {fragment}"
+
+    (as_written,) = rows_of(world.reference.post("/v1/graphql", json={"query": query}).json())
+    (row,) = rows_of(world.client.query.raw(query))
+
+    release = release_numbers(world.client.get_meta()["version"])
+    assert (as_written["by"] is None) == REFERENCE_AFTER_MODULE.is_in(release)
+    assert difference(as_written | {"by": [{"name": "Ann"}]}, row) is None
 
 
 def test_a_text_that_the_provider_refuses_leaves_the_others(world):

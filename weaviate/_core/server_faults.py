@@ -136,6 +136,11 @@ EMPTY_REFERENCES = Fault(
     " Add the first one with a single request."
 )
 DELETE_FROM_EMPTY = Fault("fails to delete a reference while '{}' is an empty list. Delete only references that exist.")
+REFERENCE_AFTER_MODULE = Fault(
+    "returns null for the reference '{}' by GraphQL, because a module that is selected before it names it."
+    " Select _additional last.",
+    first=(1, 25),
+)
 TARGET_WITHOUT_TENANTS = Fault(
     "fails to return references to {} in the query of a tenant, because that class has no tenants."
     " Read the targets with a second request."

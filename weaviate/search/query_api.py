@@ -40,7 +40,7 @@ from weaviate.search.introspection import answer_introspection, is_introspection
 from weaviate.search.known_names import KnownNames
 from weaviate.search.prepared_queries import PreparedQuery, prepared
 from weaviate.search.query_nodes import with_arguments
-from weaviate.search.repairs import answer_repaired
+from weaviate.search.repairs import answer_repaired, with_modules_last
 from weaviate.search.thresholds import answer_whole, may_take_several_requests
 from weaviate.search.translation import Translation, answer_document
 from weaviate.types import is_list, is_object
@@ -243,7 +243,7 @@ class QueryApi:
         return answer
 
     def _post_once(self, query: QueryLike, operation_name: str | None) -> Flow[JsonObject]:
-        response = yield from post_graphql(query, operation_name)
+        response = yield from post_graphql(with_modules_last(query, self._apis.release), operation_name)
         reason = graphql_refusal(response)
         if reason is not None or response.status_code == 200:
             self._apis.saw_graphql(is_on=reason is None)

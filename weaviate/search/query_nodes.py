@@ -94,8 +94,13 @@ def _roots(document: DocumentNode) -> list[FieldNode]:
 
 def calls_models(query: FieldNode) -> bool:
     """Return True if the query for a class selects a field for which a module calls a model."""
-    additional = (each for each in fields_of(query) if each.name.value == "_additional")
-    return any(node.name.value in PAID_FIELDS for each in additional for node in fields_of(each))
+    return any(map(is_module_call, selections(query)))
+
+
+def is_module_call(node: SelectionNode) -> bool:
+    """Return True for an `_additional` that has a field for which a module calls a model."""
+    is_additional = isinstance(node, FieldNode) and node.name.value == "_additional"
+    return is_additional and any(each.name.value in PAID_FIELDS for each in fields_of(node))
 
 
 def with_selections(node: FieldNode, chosen: Iterable[SelectionNode]) -> FieldNode:

@@ -5,24 +5,36 @@
 
 from __future__ import annotations
 
+from itertools import dropwhile
 from typing import TYPE_CHECKING, Any
 
-from graphql import EnumValueNode, GraphQLError, ListValueNode, ObjectValueNode
+from graphql import (
+    SKIP,
+    EnumValueNode,
+    FieldNode,
+    GraphQLError,
+    ListValueNode,
+    ObjectValueNode,
+    SelectionSetNode,
+    Visitor,
+    visit,
+)
 
 from weaviate._core.definitions import section
-from weaviate._core.server_faults import DATE_KEYS, may_have_far_date, warn_of_far_dates
+from weaviate._core.server_faults import DATE_KEYS, REFERENCE_AFTER_MODULE, may_have_far_date, warn_of_far_dates
+from weaviate.connect.repeatable import PAID_FIELDS
 from weaviate.exceptions import WeaviateGraphQLError, WeaviateQueryError
-from weaviate.gql.document import fields_of, key_of, query_document
+from weaviate.gql.document import fields_of, key_of, query_document, selections
 from weaviate.gql.execute import QueryDocument
 from weaviate.search.class_repairs import AggregateRepair, GetRepair
 from weaviate.search.filter_repairs import NEGATIONS, listed, repaired_operators
-from weaviate.search.query_nodes import ParsedQuery, with_selections, written_text
+from weaviate.search.query_nodes import ParsedQuery, is_module_call, with_selections, written_text
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
 
-    from graphql import FieldNode, ValueNode
+    from graphql import SelectionNode, ValueNode
 
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -130,3 +142,38 @@ def _warn_of_far_dates(value: Any) -> None:
         elif not key.startswith("vector"):
             for each in listed(item):
                 _warn_of_far_dates(each)
+
+
+# GraphQL adds the properties that a module names to the selection, and only the first mention of a reference counts:
+# https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/get/class_builder_fields.go#L728
+
+
+def with_modules_last(query: QueryLike, release: tuple[int, ...]) -> QueryLike:
+    """Return a query that selects its references before its modules. The order of an answer's keys stays the same.
+
+    This is the last step before a GraphQL request, because the earlier ones sort the fields of the queries they make.
+    """
+    text = query.build()
+    if "..." not in text or not any(name in text for name in PAID_FIELDS) or not REFERENCE_AFTER_MODULE.is_in(release):
+        return query
+    try:
+        document = query.ast()
+        changed = visit(document, _ModulesLast())
+    except (GraphQLError, RecursionError, WeaviateQueryError):
+        return query  # the answer has the error
+    return query if changed is document else QueryDocument(changed)
+
+
+class _ModulesLast(Visitor):
+    def enter_argument(self, *_: object) -> object:
+        return SKIP  # it may have a long vector
+
+    def leave_selection_set(self, node: SelectionSetNode, *_: object) -> SelectionSetNode | None:
+        from_module = dropwhile(lambda each: not is_module_call(each), node.selections)
+        if not any(map(_is_reference, from_module)):
+            return None
+        return SelectionSetNode(selections=tuple(sorted(node.selections, key=is_module_call)))
+
+
+def _is_reference(node: SelectionNode) -> bool:
+    return any(not isinstance(each, FieldNode) for each in selections(node))
