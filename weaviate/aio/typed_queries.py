@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Generic, overload
+from typing import TYPE_CHECKING, Any, Generic, Self, overload
 
 from weaviate.aio.builder import AsyncGraphQL
 from weaviate.classes.queries import (
@@ -38,7 +38,7 @@ class AsyncTypedGet(
     @overload  # type: ignore[override]
     def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
     @overload
-    def with_tenant(self, tenant: str) -> AsyncTypedGet[A, VectorName, Row, OtherText, Ready]: ...
+    def with_tenant(self: Self, tenant: str) -> AsyncTypedGet[A, VectorName, Row, OtherText, Ready]: ...
     def with_tenant(self, tenant: str) -> Any:
         """Query the objects of one tenant. Multi-tenant classes need it."""
         return super().with_tenant(tenant)
@@ -80,7 +80,7 @@ class AsyncTypedAggregate(
     @overload  # type: ignore[override]
     def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
     @overload
-    def with_tenant(self, tenant: str) -> AsyncTypedAggregate[A, VectorName, Ready]: ...
+    def with_tenant(self: Self, tenant: str) -> AsyncTypedAggregate[A, VectorName, Ready]: ...
     def with_tenant(self, tenant: str) -> Any:
         """Aggregate the objects of one tenant. Multi-tenant classes need it."""
         return super().with_tenant(tenant)

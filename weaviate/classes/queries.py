@@ -271,10 +271,12 @@ class TypedGet(
     In annotations, write `TypedGet[Article]`. The next parameters are the names of its vectors and the result class.
     """
 
+    # `self: Self` gives both overloads the same `self`. Without it, mypy 2.5 finds them ambiguous for a type variable
+    # with `Any` in its bound, and returns `Any`.
     @overload  # type: ignore[override]
     def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
     @overload
-    def with_tenant(self, tenant: str) -> TypedGet[A, VectorName, Row, OtherText, Ready]: ...
+    def with_tenant(self: Self, tenant: str) -> TypedGet[A, VectorName, Row, OtherText, Ready]: ...
     def with_tenant(self, tenant: str) -> Any:
         """Query the objects of one tenant. Multi-tenant classes need it."""
         return super().with_tenant(tenant)
@@ -452,10 +454,11 @@ class TypedAggregate(
 ):
     """A query for metrics of a typed class. The result has one row, or one for each group."""
 
+    # mypy needs `self: Self`, as in `TypedGet`.
     @overload  # type: ignore[override]
     def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
     @overload
-    def with_tenant(self, tenant: str) -> TypedAggregate[A, VectorName, Ready]: ...
+    def with_tenant(self: Self, tenant: str) -> TypedAggregate[A, VectorName, Ready]: ...
     def with_tenant(self, tenant: str) -> Any:
         """Aggregate the objects of one tenant. Multi-tenant classes need it."""
         return super().with_tenant(tenant)

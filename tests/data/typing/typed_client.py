@@ -5,7 +5,7 @@ import random
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, Final, Literal, assert_type
+from typing import Any, Final, Literal, TypeVar, assert_type
 from uuid import UUID
 
 import odd
@@ -29,9 +29,22 @@ from library import (
 from pydantic import BaseModel
 
 import weaviate
-from weaviate.classes import TypedGet, all_of, pick, require, unchecked
+from weaviate.classes import (
+    AsyncTypedAggregate,
+    AsyncTypedGet,
+    TypedAggregate,
+    TypedGet,
+    all_of,
+    pick,
+    require,
+    unchecked,
+)
 from weaviate.gql.get import AdditionalProperties, GetBuilder, HybridFusion
 from weaviate.schema import CheckedDefinition
+
+AsyncObjects = TypeVar("AsyncObjects", bound=AsyncTypedGet[Any])
+Metrics = TypeVar("Metrics", bound=TypedAggregate[Any])
+AsyncMetrics = TypeVar("AsyncMetrics", bound=AsyncTypedAggregate[Any])
 
 
 def it_is_a_client(client: TypedClient, other: AsyncTypedClient) -> tuple[weaviate.Client, weaviate.AsyncClient]:
@@ -163,6 +176,16 @@ async def tenants(client: AsyncTypedClient, journal: Journal) -> None:
     await client.with_options(tenant="anna").batch.delete_objects(Journal, Journal.title == "a")
     await client.batch.delete_objects(Journal, Journal.title == "a")  # mistake
     await client.batch.import_objects([journal], Journal)  # mistake
+
+
+def a_tenant_keeps_the_type_of_any_query(
+    objects: AsyncObjects, metrics: Metrics, awaited: AsyncMetrics
+) -> tuple[AsyncObjects, Metrics, AsyncMetrics]:
+    return (
+        assert_type(objects.with_tenant("anna"), AsyncObjects),
+        assert_type(metrics.with_tenant("anna"), Metrics),
+        assert_type(awaited.with_tenant("anna"), AsyncMetrics),
+    )
 
 
 def jobs_take_filters_and_options(client: TypedClient, where: dict[str, Any]) -> None:
