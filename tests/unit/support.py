@@ -161,7 +161,7 @@ def client_by(handle: Callable[[httpx.Request], httpx.Response], **arguments: An
 
 
 def press_ctrl_c(process) -> None:
-    """Interrupt a program once it waits. Python does not wake up for a signal that arrives just before a wait."""
+    """Interrupt a program once it waits. asyncio does not wake up for a signal that arrives just before a wait."""
     status = Path(f"/proc/{process.pid}/status")
     while status.exists() and "(running)" in status.read_text():
         time.sleep(0.01)

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 
 from weaviate.batch.delivery import Result
 from weaviate.batch.engine import JOIN_SECONDS, Engine, results_of
+from weaviate.connect.transport import WAKE_SECONDS, short_waits
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -20,8 +21,6 @@ if TYPE_CHECKING:
 
 IDLE_SECONDS = 10.0
 """A worker thread ends after this time without work."""
-
-_WAKE_SECONDS = 0.25  # on Windows, Ctrl-C does not interrupt the wait for a lock
 
 
 class _Depth(threading.local):
@@ -100,7 +99,10 @@ class ThreadEngine(Engine):
             threads = [thread for thread in self._threads if thread is not threading.current_thread()]
             self.queue.changed.notify_all()
         for thread in threads:
-            thread.join(None if until is None else max(0.0, until - self.connection.clock()))
+            for seconds in short_waits(None if until is None else max(0.0, until - self.connection.clock())):
+                thread.join(seconds)
+                if not thread.is_alive():
+                    break
 
     def end(self, seconds: float) -> int:
         """End at the end of the process, after at most `seconds`. Returns the number of failures to report."""
@@ -138,7 +140,7 @@ class ThreadEngine(Engine):
                     if may_send:
                         items = self._take_next_locked()
                     if not items:
-                        changed.wait(_WAKE_SECONDS if left is None else min(left, _WAKE_SECONDS))
+                        changed.wait(WAKE_SECONDS if left is None else min(left, WAKE_SECONDS))
             self._deliver(items, until)
 
     def _deliver(self, items: list[Item], until: float | None = None, *, keep_results: bool = False) -> Result:

@@ -19,8 +19,10 @@ from contextlib import suppress
 from contextvars import copy_context
 from dataclasses import dataclass
 from functools import partial
-from queue import Empty, SimpleQueue
+from queue import Empty, Queue, SimpleQueue
 from typing import TYPE_CHECKING, Any, Generic, TypeAlias, TypeVar, cast
+
+from weaviate.connect.transport import short_waits
 
 if TYPE_CHECKING:
     import asyncio
@@ -242,6 +244,14 @@ if TYPE_CHECKING:
     Outcome: TypeAlias = tuple[K, Any, BaseException | None]
 
 
+def take_from(queue: Queue[T] | SimpleQueue[T], seconds: float | None = None) -> T:
+    """Return the next item of a queue, and notice Ctrl-C while there is none. Raises `Empty` after `seconds`."""
+    for timeout in short_waits(seconds):
+        with suppress(Empty):
+            return queue.get(timeout=timeout)
+    raise Empty
+
+
 class BackgroundThreads(Generic[K]):
     """Runs each flow in a daemon thread, so that the program can end while a server does not answer."""
 
@@ -269,7 +279,7 @@ class BackgroundThreads(Generic[K]):
 
     def wait(self, seconds: float | None = None) -> Outcome[K]:
         """Wait for one of the flows, and return its key, its result and its error. Raises `Empty` after `seconds`."""
-        outcome = self._finished.get(timeout=seconds)
+        outcome = take_from(self._finished, seconds)
         self._running.discard(outcome[0])
         return outcome
 

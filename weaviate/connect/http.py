@@ -22,7 +22,7 @@ from weaviate.config import MAX_CONNECTIONS
 from weaviate.connect.network import Network, is_loopback
 from weaviate.connect.pool import KEEP_ALIVE, Exchange, Head, IdleConnections
 from weaviate.connect.streams import Backend, is_end_of_wait
-from weaviate.connect.transport import Response, request_error, shortest
+from weaviate.connect.transport import Response, request_error, short_waits, shortest
 from weaviate.exceptions import SNIPPET_LENGTH, ResponseCannotBeDecodedException, WeaviateConnectionError
 
 if TYPE_CHECKING:
@@ -183,7 +183,7 @@ class HttpTransport(HttpTranslation):
         """Send a request and return its response, whatever the status."""
         pool = self._pool()
         try:
-            if not pool.places.acquire(timeout=shortest(deadline.read, deadline.remaining())):
+            if not pool.take_place(shortest(deadline.read, deadline.remaining())):
                 raise httpcore2.PoolTimeout(f"all {self._max_connections} connections are busy")
             try:
                 response = self._exchange(request, deadline, pool.idle)
@@ -242,6 +242,12 @@ class _Pool:
     def __init__(self, size: int, keep_alive: float) -> None:
         self.places = threading.Semaphore(size)
         self.idle: IdleConnections[_Connection] = IdleConnections(keep_alive)
+
+    def take_place(self, seconds: float | None) -> bool:
+        """Wait for a place. Return False after `seconds`."""
+        if self.places.acquire(blocking=False):
+            return True
+        return any(self.places.acquire(timeout=timeout) for timeout in short_waits(seconds))
 
 
 class BaseH11Connection:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any
 
 import httpcore2
 
-from weaviate.connect.transport import LARGE_BODY
+from weaviate.connect.transport import LARGE_BODY, WAKE_SECONDS
 
 if TYPE_CHECKING:
     from socket import socket
@@ -26,9 +26,6 @@ _SLICE = 1024 * 1024
 
 _LARGE_READ = 256 * 1024
 """Bytes. A large body is read in pieces of this size, because httpcore2 takes time for each piece."""
-
-_WAKE_SECONDS = 0.5
-"""Python sees Ctrl-C only after a wait if the signal arrived just before it, and on Windows in any case."""
 
 
 class Backend(httpcore2.SyncBackend):
@@ -109,9 +106,9 @@ class _Stream(httpcore2.NetworkStream):
     def _receive(self, max_bytes: int) -> bytes:
         left = self._exchange.read_timeout()
         end = math.inf if left is None else time.monotonic() + left
-        while left is None or left > 2 * _WAKE_SECONDS:
+        while left is None or left > 2 * WAKE_SECONDS:
             try:
-                return self._io.read(max_bytes, _WAKE_SECONDS)
+                return self._io.read(max_bytes, WAKE_SECONDS)
             except (httpcore2.ReadTimeout, httpcore2.ReadError) as error:
                 if not is_end_of_wait(error.__cause__):
                     raise

@@ -7,6 +7,7 @@ mode and with the transport of a test.
 from __future__ import annotations
 
 import sys
+import threading
 import time
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -18,7 +19,7 @@ from weaviate._core.pickles import upgrade_pickles
 from weaviate.exceptions import SNIPPET_LENGTH, WeaviateBaseError, WeaviateConnectionError, WeaviateTimeoutError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Iterator, Mapping
     from types import ModuleType
 
 LARGE_BODY = 2**17
@@ -26,6 +27,9 @@ LARGE_BODY = 2**17
 
 QUERY_PATHS = ("/graphql", "/grpc-web/weaviate.v1.Weaviate/Search", "/grpc-web/weaviate.v1.Weaviate/Aggregate")
 """The paths that take a query by POST."""
+
+WAKE_SECONDS = 0.25
+"""Python sees Ctrl-C only after a wait if the signal arrived just before it, and on Windows in any case."""
 
 _TIMER_SECONDS = 0.02
 
@@ -118,6 +122,16 @@ def shortest(first: float | None, second: float | None) -> float | None:
     if first is None or second is None:
         return first if second is None else second
     return min(first, second)
+
+
+def short_waits(seconds: float | None) -> Iterator[float | None]:
+    """Split a timeout into short ones in the main thread, which handles Ctrl-C. None means no limit."""
+    if threading.current_thread() is threading.main_thread():
+        while seconds is None or seconds > WAKE_SECONDS:
+            yield WAKE_SECONDS
+            if seconds is not None:
+                seconds -= WAKE_SECONDS
+    yield seconds
 
 
 @dataclass(frozen=True, slots=True)

@@ -17,6 +17,7 @@ from pathlib import Path
 from queue import Empty, Queue
 from typing import Any, Self, TypeAlias, cast
 
+from weaviate.connect.flow import take_from
 from weaviate.files.import_report import FileError
 
 Bytes: TypeAlias = "io.BufferedReader | gzip.GzipFile"
@@ -124,7 +125,7 @@ class _PipedInput(InputFile):
         found, lines, end = bytearray(), 0, 0.0
         while lines < _SURVEYED_LINES and len(found) <= LONGEST_LINE:
             try:
-                chunk = self._chunks.get(timeout=max(0.0, end - time.monotonic()) if lines else None)
+                chunk = take_from(self._chunks, max(0.0, end - time.monotonic()) if lines else None)
             except Empty:
                 break
             if not chunk:
@@ -149,7 +150,7 @@ class _Chunks(io.RawIOBase):
 
     def readinto(self, buffer: Any, /) -> int:
         if not self._rest and not self._is_complete:
-            self._rest = memoryview(self._chunks.get())
+            self._rest = memoryview(take_from(self._chunks))
             self._is_complete = not self._rest
         target = memoryview(buffer).cast("B")
         size = min(len(target), len(self._rest))

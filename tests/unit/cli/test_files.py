@@ -20,7 +20,7 @@ from hypothesis import strategies as st
 import weaviate
 from tests import copied_library, local_mode
 from tests.copied_library import UUIDS
-from tests.unit.support import press_ctrl_c, sends_signals
+from tests.unit.support import sends_signals
 from weaviate.local.server import Server
 
 from .conftest import Command, serving
@@ -203,7 +203,8 @@ def test_ctrl_c_ends_an_import_with_the_summary(library: Path) -> None:
         process.stdin.write('{"title": "Tides"}\n' * 150 + "{\n")
         process.stdin.flush()
         broken = process.stderr.readline()
-        press_ctrl_c(process)
+        process.send_signal(signal.SIGINT)
+        process.wait(60)
         summary = process.stderr.read()
 
     assert (process.returncode, broken.partition(": not JSON")[0]) == (130, "not stored: line 151")
