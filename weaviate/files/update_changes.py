@@ -8,10 +8,12 @@
 from __future__ import annotations
 
 from collections import deque
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import ABOUT, omit, properties_by_name, section
 from weaviate._core.objects import ColumnVector, vector_fields, vectors_of
+from weaviate._core.uuids import random_uuid
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
@@ -94,6 +96,20 @@ class Changes:
                 change = Change(number, body, {}, error=error)
             found.append(change._replace(line=part.lines[position]) if part.lines else change)
         return found
+
+    def for_matches(self, read: ReadPart) -> Change:
+        """Return the change for the matches of a filter, which came as one row.
+
+        A value that can't be converted is left to the server, because programs look for its refusals in `failed`.
+        """
+        (row,), ((values, _, _),) = read.part.rows, read.entries
+        places = read.destination.reader.properties
+        is_plain = self._request.vector is None and all(places.get(name) == name for name in row)
+        if isinstance(values, ValueError) and is_plain:
+            given = {name: value for name, value in row.items() if value is not None}
+            read = replace(read, entries=[(given, random_uuid(), None)])
+        (change,) = self.of_part(read)
+        return change
 
     def _of_row(self, read: ReadPart, position: int, item: Any) -> Change:
         request, number, (values, uuid, vector) = self._request, read.numbers[position], read.entries[position]

@@ -270,7 +270,7 @@ class _Update:
         for part in rows.parts(None):
             rows.feed(part)
         yield from rows.settle(is_last=True)
-        (change,) = self._changes.of_part(rows.ready.pop())
+        change = self._changes.for_matches(rows.ready.pop())
         if change.error or change.is_empty:
             raise change.error or ValueError('changes is empty: give the new values, such as {"status": "archived"}')
         encode_json(change.whole_body, "changes")

@@ -163,7 +163,6 @@ def test_rows_for_one_object_apply_in_their_order_also_if_a_generator_reuses_the
         ({"title": "new"}, {"where": ANY_TITLE | {"operand": []}}, "no key 'operand'"),
         ({}, {"all_objects": True}, "empty"),
         ({"title": "new"}, {"all_objects": True, "dryrun": True}, "no argument 'dryrun', did you mean 'dry_run'"),
-        ({"wordCount": "many"}, {"all_objects": True}, "wordCount is 'many', expected int"),
         ({"word_cont": 1}, {"all_objects": True}, "no property 'word_cont'"),
         ({"wordCount": float("nan")}, {"all_objects": True}, "wordCount"),
     ],
@@ -209,11 +208,25 @@ def test_a_server_that_stays_unavailable_ends_the_update_and_no_row_is_lost(clie
     assert result.matches < 2000
 
 
+def test_a_value_that_cannot_be_converted_fails_each_match(client):
+    with pytest.warns(UserWarning, match="wordCount"):
+        result = client.batch.update_objects("Article", {"wordCount": "many"}, all_objects=True)
+
+    assert [(each.uuid, each.status) for each in result.failed] == [(A, 422), (B, 422)]
+
+
+def test_a_value_that_cannot_be_converted_is_not_sent_under_another_name(client, server):
+    with pytest.raises(ValueError, match="words is 'many'"):
+        client.batch.update_objects("Article", {"words": "many"}, all_objects=True, rename={"words": "wordCount"})
+
+    assert not server.patches
+
+
 def test_a_value_that_no_match_takes_ends_the_update(client, server):
     client.batch.import_objects([{"title": "old"}] * 1200, "Article")
 
     with pytest.raises(UnexpectedStatusCodeException, match="wordCount"):
-        client.batch.update_objects("Article", {"wordCount": [1]}, all_objects=True)
+        client.batch.update_objects("Article", {"wordCount": "many"}, all_objects=True)
 
     assert 1000 <= len(server.patches) < 1200
 
