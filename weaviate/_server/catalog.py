@@ -51,14 +51,27 @@ def read_class(name: str, *, suggest: bool = True) -> Flow[JsonObject]:
     return decode_object(response, f"Get class {name}{', which does not exist' * (response.status_code == 404)}")
 
 
-def visible_class(name: str) -> Flow[JsonObject | None]:
-    """`find_class` for calls that can do without. The result is {} for a missing class, and None for a hidden one."""
+class ClassLookUp(NamedTuple):
+    """The definition of a class, if the client can see it. A class that is hidden `may_exist`."""
+
+    definition: JsonObject | None
+    may_exist: bool
+
+
+def look_up_class(name: str) -> Flow[ClassLookUp]:
+    """`find_class` for calls that go on if the class is hidden."""
     try:
-        return (yield from find_class(name)) or {}
+        definition = yield from find_class(name)
     except UnexpectedStatusCodeException as error:
         if not is_hidden(error):
             raise
-    return None
+        return ClassLookUp(None, may_exist=True)
+    return ClassLookUp(definition, may_exist=definition is not None)
+
+
+def visible_class(name: str) -> Flow[JsonObject | None]:
+    """Return the definition of a class. None if it is missing or hidden."""
+    return (yield from look_up_class(name)).definition
 
 
 def is_hidden(error: UnexpectedStatusCodeException) -> bool:

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import properties_by_name
 from weaviate._core.hints import did_you_mean
-from weaviate._server.catalog import Catalog, visible_class
+from weaviate._server.catalog import Catalog, look_up_class
 from weaviate.classes.record import find_property, properties_of
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.types import is_list_or_tuple, is_mapping
@@ -76,11 +76,12 @@ class RowNames:
 
     def _definition(self) -> Flow[tuple[JsonObject | None]]:
         try:
-            return ((yield from visible_class(self._model.__collection__)),)
+            found = yield from look_up_class(self._model.__collection__)
         except WeaviateBaseError:
             if self._is_strict:
                 raise
             return ({},)  # a batch outlasts a restart, so the look-up for a warning must not end it
+        return (found.definition if found.may_exist else {},)
 
     def _report(self, unknown: Sequence[_Unknown], definition: JsonObject | None) -> None:
         for path, kind in () if self._connection.validation == "off" else _missing(unknown, definition):

@@ -14,7 +14,6 @@ from weaviate._core.definitions import (
 from weaviate._server import catalog, schema_calls
 from weaviate._server.error_texts import is_name_taken, is_not_in_schema
 from weaviate.connect import operations
-from weaviate.connect.operations import expect
 from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.import_report import Note
 from weaviate.types import is_mapping
@@ -58,7 +57,7 @@ def set_up(plan: ImportPlan, say: Callable[[Note], None]) -> Flow[None]:
         if plan.definition is not None:
             plan.refused_index |= needed.keys() & set(plan.source.index)
         say(Note(f"the server chooses the data types of new properties from their first values, because: {error}"))
-    plan.use_class((yield from catalog.visible_class(class_name)) or None)
+    plan.use_class((yield from catalog.visible_class(class_name)))
     plan.decide()
 
 
@@ -118,7 +117,7 @@ def _create_classes(plan: ImportPlan, inferred: JsonObject, say: Callable[[Note]
 
     missing = list(plan.classes[:1])
     for item in plan.classes[1:]:
-        if (yield from catalog.visible_class(item["class"])) == {}:
+        if not (yield from catalog.look_up_class(item["class"])).may_exist:
             say(Note(f"{item['class']} is created too, without objects, because references lead to it"))
             missing.append(item)
     classes = (yield from schema_calls.fitted_classes(missing, of_server)) if missing else [inferred]
@@ -128,7 +127,14 @@ def _create_classes(plan: ImportPlan, inferred: JsonObject, say: Callable[[Note]
         if strategy := section(exported, "replicationConfig").get("deletionStrategy"):  # for replicas that come later
             item.setdefault("replicationConfig", {"deletionStrategy": strategy})
     yield from schema_calls.create_classes(classes, of_server)
-    for item in filter(has_tenants, classes if plan.request.tenant else ()):
-        response = yield operations.tenants_create.build(item["class"], body=[{"name": plan.request.tenant}])
-        if not is_name_taken(response.text):
-            expect(response, f"Add tenant {plan.request.tenant} to class {item['class']}", 200)
+    if tenant := plan.request.tenant:
+        for item in filter(has_tenants, classes):
+            yield from _add_tenant(item["class"], tenant)
+
+
+def _add_tenant(class_name: str, tenant: str) -> Flow[None]:
+    try:
+        yield from schema_calls.add_tenants(class_name, [(tenant, "HOT")])
+    except UnexpectedStatusCodeException as error:
+        if not is_name_taken(error.response.text):  # another program was faster
+            raise

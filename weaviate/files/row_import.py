@@ -17,7 +17,7 @@ import orjson
 from weaviate._core.arguments import class_name_of
 from weaviate._core.definitions import omit, properties_by_name
 from weaviate._core.uuids import CONTENT
-from weaviate._server.catalog import read_class, visible_class
+from weaviate._server.catalog import ClassLookUp, look_up_class, read_class
 from weaviate.connect.encoding import encode_json
 from weaviate.data.objects import typed_object
 from weaviate.data.user_models import row_names
@@ -79,7 +79,7 @@ class RowImport:
         self.is_dry = False
         """True if nothing may be created."""
         self._say, self._said = say, set[str]()
-        self._class: JsonObject | None = {}  # as `visible_class` returns it
+        self._class = ClassLookUp(None, may_exist=False)
         self._knows_class = False
         self._first_row: JsonObject = {}
         self._others: dict[tuple[str, str | None], Destination] = {}
@@ -113,9 +113,9 @@ class RowImport:
         name = self.request.class_name
         self._knows_class = not name or self.is_file or self._needs_class(self._first_row)
         if name and self._knows_class:
-            self._class = yield from visible_class(name)
-            if self._class == {} and not self.request.creates:
-                self._class = yield from read_class(name)
+            self._class = yield from look_up_class(name)
+            if not (self._class.may_exist or self.request.creates):
+                self._class = ClassLookUp((yield from read_class(name)), may_exist=True)
 
     def _needs_class(self, row: JsonObject) -> bool:
         """Return False for whole numbers and the vectors that the user named. These are sent as they are."""
@@ -132,7 +132,7 @@ class RowImport:
 
     def survey(self) -> None:
         """Read the source once if that is possible, and make the plan. Raises `FileError` if a file is unclear."""
-        definition, options = self._class or None, self.request.options
+        definition, options = self._class.definition, self.request.options
         if self.is_file:
             self.source = open_file(os.fsdecode(self.objects), options, properties_by_name(definition or {}))
         elif isinstance(self.source, ObjectSource):
@@ -144,7 +144,7 @@ class RowImport:
         self.source.survey(plan.column)
         plan.decide()
         plan.check()
-        self.main = Destination(plan, knows_class=self._knows_class, may_have_objects=self._class != {})
+        self.main = Destination(plan, knows_class=self._knows_class, may_have_objects=self._class.may_exist)
         self._replaced = ReplacedRows(self.source.counter)
         self._looks_ahead = self.source.is_stream and not self.request.has_functions
         key = plan.names.uuid
@@ -272,10 +272,10 @@ class RowImport:
 
     def _learn_class(self, destination: Destination) -> Flow[None]:
         if not destination.knows_class:
-            definition = yield from visible_class(destination.class_name)
-            destination.knows_class, destination.may_have_objects = True, definition != {}
+            found = yield from look_up_class(destination.class_name)
+            destination.knows_class, destination.may_have_objects = True, found.may_exist
             plan = destination.plan
-            plan.use_class(definition or None)
+            plan.use_class(found.definition)
             # Only whole numbers were sent so far, for which auto-schema adds a number. Other types are the user's.
             plan.inferred -= {name for name, item in plan.properties.items() if item["dataType"] != ["number"]}
 

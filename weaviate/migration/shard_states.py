@@ -13,6 +13,7 @@ from weaviate.connect.flow import Pause
 from weaviate.data.reconciliation import consistent_uuids, repair_replicas, unrepaired
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration.object_access import ObjectAccess
+from weaviate.search.query_api import QueryApi
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
@@ -122,6 +123,7 @@ class Replicas:
 
     def __init__(self, connection: BaseConnection, *, is_accepted: bool = False) -> None:
         self._connection = connection
+        self._queries = QueryApi(connection)
         self._is_accepted = is_accepted
 
     def repair(self, definition: JsonObject, tenants: Sequence[str | None] = ()) -> Flow[None]:
@@ -149,7 +151,7 @@ class Replicas:
         failed: dict[tuple[str | None, str], str] = {}
         for tenant in tenants or (yield from schema_calls.active_tenants(definition)):
             try:
-                reasons = yield from repair_replicas(self._connection, definition["class"], tenant)
+                reasons = yield from repair_replicas(self._queries, definition["class"], tenant)
                 failed |= {(tenant, uuid): reason for uuid, reason in reasons.items()}
             except ReplicasUnknownError:  # a shard that the user made read-only may need no repair
                 yield from self._check(definition, [tenant])
@@ -163,7 +165,7 @@ class Replicas:
             total, listed, equal = (yield from find_on_any(access.name, tenant)).total, 0, 0
             while page := (yield from access.next_page(vectors=False)):
                 listed += len(page)
-                equal += len((yield from consistent_uuids(self._connection, access.name, tenant, [*page])))
+                equal += len((yield from consistent_uuids(self._queries, access.name, tenant, [*page])))
             if not total == listed == equal:
                 raise ReplicaError(
                     f"the replicas of {access.name} differ: they agree on {equal:,} of {count_text(total)}. Pause the "
