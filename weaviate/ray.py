@@ -16,6 +16,7 @@ from weaviate._core.arguments import check_type, class_name_of
 from weaviate._core.imports import optional_package
 from weaviate._core.uuids import CONTENT, random_uuid, uuid_number, uuid_text
 from weaviate.batch.results import ImportResult
+from weaviate.data.object_origin import tenant_of
 from weaviate.data.uuid_ranges import END, divided
 from weaviate.exceptions import BatchError
 from weaviate.files.column_names import UUID_NAMES
@@ -311,7 +312,7 @@ class WeaviateDatasource(Datasource):
     @cached_property
     def _count(self) -> int:
         connection = self._client._connection  # pyright: ignore[reportPrivateUsage]
-        tenant = self._tenant or connection.tenant
+        tenant = tenant_of(self._tenant, connection.tenant)
         return connection.run(QueryApi(connection).count(self._class_name, tenant, self._options.get("where")))
 
     def _last_uuid(self, first: int) -> int:

@@ -359,10 +359,16 @@ class AsyncDataObject:
         """
         from weaviate.data.object_reader import Cursor
 
-        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
-        level = consistency_value(consistency_level)
-        cursor = Cursor(self._connection, class_name, where, tenant, level, batch_size)
-        cursor.begin("" if after is None else get_valid_uuid(after), objects.include_value(include, "include"))
+        cursor = Cursor(
+            self._connection,
+            class_name,
+            where=where,
+            tenant=object_origin.tenant_of(tenant, self._connection.tenant, class_name),
+            consistency_level=consistency_value(consistency_level),
+            batch_size=batch_size,
+            after="" if after is None else get_valid_uuid(after),
+            include=objects.include_value(include, "include"),
+        )
         return self._iterate(cursor)
 
     async def _iterate(self, cursor: Cursor) -> AsyncIterator[Any]:
@@ -405,9 +411,16 @@ class AsyncDataObject:
         from weaviate.data.export import AsyncExport
         from weaviate.data.object_reader import ObjectReader
 
-        tenant = object_origin.tenant_of(tenant, self._connection.tenant, class_name)
-        level, size = consistency_value(consistency_level), check_type(batch_size, int, "batch_size")
-        reader = ObjectReader(self._connection, class_name, where, tenant, level, size, properties, vectors)
+        reader = ObjectReader(
+            self._connection,
+            class_name,
+            where=where,
+            tenant=object_origin.tenant_of(tenant, self._connection.tenant, class_name),
+            consistency_level=consistency_value(consistency_level),
+            batch_size=check_type(batch_size, int, "batch_size"),
+            properties=properties,
+            vectors=vectors,
+        )
         return AsyncExport(self._connection, reader, parallel, resume, progress)
 
     async def delete(

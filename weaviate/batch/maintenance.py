@@ -64,7 +64,12 @@ class Deletion:
             raise ValueError(f'output must be "minimal" or "verbose", {self.output!r} was given')
         given = replace(self, where=rest_where(self.where))
         right = yield from given._with_right_filter()
-        answer = yield from right.by_rest(dry_run=True) if dry_run else right.repeated() if repeat else right.once()
+        if dry_run:
+            answer = yield from right.by_rest(dry_run=True)
+        elif repeat:
+            answer = yield from right.repeated()
+        else:
+            answer = yield from right.once()
         return answer if right is given else answer | {"match": section(answer, "match") | {"where": given.where}}
 
     def _with_right_filter(self) -> Flow[Deletion]:

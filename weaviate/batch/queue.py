@@ -425,7 +425,7 @@ class ItemQueue:
 
 
 class Results(NamedTuple):
-    """What a caller sees of a batch: blocks that have ended, and queues that are in use."""
+    """A caller's view of a batch: blocks that have ended, and queues that are in use."""
 
     ended: Report
     queues: Sequence[ItemQueue]

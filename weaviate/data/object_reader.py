@@ -73,6 +73,7 @@ class ObjectReader:
         self,
         connection: BaseConnection,
         class_name: ClassName,
+        *,
         where: Where | AnyDict | Condition[Any] | None,
         tenant: str | None,
         consistency_level: str | None,
@@ -374,9 +375,29 @@ class Cursor(ObjectReader):
 
     job = "the iteration"
 
-    def begin(self, after: str, include: str | None) -> None:
-        """Start behind a uuid. `include` names the additional parts of objects."""
-        self._pager.after, self._parts, self._vectors = after, include, include is not None
+    def __init__(
+        self,
+        connection: BaseConnection,
+        class_name: ClassName,
+        *,
+        where: Where | AnyDict | Condition[Any] | None,
+        tenant: str | None,
+        consistency_level: str | None,
+        batch_size: int | Literal["auto"],
+        after: str,
+        include: str | None,
+    ) -> None:
+        """Start behind the uuid `after`. `include` names the additional parts of objects."""
+        super().__init__(
+            connection,
+            class_name,
+            where=where,
+            tenant=tenant,
+            consistency_level=consistency_level,
+            batch_size=batch_size,
+            vectors=include is not None,
+        )
+        self._pager.after, self._parts = after, include
         self._rest = UuidRange(uuid_number(after) + 1 if after else 0)
         if include not in {None, "vector"}:  # only the REST API has the other parts
             self.read_only_uuids()

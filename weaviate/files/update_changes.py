@@ -251,7 +251,16 @@ class Matches:
         patience: Patience,
     ) -> None:
         self.change, name, tenant = change, change.body["class"], change.body.get("tenant")
-        self.reader = ObjectReader(connection, name, where, tenant, level, _UUIDS_PER_PAGE, [], patience=patience)
+        self.reader = ObjectReader(
+            connection,
+            name,
+            where=where,
+            tenant=tenant,
+            consistency_level=level,
+            batch_size=_UUIDS_PER_PAGE,
+            properties=[],
+            patience=patience,
+        )
         self.reader.read_only_uuids()
         # Through a reference, the change of one object can decide whether another one matches.
         self._reads_ahead = any(len(each["path"]) > 1 for each in conditions(where))

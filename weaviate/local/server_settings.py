@@ -1,4 +1,4 @@
-"""What handlers get of the local server: its settings, which may come from the environment, its data and modules."""
+"""The local server's settings, which may come from the environment, and the state that its handlers get."""
 
 from __future__ import annotations
 
@@ -122,4 +122,4 @@ class ServerState:
     generator: ModuleFunction | None
     reranker: ModuleFunction | None
     queries: Any = None
-    """What GraphQL keeps between queries. graphql-core is slow to import, so the first query creates it."""
+    """The GraphQL handler's `Queries`. graphql-core is slow to import, so the first query creates it."""

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
 
 class Mirror(Protocol):
-    """What the gate asks of `ClassMirror`, which in turn deletes through the gate."""
+    """The part of `ClassMirror` that the gate uses. That class in turn deletes through the gate."""
 
     writes: evidence.Writes
 
