@@ -149,7 +149,7 @@ def _warn_of_far_dates(value: Any) -> None:
 
 
 def with_modules_last(query: QueryLike, release: tuple[int, ...]) -> QueryLike:
-    """Return a query that selects its references before its modules. The order of an answer's keys stays the same.
+    """Return a query that selects its references before its modules.
 
     This is the last step before a GraphQL request, because the earlier ones sort the fields of the queries they make.
     """
