@@ -101,13 +101,17 @@ class Changes:
         """Return the change for the matches of a filter, which came as one row.
 
         A value that can't be converted is left to the server, because programs look for its refusals in `failed`.
+        So is a string that a table has for no value, such as "" or "NA" for a number. It would be dropped unnoticed.
         """
-        (row,), ((values, _, _),) = read.part.rows, read.entries
+        (row,), ((values, uuid, vector),) = read.part.rows, read.entries
         places = read.destination.reader.properties
         is_plain = self._request.vector is None and all(places.get(name) == name for name in row)
         if isinstance(values, ValueError) and is_plain:
             given = {name: value for name, value in row.items() if value is not None}
             read = replace(read, entries=[(given, random_uuid(), None)])
+        elif not isinstance(values, Exception):
+            strings = {place: row[name] for name, place in places.items() if place and isinstance(row.get(name), str)}
+            read = replace(read, entries=[(strings | values, uuid, vector)])
         (change,) = self.of_part(read)
         return change
 
@@ -126,6 +130,8 @@ class Changes:
         creation = objects.object_body(values | references, request.class_name, uuid, _listed(vector), tenant)
         properties, vectors = self._patched(read, read.part.rows[position], item, creation)
         self._check_names(properties)
+        if self._definition is not None and "vector" in properties.keys() - self._known.keys():
+            raise TypeError(f"vector must be a list of numbers or an array, {properties['vector']!r:.80} was given")
         body = omit(creation, "vector", "vectors") | {
             "properties": omit(properties, *references),
             **vector_fields(vectors),
@@ -159,7 +165,7 @@ class Changes:
     def _is_reference(self, read: ReadPart, name: str, value: Any) -> bool:
         """Servers append the references of a patch. They are replaced instead, so that an update can be repeated."""
         if name in read.destination.plan.properties:
-            return name in read.destination.reader.references
+            return name in read.destination.reader.references and is_list_or_tuple(value)
         return is_list_or_tuple(value) and any(is_mapping(item) and "beacon" in item for item in value)
 
     def _check_names(self, names: Collection[str]) -> None:

@@ -208,11 +208,23 @@ def test_a_server_that_stays_unavailable_ends_the_update_and_no_row_is_lost(clie
     assert result.matches < 2000
 
 
-def test_a_value_that_cannot_be_converted_fails_each_match(client):
-    with pytest.warns(UserWarning, match="wordCount"):
-        result = client.batch.update_objects("Article", {"wordCount": "many"}, all_objects=True)
+@pytest.mark.parametrize("value", ["many", "", "NA"])
+@pytest.mark.parametrize("name", ["wordCount", "cites"])
+def test_a_value_that_cannot_be_converted_fails_each_match(client, name, value):
+    client.schema.property.create("Article", {"name": "cites", "dataType": ["Article"]})
+
+    with pytest.warns(UserWarning, match="2 of 2 objects were not updated"):
+        result = client.batch.update_objects("Article", {"title": "new", name: value}, all_objects=True)
 
     assert [(each.uuid, each.status) for each in result.failed] == [(A, 422), (B, 422)]
+    assert values(client) == ["a", "b"]
+
+
+def test_a_wrong_vector_does_not_become_a_property(client, server):
+    with pytest.raises(TypeError, match="vector must be a list of numbers or an array, 'none' was given"):
+        client.batch.update_objects("Article", {"vector": "none"}, all_objects=True)
+
+    assert not server.patches
 
 
 def test_a_value_that_cannot_be_converted_is_not_sent_under_another_name(client, server):
