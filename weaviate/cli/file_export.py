@@ -117,6 +117,9 @@ class FileExport:
             with part.open("wb") as file:
                 write(file)
             part.replace(place)
+        except BaseException:
+            self._report.discard(f"the export stopped, and {place} was not written")
+            raise
         finally:
             part.unlink(missing_ok=True)
         for change, count in self._changes.items():

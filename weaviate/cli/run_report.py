@@ -112,6 +112,11 @@ class RunReport:
         self._is_complete = False
         self.say(f"skipped: {reason}")
 
+    def discard(self, reason: str) -> None:
+        """Report that what was counted is lost. The error that ends the command then comes without a summary."""
+        self._read = 0
+        self.say(reason)
+
     def say(self, text: str) -> None:
         """Write a line in place of the progress."""
         text = printable(text)

@@ -169,7 +169,7 @@ class ServerCopy:
         with ExitStack() as stack:
             if tenant is not None:
                 if part.is_inactive:
-                    stack.enter_context(_activated(self._source, part.source, tenant))
+                    stack.enter_context(_activated(self._source, part.source, tenant, self._report))
                     self._inactive.add((part.target, tenant))
                 elif (part.target, tenant) in self._inactive:
                     self._target.run(schema_calls.update_tenants, target.objects.name, [(tenant, "HOT")])
@@ -177,7 +177,7 @@ class ServerCopy:
                 for name in {part.target, *referred_classes(target.definition)}:
                     if (name, tenant) in self._inactive:
                         stored = target.objects.name if name == part.target else name
-                        stack.enter_context(_activated(self._target, stored, tenant))
+                        stack.enter_context(_activated(self._target, stored, tenant, self._report))
             yield ObjectCopy(source, target, self._report, part.written)
 
 
@@ -208,10 +208,13 @@ def _check_same(wanted: JsonObject, existing: JsonObject) -> None:
 
 
 @contextmanager
-def _activated(side: Side, name: str, tenant: str) -> Generator[None]:
+def _activated(side: Side, name: str, tenant: str, report: RunReport) -> Generator[None]:
     try:
         side.run(schema_calls.update_tenants, name, [(tenant, "HOT")])
         yield
+    except KeyboardInterrupt:  # a server that does not answer keeps the user waiting
+        report.say(f"waiting for the server to make tenant {tenant} of {name} inactive again")
+        raise
     finally:
         try:
             side.run(schema_calls.update_tenants, name, [(tenant, "COLD")])

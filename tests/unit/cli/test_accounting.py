@@ -68,3 +68,14 @@ def test_what_a_format_can_t_hold_is_reported(command, options, tmp_path, ending
 
     assert f"object {ID}: {message}" in done.err
     assert (done.status, len(list(tmp_path.glob("out.*")))) == (status, 1 - status)
+
+
+def test_an_export_that_leaves_no_file_claims_no_objects(command, options, tmp_path):
+    with weaviate.Client(path=options[-1]) as client:
+        client.batch.import_objects([{"title": "a"}] * 1000, "Book")
+        client.data_object.create({"title": "a" * 40_000}, "Book", "ffffffff-ffff-ffff-ffff-ffffffffffff")
+
+    done = command("export", *options, "--out", tmp_path / "out.xlsx")
+
+    assert "out.xlsx was not written" in done.err
+    assert "exported" not in done.err

@@ -122,17 +122,20 @@ def test_a_copy_goes_on_after_ctrl_c_at_any_request(command: Command, monkeypatc
     source.schema.update_config("CopiedAuthor", {"vectorConfig": {"two": {"vectorizer": {"none": {}}}}})
     expected = copied_library.contents(source)
 
+    messages = ""
     for number in count(1):
         servers["target"], requests, stop_at = Server(), count(1), number
-        if command("copy", "--from", "source", "--to", "target").status == 0:
+        if (stopped := command("copy", "--from", "source", "--to", "target")).status == 0:
             break
         stop_at = 0
+        messages += stopped.err
 
         again = command("copy", "--from", "source", "--to", "target")
 
         assert (again.status, again.out) == (0, "Copy checked, 5 objects: all are equal at the target.\n"), number
         assert copied_library.contents(connect("target")) == expected, number
     assert number > 50
+    assert "waiting for the server to make tenant" in messages
 
 
 @pytest.mark.parametrize("moment", ["POST /v1/schema", "/properties", "/tenants", "GET /v1/objects", "/batch/"])
