@@ -305,7 +305,7 @@ def test_an_empty_list_of_references(client, name, check):
     check(faults.EMPTY_REFERENCES, add_and_find, right=[1])
 
 
-def test_references_from_a_tenant_to_a_class_without_tenants(client, name, make_class, check):
+def test_references_from_a_tenant_to_a_class_without_tenants(client, connect, back_end, name, make_class, check):
     note = make_class(prop("about", name), multiTenancyConfig={"enabled": True})
     client.schema.add_class_tenants(note, ["anna"])
     client.data_object.create({}, note, uid(9), tenant="anna")
@@ -313,6 +313,10 @@ def test_references_from_a_tenant_to_a_class_without_tenants(client, name, make_
     query = client.query.get(note, f"about {{ ... on {name} {{ n }} }}").with_tenant("anna")
 
     check(faults.TARGET_WITHOUT_TENANTS, lambda: query.do()["data"]["Get"][note], right=[{"about": [{"n": 2}]}])
+    if not back_end.is_local:
+        strict = connect(additional_config=weaviate.Config(raise_graphql_errors=True))
+        with pytest.raises(weaviate.WeaviateBaseError, match="read them with a second request"):
+            strict.query.get(note, f"about {{ ... on {name} {{ n }} }}").with_tenant("anna").do()
 
 
 def test_the_guide_has_a_row_for_each_fault():

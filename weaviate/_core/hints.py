@@ -31,6 +31,10 @@ _ADVICE = (
     ),
     (r"without vectorizer", "Classes without a vectorizer need the vector too: with_hybrid(query, vector=[...])"),
     (
+        r"resolve cross-refs.*but request was with tenant",
+        "A tenant's query can't return references to a class without tenants: read them with a second request",
+    ),
+    (
         r"Unknown argument .tenant\b|but request was with tenant|but the request has the tenant",
         "The class has no tenants: leave the tenant out",
     ),
