@@ -205,6 +205,20 @@ class RowReader:
             raise ValueError("; ".join(errors))
         return values
 
+    def unconverted(self, row: JsonObject) -> JsonObject:
+        """Return the values that their properties don't take, by property. Among them are "" and "NA" for a number."""
+        found: JsonObject = {}
+        for name, place in self.properties.items():
+            if place and row.get(name) is not None:
+                try:
+                    values = self.values({name: row[name]})
+                    self._read_inner_values(values)
+                except ValueError:
+                    values = {}
+                if place not in values:
+                    found[place] = row[name]
+        return found
+
     def _reason(self, name: str, value: Any, error: ValueError) -> str:
         is_whole = name == self._plan.names.uuid and not self._is_file  # as all calls that take a uuid say it
         return str(error) if is_whole else f"{name} is {_short(value)}, expected {error}"

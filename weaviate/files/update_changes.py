@@ -13,7 +13,6 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import ABOUT, omit, properties_by_name, section
 from weaviate._core.objects import ColumnVector, vector_fields, vectors_of
-from weaviate._core.uuids import random_uuid
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
@@ -100,18 +99,17 @@ class Changes:
     def for_matches(self, read: ReadPart) -> Change:
         """Return the change for the matches of a filter, which came as one row.
 
-        A value that can't be converted is left to the server, because programs look for its refusals in `failed`.
-        So is a string that a table has for no value, such as "" or "NA" for a number. It would be dropped unnoticed.
+        A value that can't be converted is sent as it is, because programs look for the server's refusals in `failed`.
         """
-        (row,), ((values, uuid, vector),) = read.part.rows, read.entries
-        places = read.destination.reader.properties
-        is_plain = self._request.vector is None and all(places.get(name) == name for name in row)
-        if isinstance(values, ValueError) and is_plain:
-            given = {name: value for name, value in row.items() if value is not None}
-            read = replace(read, entries=[(given, random_uuid(), None)])
-        elif not isinstance(values, Exception):
-            strings = {place: row[name] for name, place in places.items() if place and isinstance(row.get(name), str)}
-            read = replace(read, entries=[(strings | values, uuid, vector)])
+        (row,), reader = read.part.rows, read.destination.reader
+        unconverted = reader.unconverted(row)
+        if row.get("id") is not None:  # it would be taken for the key of the row, and ignored
+            unconverted["id"] = row["id"]
+        if unconverted:
+            rest = {name: value for name, value in row.items() if reader.properties.get(name) not in unconverted}
+            ((values, uuid, vector),) = reader.read(replace(read.part, rows=[rest]))
+            if not isinstance(values, Exception):
+                read = replace(read, entries=[(values | unconverted, uuid, vector)])
         (change,) = self.of_part(read)
         return change
 

@@ -209,7 +209,7 @@ def test_a_server_that_stays_unavailable_ends_the_update_and_no_row_is_lost(clie
 
 
 @pytest.mark.parametrize("value", ["many", "", "NA"])
-@pytest.mark.parametrize("name", ["wordCount", "cites"])
+@pytest.mark.parametrize("name", ["wordCount", "WordCount", "cites"])
 def test_a_value_that_cannot_be_converted_fails_each_match(client, name, value):
     client.schema.property.create("Article", {"name": "cites", "dataType": ["Article"]})
 
@@ -220,6 +220,13 @@ def test_a_value_that_cannot_be_converted_fails_each_match(client, name, value):
     assert values(client) == ["a", "b"]
 
 
+def test_an_id_among_the_changes_does_not_update_other_matches(client):
+    with pytest.warns(UserWarning, match="2 of 2 objects were not updated"):
+        client.batch.update_objects("Article", {"id": A, "title": "new"}, all_objects=True)
+
+    assert values(client) == ["a", "b"]
+
+
 def test_a_wrong_vector_does_not_become_a_property(client, server):
     with pytest.raises(TypeError, match="vector must be a list of numbers or an array, 'none' was given"):
         client.batch.update_objects("Article", {"vector": "none"}, all_objects=True)
@@ -227,11 +234,17 @@ def test_a_wrong_vector_does_not_become_a_property(client, server):
     assert not server.patches
 
 
-def test_a_value_that_cannot_be_converted_is_not_sent_under_another_name(client, server):
-    with pytest.raises(ValueError, match="words is 'many'"):
-        client.batch.update_objects("Article", {"words": "many"}, all_objects=True, rename={"words": "wordCount"})
+@pytest.mark.parametrize(
+    ("changes", "options"),
+    [({"words": "many"}, {"rename": {"words": "wordCount"}}), ({"wordCount": "many", "vector": [1, 2]}, {})],
+)
+def test_a_value_that_cannot_be_converted_adds_no_property(client, changes, options):
+    before = client.schema.get("Article")
 
-    assert not server.patches
+    with pytest.warns(UserWarning, match="2 of 2 objects were not updated.*wordCount"):
+        client.batch.update_objects("Article", changes, all_objects=True, **options)
+
+    assert client.schema.get("Article") == before
 
 
 def test_a_value_that_no_match_takes_ends_the_update(client, server):
