@@ -232,8 +232,25 @@ class Sized(Filterable[R]):
         return Comparable(f"len({self._name})", self._step, "valueInt")
 
 
-class Comparable(Filterable[R], Generic[R, T]):
-    """A property that can be sorted by, and compared by Python's operators."""
+class Sortable(Filterable[R]):
+    """A property that can be sorted by.
+
+    Each kind names this base again. Otherwise mypy takes a dict of different kinds for one of `object`.
+    """
+
+    __slots__ = ()
+
+    def asc(self) -> Ordering[R]:
+        """Sort by this property, smallest value first."""
+        return Ordering({"path": self._path(), "order": "asc"})
+
+    def desc(self) -> Ordering[R]:
+        """Sort by this property, largest value first."""
+        return Ordering({"path": self._path(), "order": "desc"})
+
+
+class Comparable(Sortable[R], Generic[R, T]):
+    """A property that can be compared by Python's operators."""
 
     __slots__ = ()
 
@@ -265,14 +282,6 @@ class Comparable(Filterable[R], Generic[R, T]):
         """Match objects whose value is none of these. Needs server 1.33."""
         return self._contains("ContainsNone", values)
 
-    def asc(self) -> Ordering[R]:
-        """Sort by this property, smallest value first."""
-        return Ordering({"path": self._path(), "order": "asc"})
-
-    def desc(self) -> Ordering[R]:
-        """Sort by this property, largest value first."""
-        return Ordering({"path": self._path(), "order": "desc"})
-
     def _compare(self, operator: str, value: T) -> Condition[R]:
         if value is None:
             raise TypeError(f"{self._name} can't be compared with None: use .is_null() or .is_null(False)")
@@ -283,7 +292,7 @@ class Comparable(Filterable[R], Generic[R, T]):
         def _value(self) -> T: ...
 
 
-class UuidExpression(Comparable[R, uuid.UUID | str]):
+class UuidExpression(Comparable[R, uuid.UUID | str], Sortable[R]):
     """A uuid in a query."""
 
     __slots__ = ()
@@ -293,7 +302,7 @@ class UuidExpression(Comparable[R, uuid.UUID | str]):
         def _value(self) -> uuid.UUID: ...
 
 
-class TextExpression(Comparable[R, str], Sized[R]):
+class TextExpression(Comparable[R, str], Sortable[R], Sized[R]):
     """A text in a query."""
 
     __slots__ = ()
@@ -316,7 +325,7 @@ class TextExpression(Comparable[R, str], Sized[R]):
         return TextMetrics(own_name(self, "an aggregate"))
 
 
-class IntExpression(Comparable[R, int]):
+class IntExpression(Comparable[R, int], Sortable[R]):
     """An int in a query."""
 
     __slots__ = ()
@@ -327,7 +336,7 @@ class IntExpression(Comparable[R, int]):
         return IntMetrics(own_name(self, "an aggregate"))
 
 
-class NumberExpression(Comparable[R, float]):
+class NumberExpression(Comparable[R, float], Sortable[R]):
     """A float in a query."""
 
     __slots__ = ()
@@ -338,7 +347,7 @@ class NumberExpression(Comparable[R, float]):
         return NumberMetrics(own_name(self, "an aggregate"))
 
 
-class BooleanExpression(Comparable[R, bool]):
+class BooleanExpression(Comparable[R, bool], Sortable[R]):
     """A bool in a query."""
 
     __slots__ = ()
@@ -349,7 +358,7 @@ class BooleanExpression(Comparable[R, bool]):
         return BooleanMetrics(own_name(self, "an aggregate"))
 
 
-class DateExpression(Comparable[R, datetime.datetime]):
+class DateExpression(Comparable[R, datetime.datetime], Sortable[R]):
     """A datetime in a query."""
 
     __slots__ = ()

@@ -5,7 +5,7 @@ import random
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, Final, Literal, TypeVar, assert_type
+from typing import TYPE_CHECKING, Any, Final, Literal, TypeVar, assert_type
 from uuid import UUID
 
 import odd
@@ -40,7 +40,9 @@ from weaviate.classes import (
     unchecked,
 )
 from weaviate.gql.get import AdditionalProperties, GetBuilder, HybridFusion
-from weaviate.schema import CheckedDefinition
+
+if TYPE_CHECKING:
+    from weaviate.schema import CheckedDefinition
 
 AsyncObjects = TypeVar("AsyncObjects", bound=AsyncTypedGet[Any])
 Metrics = TypeVar("Metrics", bound=TypedAggregate[Any])
@@ -186,6 +188,13 @@ def a_tenant_keeps_the_type_of_any_query(
         assert_type(metrics.with_tenant("anna"), Metrics),
         assert_type(awaited.with_tenant("anna"), AsyncMetrics),
     )
+
+
+def a_user_chooses_the_order(client: TypedClient, choice: str) -> list[Article]:
+    columns = {"title": Article.title, "words": Article.word_count, "new": Article.published_at, "id": Article.uuid}
+    created = [Article.additional.creation_time, Article.word_count]
+    client.query.get(Journal).with_sort(columns[choice].desc())  # mistake
+    return client.query.get(Article).with_sort([columns[choice].desc(), *(each.asc() for each in created)]).do()
 
 
 def jobs_take_filters_and_options(client: TypedClient, where: dict[str, Any]) -> None:
