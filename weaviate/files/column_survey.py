@@ -293,10 +293,13 @@ _TESTS: dict[str, Callable[[str], bool]] = {
 }
 
 
-def decimal_marks(columns: Sequence[CellSurvey], decimal: str | None, separator: str) -> dict[str, str]:
+def decimal_marks(
+    columns: Sequence[CellSurvey], decimal: str | None, separator: str, *, skips_unclear: bool = False
+) -> dict[str, str]:
     """Return the decimal mark of each column: the one of the user, or the one that its own cells show.
 
     1.200 and 1,200 show none. Raises `FileError` for them unless the notation of the file is clear.
+    `skips_unclear`: leave out such a column instead.
     """
     if decimal:
         return {column.name: decimal for column in columns}
@@ -313,7 +316,10 @@ def decimal_marks(columns: Sequence[CellSurvey], decimal: str | None, separator:
         if column not in shown:
             cell = column.marks["?"][1]
             marks[column.name] = _mark_of_file(column, shown, separator)
-            if marks[column.name] is None and (has_commas or "," in cell):
+            is_unclear = marks[column.name] is None and (has_commas or "," in cell)
+            if is_unclear and skips_unclear:
+                del marks[column.name]
+            elif is_unclear:
                 raise FileError(
                     f"{column.name} is {column.quoted('?')}: is the {cell[-4]} a decimal mark, or is this more than "
                     "thousand? Give the decimal mark of the file",

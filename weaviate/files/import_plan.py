@@ -197,7 +197,12 @@ class ImportPlan:
         self.derives_uuids = key is not None and key.first is not None and not is_uuid(key.first)
         self.strings = {name: found for name in self.columns if (found := self._strings_of(name))}
         cells = list(self.strings.values())
-        self.decimals = decimal_marks(cells, self.request.options.get("decimal"), self.source.separator) | self.decimals
+        # Programs look in `failed` for the rows of an update that could not be read, and expect the others to be done.
+        fails_rows = self.request.patches and not self.source.is_file
+        marks = decimal_marks(
+            cells, self.request.options.get("decimal"), self.source.separator, skips_unclear=fails_rows
+        )
+        self.decimals = marks | self.decimals
         self.drops_database_null = self._has_database_nulls(cells)
         self.targets = {name: self._find_targets(name) for name in self.columns}
 
@@ -372,8 +377,8 @@ class ImportPlan:
             if self._is_left_out(name) and column.first is not None:
                 text = f"{name} is the index of pandas, which is left out. To keep it"
                 notes.append(Note(text, "rename", {name: "name"}))
-            elif name in self.strings and not self.request.options.get("decimal"):
-                notes += filter(None, [self.strings[name].note_on_thousands(self.decimals.get(name, "."))])
+            elif name in self.strings and name in self.decimals and not self.request.options.get("decimal"):
+                notes += filter(None, [self.strings[name].note_on_thousands(self.decimals[name])])
         hashes = (name for name, target in kept.items() if target.data_type == "blobHash" and self.classes)
         notes += (Note(f"hashes in {name} are left out, because a blobHash takes only blobs") for name in hashes)
         new = self.new_properties()

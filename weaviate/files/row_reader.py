@@ -54,7 +54,7 @@ _Steps: TypeAlias = "tuple[tuple[str, Reader | None], ...]"
 KEY_ADVICE = 'add the key or column id, or name another with uuid="isbn" (--uuid isbn)'
 
 _LEFT_OUT: _Steps = (("", lambda _: None),)
-_CLEAR_NUMBER = "a number like those of the first rows, or the decimal mark of the file as decimal (--decimal)"
+_CLEAR_NUMBER = "a number whose decimal mark is clear: give the mark as decimal (--decimal)"
 _SHOWN_LETTERS = 100
 _NUMBER_LISTS = {"int[]": frozenset({int}), "number[]": frozenset({int, float})}
 
@@ -205,19 +205,14 @@ class RowReader:
             raise ValueError("; ".join(errors))
         return values
 
-    def unconverted(self, row: JsonObject) -> JsonObject:
-        """Return the values that their properties don't take, by property. Among them are "" and "NA" for a number."""
-        found: JsonObject = {}
-        for name, place in self.properties.items():
-            if place and row.get(name) is not None:
-                try:
-                    values = self.values({name: row[name]})
-                    self._read_inner_values(values)
-                except ValueError:
-                    values = {}
-                if place not in values:
-                    found[place] = row[name]
-        return found
+    def converts(self, name: str, value: Any) -> bool:
+        """Return True if a value of a column becomes one of its property. "" and "NA" don't become a number."""
+        try:
+            values = self.values({name: value})
+            self._read_inner_values(values)
+        except ValueError:
+            return False
+        return self.properties[name] in values
 
     def _reason(self, name: str, value: Any, error: ValueError) -> str:
         is_whole = name == self._plan.names.uuid and not self._is_file  # as all calls that take a uuid say it
@@ -286,7 +281,7 @@ class RowReader:
         return read
 
     def _checked_marks(self, name: str, target: Target, read: Reader | None) -> Reader | None:
-        """Return the reader for a column of numbers in which the survey saw no decimal mark."""
+        """Return the reader for a column of numbers whose decimal mark the survey did not find."""
         plan, cells = self._plan, self._plan.strings.get(name)
         if not (cells and cells.is_number and target.data_type in NUMBER_TYPES) or name in plan.decimals:
             return read

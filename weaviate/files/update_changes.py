@@ -2,7 +2,8 @@
 
 * None removes a property, and an empty cell of a table leaves it as it is;
 * so does a field of a pydantic model that was not set, and one of a typed object that was not changed;
-* a key is written to an object that exists only if the class has it as a property, and an `id` beside it never.
+* a key is written to an object that exists only if the class has it as a property, and an `id` beside it never;
+* a number with two meanings, such as "1,250", stops only a file. Elsewhere it fails its row.
 """
 
 from __future__ import annotations
@@ -102,14 +103,15 @@ class Changes:
         A value that can't be converted is sent as it is, because programs look for the server's refusals in `failed`.
         """
         (row,), reader = read.part.rows, read.destination.reader
-        unconverted = reader.unconverted(row)
+        places = {name: place or name for name, place in reader.properties.items() if row.get(name) is not None}
+        as_given = {name: place for name, place in places.items() if not reader.converts(name, row[name])}
         if row.get("id") is not None:  # it would be taken for the key of the row, and ignored
-            unconverted["id"] = row["id"]
-        if unconverted:
-            rest = {name: value for name, value in row.items() if reader.properties.get(name) not in unconverted}
-            ((values, uuid, vector),) = reader.read(replace(read.part, rows=[rest]))
+            as_given["id"] = "id"
+        if as_given:
+            ((values, uuid, vector),) = reader.read(replace(read.part, rows=[omit(row, *as_given)]))
             if not isinstance(values, Exception):
-                read = replace(read, entries=[(values | unconverted, uuid, vector)])
+                values |= {place: row[name] for name, place in as_given.items()}
+                read = replace(read, entries=[(values, uuid, vector)])
         (change,) = self.of_part(read)
         return change
 

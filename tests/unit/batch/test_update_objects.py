@@ -220,9 +220,10 @@ def test_a_value_that_cannot_be_converted_fails_each_match(client, name, value):
     assert values(client) == ["a", "b"]
 
 
-def test_an_id_among_the_changes_does_not_update_other_matches(client):
+@pytest.mark.parametrize("name", ["id", "2nd"])
+def test_a_key_that_can_be_no_property_fails_each_match(client, name):
     with pytest.warns(UserWarning, match="2 of 2 objects were not updated"):
-        client.batch.update_objects("Article", {"id": A, "title": "new"}, all_objects=True)
+        client.batch.update_objects("Article", {name: A, "title": "new"}, all_objects=True)
 
     assert values(client) == ["a", "b"]
 

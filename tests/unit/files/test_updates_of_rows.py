@@ -3,6 +3,7 @@
 import asyncio
 import json
 
+import pandas
 import pydantic
 import pytest
 
@@ -49,6 +50,41 @@ def test_a_failed_row_of_a_file_has_its_line(books):
 
     assert [(item.index, item.line, item.status) for item in result.failed] == [(0, 2, None), (1, 3, 404), (2, 4, None)]
     assert books.column("pages") == [4]
+
+
+@pytest.mark.parametrize("form", [list, iter, pandas.DataFrame])
+def test_a_number_with_two_meanings_fails_only_its_row(books, form, caplog):
+    books.create(price="number")
+    books.load([{"id": A, "price": 1}, {"id": B, "price": 1}])
+
+    with pytest.warns(UserWarning, match="1 of 2 objects were not updated.*price is '1,250'.* decimal"):
+        result = update(books, form([{"id": A, "price": "1,250"}, {"id": B, "price": "7"}]))
+
+    assert [item.uuid for item in result.failed] == [A]
+    assert sorted(books.column("price")) == [1, 7]
+    assert "read as" not in caplog.text
+
+
+def test_a_number_with_two_meanings_fails_each_match_unless_the_mark_is_given(books):
+    books.create(price="number")
+    books.load([{"id": A, "price": 1}])
+
+    with pytest.warns(UserWarning, match="not updated.*1,250"):
+        update(books, {"price": "1,250"}, all_objects=True)
+    assert books.column("price") == [1]
+
+    update(books, {"price": "1,250"}, all_objects=True, decimal=",")
+    assert books.column("price") == [1.25]
+
+
+def test_a_number_with_two_meanings_stops_a_file_before_its_first_row(books):
+    books.create(price="number")
+    books.load([{"id": A, "price": 1}, {"id": B, "price": 1}])
+
+    with pytest.raises(ValueError, match="price is 1,250 in line 3"):
+        update(books, books.file("a.csv", f'id,price\n{A},7\n{B},"1,250"\n'))
+
+    assert books.column("price") == [1, 1]
 
 
 @pytest.mark.parametrize("upsert", [False, True])
