@@ -6,6 +6,7 @@ become links, and lines such as "`url`: the address of a server" become a list.
 
 from __future__ import annotations
 
+import gc
 import os
 import re
 from html import escape
@@ -28,6 +29,8 @@ if TYPE_CHECKING:
 # The default folders in the signature of EmbeddedOptions
 os.environ |= {"XDG_CACHE_HOME": "~/.cache/weaviate-embedded", "XDG_DATA_HOME": "~/.local/share/weaviate"}
 
+gc.set_threshold(200_000)  # the nodes of all pages stay in use, and looking for garbage among them slows the build
+
 project = "weaviate-typed"
 release = version = weaviate.__version__
 extensions = ["myst_parser", "sphinx.ext.autodoc", "sphinx_copybutton"]
@@ -48,6 +51,7 @@ myst_fence_as_directive = ["mermaid"]
 default_role = "py:obj"
 autodoc_member_order = "bysource"
 autodoc_typehints_format = "short"
+autodoc_use_type_comments = False
 python_use_unqualified_type_names = True
 python_display_short_literal_types = True
 maximum_signature_line_length = 88

@@ -136,6 +136,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     config.stash[RUNNING] = {}
+    gc.set_threshold(50_000)  # with the default of Python 3.11, collections take a tenth of the time
     # Shells let background jobs ignore Ctrl-C, and the programs that tests interrupt would inherit that.
     signal.signal(signal.SIGINT, signal.default_int_handler)
     config.addinivalue_line("markers", 'since(version): run on this server version and newer ones, as in since("1.30")')

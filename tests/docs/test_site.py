@@ -39,7 +39,7 @@ INTERNAL = (Connection, TypedProperty)
 def site(tmp_path_factory):
     """The folder of the built site."""
     folder = tmp_path_factory.mktemp("site")
-    options = ["--quiet", "--jobs", "auto", "--fail-on-warning", "--keep-going", "-d", folder / "doctrees"]
+    options = ["--quiet", "--fail-on-warning", "--keep-going", "-d", folder / "doctrees"]
     command = [sys.executable, "-m", "sphinx", *options, ROOT / "docs", folder / "html"]
     built = subprocess.run(command, capture_output=True, text=True, check=False)
     assert built.returncode == 0, built.stderr
