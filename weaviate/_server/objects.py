@@ -80,7 +80,7 @@ def object_exists(
 
 
 def is_stored(sent: JsonObject, consistency_level: str | None) -> Flow[bool]:
-    """Return True if the server has an object as writing it would leave it. False also stands for a doubt."""
+    """Return True if the server has an object as writing it would leave it. False also means "unknown"."""
     stored = yield from get_object(
         sent["id"], sent["class"], include="vector", consistency_level=consistency_level, tenant=sent.get("tenant")
     )

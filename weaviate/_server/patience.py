@@ -56,7 +56,7 @@ _LOG = logging.getLogger("weaviate")
 class Attempts:
     """The failures of one request.
 
-    With `class_name`, "not found" is doubted, because a starting node says that of everything. `retries` are the
+    With `class_name`, "not found" is not final, because a starting node says that of everything. `retries` are the
     client's, for a request that the connection does not repeat itself.
     """
 
@@ -204,7 +204,7 @@ class Patience:
         if not isinstance(step, (Operation, Request)):
             return (yield step)
         is_safe = step.repeatable if isinstance(step, Request) else is_repeatable(step)
-        # Only the list of a class doubts status 404. For other requests, that is an ordinary answer.
+        # Only for the list of a class, status 404 is not final. For other requests, it is an ordinary answer.
         name = None if isinstance(step, Request) else step.query.get("class")
         attempts = Attempts(name if isinstance(name, str) else None)
         while True:

@@ -121,7 +121,10 @@ class Checkpoint:
     has_deletes: bool = False
     """True if another program was seen to delete objects."""
     doubt: str = ""
-    """A description of the writes of other programs while the class was missing or incomplete."""
+    """A description of the writes of other programs while the class was missing or incomplete.
+
+    The name is part of the stored format.
+    """
     keeps_source: bool = False
     format: int = FORMAT
 

@@ -202,7 +202,8 @@ class ClassReplacement:
         is_kept = has_old and (is_wanted or why_kept is not None)
         if is_kept and (yield from has_shards(catalog.classes[order.source], self._keeper.state.shards)):
             yield from self._keep_old_class(catalog.classes[order.source])
-        objection = (yield from self._gate.delete_refilled_copy()) if order.refills else self._gate.doubt()
+        gate = self._gate
+        objection = (yield from gate.delete_refilled_copy()) if order.refills else gate.objection_to_writes()
         yield from self._restore_statuses(catalog.classes[order.successor])
         if objection:
             raise MigrationError(objection)

@@ -177,14 +177,14 @@ class Gate:
         )
         return used if is_filled else replaced
 
-    def doubt(self) -> str | None:
+    def objection_to_writes(self) -> str | None:
         """Return an objection if writes showed while the class was missing or incomplete."""
-        order, doubt = self._order, self._keeper.state.doubt
-        if not doubt or "writers" in self._accept:
+        order, writes = self._order, self._keeper.state.doubt
+        if not writes or "writers" in self._accept:
             return None
         kept = f" {order.copy} is kept until then, with the objects from before." if order.refills else ""
         return (
-            f"{order.name} has the new schema and takes writes, but {doubt}. Writes and deletes of that time may be "
+            f"{order.name} has the new schema and takes writes, but {writes}. Writes and deletes of that time may be "
             f"lost: repeat them, then apply the schema again with --accept writers.{kept}"
         )
 
@@ -203,9 +203,9 @@ class Gate:
                 f"{order.name} to have it filled again, or {order.copy} if you don't need its objects, then apply "
                 "the schema again"
             )
-        if not (doubt := self.doubt()):
+        if not (objection := self.objection_to_writes()):
             yield from schema_calls.delete_class(order.copy)
-        return doubt
+        return objection
 
     # What holds no data of the user.
 
