@@ -137,6 +137,8 @@ class ImportPlan:
         """True if rows with the same `id` are one object, because the class has them so."""
         self.is_hidden = False
         """True if the class may exist though the client can't read it."""
+        self.sees_one_row = request.patches and source.is_stream
+        """True for an update from a generator. It reads no row ahead, so 1.250 may be followed by 12,5."""
         self.detects = source.is_sheet or (source.has_cells and bool(request.options.get("detect_types")))
         renamed = request.roles.renamed
         self.classes = adapted(source.classes, request.class_name, request.tenant, renamed) if source.classes else []
@@ -197,14 +199,17 @@ class ImportPlan:
         self.derives_uuids = key is not None and key.first is not None and not is_uuid(key.first)
         self.strings = {name: found for name in self.columns if (found := self._strings_of(name))}
         cells = list(self.strings.values())
-        # Programs look in `failed` for the rows of an update that could not be read, and expect the others to be done.
-        fails_rows = self.request.patches and not self.source.is_file
-        marks = decimal_marks(
-            cells, self.request.options.get("decimal"), self.source.separator, skips_unclear=fails_rows
-        )
-        self.decimals = marks | self.decimals
+        self.decimals = self._decimal_marks(cells) | self.decimals
         self.drops_database_null = self._has_database_nulls(cells)
         self.targets = {name: self._find_targets(name) for name in self.columns}
+
+    def _decimal_marks(self, cells: list[CellSurvey]) -> dict[str, str]:
+        decimal = self.request.options.get("decimal")
+        if self.sees_one_row and not decimal:
+            cells = [each for each in cells if each.marks.keys() != {"?"}]
+        # Programs look in `failed` for the rows of an update that could not be read, and expect the others to be done.
+        fails_rows = self.request.patches and not self.source.is_file
+        return decimal_marks(cells, decimal, self.source.separator, skips_unclear=fails_rows)
 
     def _strings_of(self, name: str) -> CellSurvey | None:
         column = self.columns[name]

@@ -54,7 +54,7 @@ _Steps: TypeAlias = "tuple[tuple[str, Reader | None], ...]"
 KEY_ADVICE = 'add the key or column id, or name another with uuid="isbn" (--uuid isbn)'
 
 _LEFT_OUT: _Steps = (("", lambda _: None),)
-_CLEAR_NUMBER = "a number whose decimal mark is clear: give the mark as decimal (--decimal)"
+_CLEAR_NUMBER = "the option decimal (--decimal), because the first rows do not show the decimal mark"
 _SHOWN_LETTERS = 100
 _NUMBER_LISTS = {"int[]": frozenset({int}), "number[]": frozenset({int, float})}
 
@@ -206,7 +206,9 @@ class RowReader:
         return values
 
     def converts(self, name: str, value: Any) -> bool:
-        """Return True if a value of a column becomes one of its property. "" and "NA" don't become a number."""
+        """Return True if a value of a column is stored. An `id` is not, and neither are "" and "NA" for a number."""
+        if name not in self.properties:
+            return name in self.vector_columns.values()
         try:
             values = self.values({name: value})
             self._read_inner_values(values)
@@ -285,7 +287,8 @@ class RowReader:
         plan, cells = self._plan, self._plan.strings.get(name)
         if not (cells and cells.is_number and target.data_type in NUMBER_TYPES) or name in plan.decimals:
             return read
-        unclear = unclear_marks(cells, list(plan.strings.values()), plan.source.separator)
+        columns = list(plan.strings.values())
+        unclear = {".", ","} if plan.sees_one_row else unclear_marks(cells, columns, plan.source.separator)
         return checked(lambda cell: unclear.isdisjoint(cell) or decimal_mark(cell) in {"", "."}, _CLEAR_NUMBER, read)
 
     def _converter(self, name: str, target: Target, kind: type) -> Reader | None:

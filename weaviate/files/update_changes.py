@@ -4,6 +4,7 @@
 * so does a field of a pydantic model that was not set, and one of a typed object that was not changed;
 * a key is written to an object that exists only if the class has it as a property, and an `id` beside it never;
 * a number with two meanings, such as "1,250", stops only a file. Elsewhere it fails its row.
+  A generator is not read ahead, so there "1.250" fails too, unless the first row shows the decimal mark.
 """
 
 from __future__ import annotations
@@ -103,14 +104,11 @@ class Changes:
         A value that can't be converted is sent as it is, because programs look for the server's refusals in `failed`.
         """
         (row,), reader = read.part.rows, read.destination.reader
-        places = {name: place or name for name, place in reader.properties.items() if row.get(name) is not None}
-        as_given = {name: place for name, place in places.items() if not reader.converts(name, row[name])}
-        if row.get("id") is not None:  # it would be taken for the key of the row, and ignored
-            as_given["id"] = "id"
+        as_given = [name for name, value in row.items() if value is not None and not reader.converts(name, value)]
         if as_given:
             ((values, uuid, vector),) = reader.read(replace(read.part, rows=[omit(row, *as_given)]))
             if not isinstance(values, Exception):
-                values |= {place: row[name] for name, place in as_given.items()}
+                values |= {reader.properties.get(name) or name: row[name] for name in as_given}
                 read = replace(read, entries=[(values, uuid, vector)])
         (change,) = self.of_part(read)
         return change

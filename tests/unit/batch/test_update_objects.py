@@ -220,10 +220,10 @@ def test_a_value_that_cannot_be_converted_fails_each_match(client, name, value):
     assert values(client) == ["a", "b"]
 
 
-@pytest.mark.parametrize("name", ["id", "2nd"])
-def test_a_key_that_can_be_no_property_fails_each_match(client, name):
+@pytest.mark.parametrize("changes", [{"id": A}, {"_id": "a"}, {"_additional": {"id": A}}, {"2nd": 1}])
+def test_a_key_that_can_be_no_property_fails_each_match(client, changes):
     with pytest.warns(UserWarning, match="2 of 2 objects were not updated"):
-        client.batch.update_objects("Article", {name: A, "title": "new"}, all_objects=True)
+        client.batch.update_objects("Article", changes | {"title": "new"}, all_objects=True)
 
     assert values(client) == ["a", "b"]
 

@@ -65,6 +65,20 @@ def test_a_number_with_two_meanings_fails_only_its_row(books, form, caplog):
     assert "read as" not in caplog.text
 
 
+@pytest.mark.parametrize("prices", [("1.250", "7", "12,5"), ("7", "1.250", "12,5")])
+def test_one_row_of_a_generator_does_not_settle_what_a_point_means(books, prices):
+    books.create(price="number")
+    books.load([{"id": uuid, "price": 1} for uuid in IDS[:3]])
+    rows = [{"id": uuid, "price": price} for uuid, price in zip(IDS[:3], prices, strict=True)]
+
+    with pytest.warns(UserWarning, match="2 of 3 objects were not updated.*'1.250', expected the option decimal"):
+        update(books, iter(rows))
+    assert sorted(books.column("price")) == [1, 1, 7]
+
+    update(books, iter(rows), decimal=",")
+    assert sorted(books.column("price")) == [7, 12.5, 1250]
+
+
 def test_a_number_with_two_meanings_fails_each_match_unless_the_mark_is_given(books):
     books.create(price="number")
     books.load([{"id": A, "price": 1}])
