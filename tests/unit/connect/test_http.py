@@ -545,7 +545,7 @@ def test_ctrl_c_is_seen_although_it_does_not_end_the_wait_of_the_system(serve):
     assert hung_up.wait(30)
 
 
-@pytest.mark.skipif(not Path("/proc/self/fd").exists(), reason="open files can't be counted here")
+@pytest.mark.skipif(sys.platform != "linux", reason="only /proc of Linux shows the open files of this process")
 @pytest.mark.parametrize("behaviour", [respond(), reset, raw(b"HTTP/1.1 200 X\r\ncontent-length: 9\r\n\r\n1"), silence])
 def test_nothing_is_left_open(serve, behaviour):
     transport, server = serve(behaviour)

@@ -5,6 +5,7 @@ import json
 import logging
 import os
 import pickle
+import sys
 import threading
 from contextlib import contextmanager
 from urllib.parse import parse_qs
@@ -151,7 +152,7 @@ def test_no_log_of_any_library_shows_a_secret(url, provider, caplog):
     assert not [secret for secret in ("secret", "canary", "token-1", "token-2", "refresh-1") if secret in caplog.text]
 
 
-@pytest.mark.skipif(not os.path.isdir("/proc/self/fd"), reason="open files are counted in /proc")
+@pytest.mark.skipif(sys.platform != "linux", reason="only /proc of Linux shows the open files of this process")
 def test_nothing_is_left_open(url, provider):
     before = threads_and_files()
 
