@@ -391,6 +391,8 @@ def test_a_413_that_comes_while_the_body_is_being_sent_is_read(serve):
     def refuse(exchange):
         exchange.socket.sendall(b"HTTP/1.1 413 X\r\ncontent-length: 9\r\nconnection: close\r\n\r\ntoo large")
         exchange.socket.shutdown(socket.SHUT_WR)
+        if sys.platform == "win32":  # there, a reset can overtake the response. Servers in Go wait as long
+            time.sleep(0.5)
         return False
 
     transport, _ = serve(refuse, early=True)
