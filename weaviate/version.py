@@ -1,6 +1,6 @@
 """The version of this distribution, and how to install it."""
 
-__version__ = "0.5.0"
+__version__ = "0.6.0"
 
 REPOSITORY = ""
 """The https address of the git repository. While it is empty, errors and the site speak of a clone."""
