@@ -15,6 +15,7 @@ import tempfile
 import time
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass, replace
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from statistics import median
 from typing import TYPE_CHECKING, Self
@@ -28,6 +29,8 @@ from weaviate.embedded.database import free_ports
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Mapping, Sequence
+
+PRODUCTS = 30_000
 
 
 @dataclass(frozen=True)
@@ -44,13 +47,17 @@ class Work:
 
 @dataclass(frozen=True)
 class Table:
-    """Works for several clients. Ratios are to the last client. `round_trip` is in milliseconds."""
+    """Works for several clients. Ratios are to the last client. `round_trip` is in milliseconds.
+
+    With `has_products`, the server also has two large classes to sort.
+    """
 
     title: str
     clients: Sequence[str]
     works: Sequence[Work]
     has_graphql: bool = False
     round_trip: int = 0
+    has_products: bool = False
 
 
 TABLES = (
@@ -69,6 +76,16 @@ TABLES = (
             Work("import of 20,000 objects", 5, imports=20_000, warms_up=False),
             Work("20,000 objects added to a batch", 2, imports=20_000, warms_up=False),
         ),
+    ),
+    Table(
+        f"without GraphQL, sorting {PRODUCTS:,} objects",
+        ("ours", "v4"),
+        (
+            Work("10 rows, sorted", 15, 5),
+            Work("10 rows, sorted, with indexNullState", 15, 10),
+            Work("10 rows, newest first", 15, 10),
+        ),
+        has_products=True,
     ),
     Table(
         "without GraphQL, 80 ms away",
@@ -115,6 +132,8 @@ def main(pattern: str = "") -> None:
 def server(release: str, table: Table) -> Generator[tuple[weaviate.Client, list[str]]]:
     """Start a server with objects. Yield a client of it, and the ports for HTTP and gRPC at the table's distance."""
     settings = {"DISABLE_GRAPHQL": "false" if table.has_graphql else "true"}
+    if table.has_products:
+        settings["PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS"] = "2"
     (grpc_port,) = free_ports(1)
     with tempfile.TemporaryDirectory() as folder, ExitStack() as running:
         database = EmbeddedDB(replace(servers.options(release, Path(folder), settings), grpc_port=grpc_port))
@@ -122,6 +141,8 @@ def server(release: str, table: Table) -> Generator[tuple[weaviate.Client, list[
         database.start()
         client = running.enter_context(weaviate.Client(database.url))
         fill(client)
+        if table.has_products:
+            fill_products(client)
         ports = [database.url.rpartition(":")[2], str(grpc_port)]
         if table.round_trip:
             relay = [sys.executable, "-m", "benchmarks.relay", str(table.round_trip), *ports]
@@ -138,6 +159,26 @@ def fill(client: weaviate.Client) -> None:
             batch.add_data_object({"title": f"Article {number}", "number": number}, "Article", vector=vector)
         for number in range(NOTES):
             batch.add_data_object({"title": f"Note {number}", "number": number}, "Note")
+
+
+def fill_products(client: weaviate.Client) -> None:
+    """Store the objects to sort, in a class without an index for null and in one with it."""
+    types = {"title": "text", "number": "int", "added": "date"}
+    start = datetime(2020, 1, 1, tzinfo=UTC)
+    products = [
+        {"title": f"Product {number}", "number": number, "added": start + timedelta(minutes=minutes)}
+        for minutes, number in enumerate(random.sample(range(PRODUCTS), PRODUCTS))
+    ]
+    for name, has_null_index in (("Product", False), ("NullIndexed", True)):
+        client.schema.create_class(
+            {
+                "class": name,
+                "properties": [{"name": key, "dataType": [data_type]} for key, data_type in types.items()],
+                "invertedIndexConfig": {"indexNullState": has_null_index},
+            }
+        )
+        assert client.batch.import_objects(products, name, progress=False).stored == PRODUCTS
+    time.sleep(10)  # a sort is slower until the server has flushed its memtables
 
 
 @contextmanager

@@ -94,6 +94,9 @@ def _ours(shared: Works, port: int, name: str) -> dict[str, Callable[[], object]
     def filtered() -> Any:
         return rows(10).with_where({"path": ["number"], "operator": "GreaterThan", "valueInt": next(shared.numbers)})
 
+    def first_rows(class_name: str, name: str, order: str) -> Any:
+        return client.query.get(class_name, FIELDS).with_sort({"path": [name], "order": order}).with_limit(10).do()
+
     def import_objects() -> None:
         objects = ({"number": number, "vector": next(shared.vectors)} for number in range(20_000))
         client.batch.configure(batch_size=BATCH_SIZE, dynamic=False)
@@ -108,6 +111,9 @@ def _ours(shared: Works, port: int, name: str) -> dict[str, Callable[[], object]
         "10 rows": lambda: rows(10).with_offset(next(shared.offsets)).do(),
         "10 rows, filtered": lambda: filtered().do(),
         "10 rows near a vector": lambda: near().do(),
+        "10 rows, sorted": lambda: first_rows("Product", "number", "asc"),
+        "10 rows, sorted, with indexNullState": lambda: first_rows("NullIndexed", "number", "asc"),
+        "10 rows, newest first": lambda: first_rows("Product", "added", "desc"),
         "count": lambda: client.query.aggregate("Article").with_meta_count().do(),
         "1,000 rows": lambda: rows(1000).do(),
         "100 rows with vectors": lambda: rows(100).with_additional("vector").do(),
@@ -131,6 +137,7 @@ def _version_4(shared: Works, port: int, grpc_port: int) -> dict[str, Callable[[
     client = shared.running.enter_context(weaviate.connect_to_custom(*address, skip_init_checks=True))
     many = shared.connected(weaviate.use_async_with_custom(*address, skip_init_checks=True)).collections.use("Article")
     articles, imported, notes = map(client.collections.use, ("Article", "Imported", "Note"))
+    products, null_indexed = map(client.collections.use, ("Product", "NullIndexed"))
     by_property = classes.query.Filter.by_property
 
     def rows(limit: int, **options: Any) -> Any:
@@ -138,6 +145,10 @@ def _version_4(shared: Works, port: int, grpc_port: int) -> dict[str, Callable[[
 
     def near(collection: Any = articles) -> Any:
         return collection.query.near_vector(next(shared.vectors), limit=10, return_properties=FIELDS)
+
+    def first_rows(collection: Any, name: str, *, ascending: bool) -> Any:
+        sort = classes.query.Sort.by_property(name, ascending=ascending)
+        return collection.query.fetch_objects(limit=10, sort=sort, return_properties=FIELDS)
 
     def import_objects() -> None:
         for start in range(0, 20_000, BATCH_SIZE):
@@ -149,6 +160,9 @@ def _version_4(shared: Works, port: int, grpc_port: int) -> dict[str, Callable[[
         "10 rows": lambda: rows(10, offset=next(shared.offsets)),
         "10 rows, filtered": lambda: rows(10, filters=by_property("number").greater_than(next(shared.numbers))),
         "10 rows near a vector": near,
+        "10 rows, sorted": lambda: first_rows(products, "number", ascending=True),
+        "10 rows, sorted, with indexNullState": lambda: first_rows(null_indexed, "number", ascending=True),
+        "10 rows, newest first": lambda: first_rows(products, "added", ascending=False),
         "count": lambda: articles.aggregate.over_all(total_count=True),
         "1,000 rows": lambda: rows(1000),
         "1,000 rows with vectors": lambda: rows(1000, include_vector=True),
