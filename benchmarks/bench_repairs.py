@@ -92,7 +92,8 @@ class Query:
 def product(number: int) -> JsonObject:
     """Return the properties of an object. Prices are unique and in no order, dates rise, and stars tie."""
     added = datetime(2020, 1, 1, tzinfo=UTC) + timedelta(minutes=number)
-    return {"price": number * 611_953 % 10_000_019, "stars": number % 5, "added": f"{added:%Y-%m-%dT%H:%M:%SZ}"}
+    stars = 5 if number < 3 * LIMIT else number % 5  # the first pages by stars have a small tie and a large one
+    return {"price": number * 611_953 % 10_000_019, "stars": stars, "added": f"{added:%Y-%m-%dT%H:%M:%SZ}"}
 
 
 def queries(size: int) -> list[Query]:
