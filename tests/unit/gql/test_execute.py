@@ -7,7 +7,7 @@ import pytest
 from gql import GraphQLRequest, gql
 from gql.dsl import DSLQuery, DSLSchema, dsl_gql
 from gql.transport.exceptions import TransportQueryError
-from graphql import GraphQLError, parse
+from graphql import GraphQLError
 
 import weaviate
 from tests.unit.support import client_by, client_of
@@ -279,15 +279,14 @@ class TestGqlSessions:
         assert result == {"Get": {"C": [{"p": 1}]}}
         assert server.bodies == [{"query": text}]
 
-    def test_variables_of_enum_types_stay(self):
+    def test_the_place_of_a_variable_tells_if_it_is_an_enum_value(self):
         client, server = client_of(httpx.Response(200, json={"data": {}}))
-        query = "query ($o: OrderEnum, $n: Int) { Get { C(sort: {order: $o}, limit: $n) { p } } }"
+        query = "query ($s: Any) { Get { C(consistencyLevel: $s, tenant: $s) { p } } }"
 
         with client.graphql.session() as session:
-            session.execute(GraphQLRequest(gql(query), variable_values={"o": "asc", "n": 1}))
+            session.execute(GraphQLRequest(gql(query), variable_values={"s": "ONE"}))
 
-        expected = "query ($o: OrderEnum) { Get { C(sort: {order: $o}, limit: 1) { p } } }"
-        assert parse(server.bodies[0]["query"]).to_dict() == parse(expected).to_dict()
+        assert sent(server) == ['{Get{C(consistencyLevel:ONE tenant:"ONE"){p}}}']
 
     def test_a_value_that_is_not_json_is_refused(self):
         client, _ = client_of()
