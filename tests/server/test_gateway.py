@@ -78,6 +78,20 @@ def test_plain_http(library: httpx.Client) -> None:
     assert library.get("/v1/schema/Nothing").status_code == 404
 
 
+def test_variables_of_all_types_apply(library: httpx.Client) -> None:
+    library.post("/v1/schema/Book/properties", json={"name": "isbn", "dataType": ["text"]})
+    text = """query ($where: GetObjectsBookWhereInpObj!, $after: String) {
+        Get { Book(where: $where, after: $after) { title isbn } }
+    }"""
+    where = {"path": ["title"], "operator": "ContainsAny", "valueText": ["Bread", "Cake"]}
+
+    given = library.post("/v1/graphql", json={"query": text, "variables": {"where": where}})
+    missing = library.post("/v1/graphql", json={"query": text})
+
+    assert given.json() == {"data": {"Get": {"Book": [{"title": "Bread", "isbn": None}]}}}
+    assert "$where has no value" in missing.json()["errors"][0]["message"]
+
+
 def test_many_queries_at_once(library: httpx.Client) -> None:
     query = {"query": '{Get {Book(where: {path: "title", operator: Equal, valueText: "Tides"}) {title}}}'}
 

@@ -14,6 +14,7 @@ from typing import TYPE_CHECKING, Any
 from urllib.parse import quote, unquote
 
 import orjson
+from graphql import GraphQLError
 
 from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.authentication import cluster_headers
@@ -25,6 +26,8 @@ from weaviate.connect.server_apis import ServerApis, credential_in
 from weaviate.connect.transport import Request, Response, Timeouts
 from weaviate.exceptions import (
     GraphQLRequiredError,
+    QueryTypeError,
+    QueryValueError,
     ResponseCannotBeDecodedException,
     UnauthorizedException,
     UnexpectedStatusCodeException,
@@ -32,7 +35,9 @@ from weaviate.exceptions import (
     WeaviateTimeoutError,
 )
 from weaviate.gateway.limits import Limits, has_more_tokens
-from weaviate.gql.execute import QueryText
+from weaviate.gql.argument_checker import default_checker
+from weaviate.gql.execute import QueryDocument, QueryText
+from weaviate.gql.variables import inline_variables
 from weaviate.local.http_server import BodyLimit
 from weaviate.search.known_names import KnownNames
 from weaviate.search.query_api import answer_by_messages
@@ -41,8 +46,9 @@ from weaviate.types import is_list, is_object
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
-    from weaviate.connect.flow import Steps
+    from weaviate.connect.flow import Flow, Steps
     from weaviate.connect.transport import AsyncTransport, Transport
+    from weaviate.gql.execute import QueryLike
     from weaviate.types import JsonObject
 
 
@@ -93,6 +99,20 @@ class _Query:
         if not isinstance(name := body.get("operationName"), str | None):
             raise InvalidBodyError("operationName must be a string")
         return cls(text, variables, name)
+
+    def answer(self, names: KnownNames) -> Flow[JsonObject]:
+        """Answer the query by search messages."""
+        query: QueryLike = QueryText(self.text)
+        if "$" in self.text:
+            # Messages may know enum values that the tables lack, so the translation checks them.
+            checker = default_checker("off")
+            try:
+                query = QueryDocument(inline_variables(query.ast(), self.variables, self.operation_name, checker))
+            except (GraphQLError, RecursionError):
+                pass  # the answer has the error
+            except (QueryTypeError, QueryValueError) as error:
+                return {"errors": [{"locations": [], "message": str(error), "path": None}]}
+        return (yield from answer_by_messages(query, names, self.variables, self.operation_name))
 
 
 class Gateway:
@@ -242,7 +262,7 @@ class Gateway:
         connection = self._connect(_without_content(request))
         answers: list[JsonObject] = []
         for query in queries:
-            flow = answer_by_messages(QueryText(query.text), caller.names, query.variables, query.operation_name)
+            flow = query.answer(caller.names)
             try:
                 answers.append((yield from connection.steps(flow)))
             except GraphQLRequiredError as error:
