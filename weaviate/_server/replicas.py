@@ -11,6 +11,7 @@ A list of objects comes from one replica, and a count from one or from the major
 from __future__ import annotations
 
 from collections import Counter
+from itertools import product
 from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from weaviate._core.arguments import release_numbers
@@ -36,6 +37,14 @@ _REPAIR_PAUSES = (0.0, 0.2, 1.0)
 """A repair fails while another program writes the same object."""
 
 _FIRST_UUID = "00000000-0000-0000-0000-000000000000"
+_UUID_DIGITS = 32
+_DIGITS_BEFORE_HYPHENS = frozenset({8, 12, 16, 20})
+
+_MOST_SPELLINGS = 8
+"""A prefix with more spellings drops the unused ones before it is split. Each letter doubles their number."""
+
+_MOST_USED_SPELLINGS = 256
+"""This bounds the size of a filter, and the number of requests for a prefix."""
 
 
 class ReplicasUnknownError(WeaviateBaseError):
@@ -56,7 +65,10 @@ class Replica(NamedTuple):
 
 
 class Found(NamedTuple):
-    """The result of a dry run. Uuids from read-only shards are "". `is_cut` is True if the response was full."""
+    """The result of a dry run. A read-only shard lists one "" in place of its uuids.
+
+    If `is_cut` is True, there may be more matches than `total` and `uuids` say.
+    """
 
     total: int
     uuids: list[str]
@@ -115,24 +127,116 @@ def _check_nodes(definition: JsonObject) -> Flow[None]:
     )
 
 
-def find_on_any(name: str, tenant: str | None, where: JsonObject | None = None, prefix: str = "") -> Flow[Found]:
-    """Return the matches that any replica has, of those whose uuids begin with `prefix`."""
-    # Servers refuse a batch delete without a filter, so "all objects" is a filter that every uuid matches:
-    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/batch_delete.go#L138-L140
-    operator, value = ("Like", f"{prefix}*") if prefix else ("GreaterThanEqual", _FIRST_UUID)
-    by_uuid: JsonObject = {"path": ["id"], "operator": operator, "valueText": value}
-    if where is not None:
-        by_uuid = {"operator": "And", "operands": [where, by_uuid]} if prefix else where
-    body = {"dryRun": True, "output": "verbose", "match": {"class": name, "where": by_uuid}}
-    response = yield operations.batch_objects_delete.build(body=body, consistency_level="ALL", tenant=tenant)
-    if response.status_code == 403:
-        raise ReplicasUnknownError(f"comparing the replicas of {name} needs the permission delete_data, for a dry run")
-    results = section(decode_object(response, f"Find the objects on all replicas of {name}"), "results")
-    objects: list[JsonObject] = results.get("objects") or []
-    # Servers count all matches, but list at most QUERY_MAXIMUM_RESULTS. A read-only shard lists one error instead:
-    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L34-L38
-    total, uuids = results.get("matches") or 0, [item.get("id") or "" for item in objects]
-    return Found(total, uuids, total > len(uuids) or len(uuids) == results.get("limit"))
+class _Prefix(NamedTuple):
+    """The first digits of some uuids, in each way that they may be written.
+
+    A REST batch indexes a uuid as it was given, for example in upper case, and filters compare it byte by byte:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/objects.go#L167-L176
+    """
+
+    digits: int = 0
+    spellings: tuple[str, ...] = ("", "{", "urn:uuid:")
+
+    def longer(self, digit: str) -> _Prefix:
+        """Return the prefix with one more digit."""
+        separators = ("-", "") if self.digits in _DIGITS_BEFORE_HYPHENS else ("",)
+        cases = dict.fromkeys((digit, digit.upper()))
+        return _Prefix(self.digits + 1, tuple(map("".join, product(self.spellings, separators, cases))))
+
+    def where(self) -> JsonObject:
+        """Return the REST filter for these uuids. One filter has all spellings, so that no object counts twice."""
+        operands = [{"path": ["id"], "operator": "Like", "valueText": f"{each}*"} for each in self.spellings]
+        return operands[0] if len(operands) == 1 else {"operator": "Or", "operands": operands}
+
+
+class MatchesOnAnyReplica:
+    """Finds the matches of a REST filter that any replica has, in parts that fit into the response to a dry run.
+
+    A response lists at most QUERY_MAXIMUM_RESULTS objects, and servers may stop counting one object later. So a full
+    response is split by the next digit of the uuids. The methods raise `ReplicasUnknownError` if that does not help.
+    """
+
+    def __init__(self, name: str, tenant: str | None, where: JsonObject | None = None) -> None:
+        self._name = name
+        self._tenant = tenant
+        self._where = where
+        self._waiting = [_Prefix()]
+        self._largest_total = 0
+
+    def next_part(self) -> Flow[Found | None]:
+        """Return all matches in the next range of uuids, or None after the last range."""
+        while self._waiting:
+            prefix = self._waiting.pop()
+            found = yield from self._find(prefix)
+            self._largest_total = max(self._largest_total, found.total)
+            is_one_object = prefix.digits == _UUID_DIGITS and found.total == 1 and bool(found.uuids)
+            if not found.is_cut or is_one_object:
+                return found
+            yield from self._split(prefix)
+        return None
+
+    def count(self) -> Flow[int]:
+        """Return the number of matches, in place of their parts. This also works while shards are read-only."""
+        total = 0
+        while (found := (yield from self.next_part())) is not None:
+            total += found.total
+        if total < self._largest_total:
+            raise ReplicasUnknownError(
+                f"the replicas of {self._name} can't be compared: they have at least {self._largest_total:,} objects, "
+                f"but filters by uuid find {total:,}. Pause the programs that write to it, then try again"
+            )
+        return total
+
+    def _split(self, prefix: _Prefix) -> Flow[None]:
+        if prefix.digits == _UUID_DIGITS:
+            raise ReplicasUnknownError(
+                f"the replicas of {self._name} can't be compared: a dry run for the uuid {prefix.spellings[0]} does "
+                "not list all that it counts"
+            )
+        if len(prefix.spellings) > _MOST_SPELLINGS:
+            prefix = yield from self._with_used_spellings(prefix)
+        if prefix.spellings:
+            self._waiting += [prefix.longer(digit) for digit in "0123456789abcdef"]
+
+    def _with_used_spellings(self, prefix: _Prefix) -> Flow[_Prefix]:
+        used: list[str] = []
+        for spelling in prefix.spellings:
+            found = yield from self._find(_Prefix(prefix.digits, (spelling,)))
+            if found.total:
+                used.append(spelling)
+        if len(used) > _MOST_USED_SPELLINGS:
+            raise ReplicasUnknownError(
+                f"the replicas of {self._name} can't be compared: the uuids that begin with {used[0]} were written in "
+                f"more than {_MOST_USED_SPELLINGS} spellings. Import these objects again, with uuids in lower case"
+            )
+        return _Prefix(prefix.digits, tuple(used))
+
+    def _filter(self, prefix: _Prefix) -> JsonObject:
+        if prefix.digits and self._where is not None:
+            return {"operator": "And", "operands": [self._where, prefix.where()]}
+        if prefix.digits:
+            return prefix.where()
+        # Servers refuse a batch delete without a filter, so "all objects" is a filter that every uuid matches:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/batch_delete.go#L138-L140
+        return self._where or {"path": ["id"], "operator": "GreaterThanEqual", "valueText": _FIRST_UUID}
+
+    def _find(self, prefix: _Prefix) -> Flow[Found]:
+        name = self._name
+        body = {"dryRun": True, "output": "verbose", "match": {"class": name, "where": self._filter(prefix)}}
+        response = yield operations.batch_objects_delete.build(body=body, consistency_level="ALL", tenant=self._tenant)
+        if response.status_code == 403:
+            raise ReplicasUnknownError(
+                f"comparing the replicas of {name} needs the permission delete_data, for a dry run"
+            )
+        results = section(decode_object(response, f"Find the objects on all replicas of {name}"), "results")
+        objects: list[JsonObject] = results.get("objects") or []
+        total: int = results.get("matches") or 0
+        # A read-only shard counts its matches, but lists one error in their place:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L34-L38
+        uuids = [item.get("id") or "" for item in objects]
+        is_full = 0 < (results.get("limit") or 0) <= total
+        lacks_uuids = all(uuids) and total > len(uuids)
+        return Found(total, uuids, is_full or lacks_uuids)
 
 
 def read_at_all(name: str, tenant: str | None, uuids: Sequence[str]) -> Flow[dict[str, str]]:

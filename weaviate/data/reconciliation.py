@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import has_tenants
 from weaviate._server.catalog import look_up_class, read_class
-from weaviate._server.replicas import ReplicasUnknownError, find_on_any, on_all_nodes, read_at_all
+from weaviate._server.replicas import MatchesOnAnyReplica, ReplicasUnknownError, on_all_nodes, read_at_all
 from weaviate.exceptions import WeaviateGraphQLError
+from weaviate.gql.get import GetQuery
 from weaviate.gql.where import rest_where
 from weaviate.search.filter_repairs import conditions
 from weaviate.search.query_api import QueryApi
@@ -46,27 +47,48 @@ def repair_replicas(
 ) -> Flow[dict[str, str]]:
     """Give all replicas the newest version of each match of a REST filter. Return the reasons where that fails."""
     failed: dict[str, str] = {}
-    prefixes = [""]
-    while prefixes:
-        prefix = prefixes.pop()
-        _, uuids, is_cut = yield from find_on_any(name, tenant, where, prefix)
-        if is_cut and len(prefix) < 36:
-            hyphen = "-" * (len(prefix) in {8, 13, 18, 23})
-            prefixes += [f"{prefix}{hyphen}{digit:x}" for digit in range(16)]
-        elif not all(uuids):
+    matches = MatchesOnAnyReplica(name, tenant, where)
+    while (part := (yield from matches.next_part())) is not None:
+        if not all(part.uuids):
             raise ReplicasUnknownError(f"the replicas of {name} can't be compared while a shard is read-only")
-        else:
-            unequal = set(uuids) - (yield from consistent_uuids(queries, name, tenant, uuids))
-            failed |= yield from read_at_all(name, tenant, sorted(unequal))
+        unequal = set(part.uuids) - (yield from consistent_uuids(queries, name, tenant, part.uuids))
+        failed |= yield from read_at_all(name, tenant, sorted(unequal))
     return failed
 
 
 def consistent_uuids(queries: QueryApi, name: str, tenant: str | None, uuids: Sequence[str]) -> Flow[set[str]]:
-    """Return those of the uuids of which all replicas have the same version."""
+    """Return those of the uuids of which all replicas have the same version.
+
+    This uses a filter, so it misses objects whose uuids a REST batch has indexed in mixed case or without hyphens.
+    """
     try:
-        return (yield from queries.among(name, tenant, uuids, consistent=True))
+        found = yield from queries.among(name, tenant, uuids, consistent=True)
+        in_upper_case = [uuid.upper() for uuid in uuids if uuid not in found and uuid != uuid.upper()]
+        return found | (yield from queries.among(name, tenant, in_upper_case, consistent=True))
     except WeaviateGraphQLError as error:
-        raise ReplicasUnknownError(f"the replicas of {name} can't be compared: {error}") from None
+        raise _not_comparable(name, error) from None
+
+
+def consistent_after(queries: QueryApi, name: str, tenant: str | None, after: str, limit: int) -> Flow[set[str]]:
+    """Return the uuids on which all replicas agree, of the `limit` objects that follow the uuid `after`.
+
+    The first ones follow "". This uses a cursor, so it does not matter how a uuid was indexed.
+    """
+    query = GetQuery[Any](name, None, None).with_additional(["id", "isConsistent"]).with_consistency_level("ALL")
+    query.with_limit(limit)
+    if after:
+        query.with_after(after)
+    if tenant is not None:
+        query.with_tenant(tenant)
+    answer = yield from queries.execute(query)
+    if answer.get("errors"):
+        raise _not_comparable(name, WeaviateGraphQLError(answer["errors"], answer.get("data")))
+    found = [row["_additional"] for row in answer["data"]["Get"][name]]
+    return {each["id"] for each in found if each["isConsistent"]}
+
+
+def _not_comparable(name: str, error: WeaviateGraphQLError) -> ReplicasUnknownError:
+    return ReplicasUnknownError(f"the replicas of {name} can't be compared: {error}")
 
 
 def unrepaired(name: str, count: int) -> str:

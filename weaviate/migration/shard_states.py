@@ -8,9 +8,9 @@ from typing import TYPE_CHECKING
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import has_tenants, section, vectors_by_name
 from weaviate._server import schema_calls
-from weaviate._server.replicas import Replica, ReplicasUnknownError, find_on_any, on_all_nodes, read_replicas
+from weaviate._server.replicas import MatchesOnAnyReplica, Replica, ReplicasUnknownError, on_all_nodes, read_replicas
 from weaviate.connect.flow import Pause
-from weaviate.data.reconciliation import consistent_uuids, repair_replicas, unrepaired
+from weaviate.data.reconciliation import consistent_after, consistent_uuids, repair_replicas, unrepaired
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration.object_access import ObjectAccess
 from weaviate.search.query_api import QueryApi
@@ -162,12 +162,23 @@ class Replicas:
         """The replicas are equal if none has more objects than one lists, and they agree on all of these."""
         for tenant in tenants or (yield from schema_calls.active_tenants(definition)):
             access = ObjectAccess(definition, tenant)
-            total, listed, equal = (yield from find_on_any(access.name, tenant)).total, 0, 0
+            total = yield from MatchesOnAnyReplica(access.name, tenant).count()
+            listed = 0
+            equal = 0
+            after = ""
             while page := (yield from access.next_page(vectors=False)):
                 listed += len(page)
-                equal += len((yield from consistent_uuids(self._queries, access.name, tenant, [*page])))
+                equal += yield from self._count_consistent(access, [*page], after)
+                after = max(page)
             if not total == listed == equal:
                 raise ReplicaError(
                     f"the replicas of {access.name} differ: they agree on {equal:,} of {count_text(total)}. Pause the "
                     "programs that write to it, then apply the schema again"
                 )
+
+    def _count_consistent(self, access: ObjectAccess, page: Sequence[str], after: str) -> Flow[int]:
+        """Return the number of objects on which all replicas agree, in the page that follows the uuid `after`."""
+        found = yield from consistent_uuids(self._queries, access.name, access.tenant, page)
+        if len(found) < len(page):
+            found |= yield from consistent_after(self._queries, access.name, access.tenant, after, len(page))
+        return len(found.intersection(page))

@@ -36,11 +36,16 @@ class Remote(Scene):
 
 
 class Cluster(Remote):
-    """Three replicas. Local mode is the one that lists objects, and `newer` has what only the others have."""
+    """Three replicas. Local mode is the one that lists objects, and `newer` has what only the others have.
+
+    A dry run counts at most `limit` plus one. Filters know a uuid only by its entry in `spellings`, if it has one.
+    """
 
     def __init__(self, way="new alias", newer=(), nodes=3, repairs=True):
         super().__init__(way)
         self.newer, self.nodes, self.repairs = dict(newer), nodes, repairs
+        self.limit = 10_000
+        self.spellings = {}
 
     def respond(self, line, body, send):
         uuid = line.removeprefix("GET /v1/objects/Article/").partition("?")[0]
@@ -57,6 +62,8 @@ class Cluster(Remote):
         if b"isConsistent" in body:
             assert b"ALL" in body
             ((name, rows),) = response.json()["data"]["Get"].items()
+            if b"ContainsAny" in body:
+                rows = [row for row in rows if row["_additional"]["id"] not in self.spellings]
             for row in rows:
                 row["_additional"]["isConsistent"] = name != "Article" or row["_additional"]["id"] not in self.newer
             return answer(200, {"data": {"Get": {name: rows}}})
@@ -65,14 +72,16 @@ class Cluster(Remote):
     def find_on_any(self, body):
         assert body["dryRun"] is True
         name, where = body["match"]["class"], body["match"]["where"]
-        prefix = where["valueText"].removesuffix("*") if where["operator"] == "Like" else ""
+        patterns = [each["valueText"] for each in where.get("operands", [where]) if each["operator"] == "Like"]
+        prefixes = tuple(pattern.removesuffix("*") for pattern in patterns) or ("",)
         uuids = {item["id"] for item in self.client.data_object.iterate(name)} | set(
             self.newer if name == "Article" else ()
         )
-        found = [{"id": uuid} for uuid in sorted(uuids) if uuid.startswith(prefix)]
-        if self.client.schema.get_class_shards(name)[0]["status"] == "READONLY":
-            found = [{}] * len(found)
-        return answer(200, {"results": {"matches": len(found), "objects": found}})
+        found = [{"id": uuid} for uuid in sorted(uuids) if self.spellings.get(uuid, uuid).startswith(prefixes)]
+        is_read_only = self.client.schema.get_class_shards(name)[0]["status"] == "READONLY"
+        objects = [{}] if is_read_only else found[: self.limit]
+        results = {"matches": min(len(found), self.limit + 1), "limit": self.limit, "objects": objects}
+        return answer(200, {"results": results})
 
 
 FAR = str(UUID(int=2**127))
@@ -98,6 +107,66 @@ def test_replicas_that_the_user_made_read_only_have_to_be_equal():
     scene.apply()
 
     assert scene.objects() == CONVERTED
+
+
+LETTERS = [f"{digit}bcdefab-cdef-4abc-8def-abcdefabcdef" for digit in "0abcde"]
+SPELLINGS = {
+    "lower case": str,
+    "upper case": str.upper,
+    "mixed case": str.title,
+    "braces": "{{{}}}".format,
+}
+
+
+def large_cluster(spell):
+    """Return a cluster with eight objects, whose dry runs stop counting at four."""
+    scene = Cluster()
+    scene.limit = 3
+    for uuid in LETTERS:
+        scene.put(uuid, 1)
+    scene.spellings = {uuid: spell(uuid) for uuid in LETTERS if spell(uuid) != uuid}
+    return scene
+
+
+@pytest.mark.parametrize("spelling", SPELLINGS)
+def test_a_class_with_more_objects_than_a_dry_run_counts_is_changed(spelling, monkeypatch):
+    monkeypatch.setattr("weaviate.migration.object_access._PAGE", 3)
+    scene = large_cluster(SPELLINGS[spelling])
+
+    scene.apply()
+
+    assert scene.objects().keys() == {ONE, TWO, *LETTERS}
+
+
+@pytest.mark.parametrize("spelling", SPELLINGS)
+@pytest.mark.parametrize(
+    ("uuid", "text"),
+    [(LETTERS[1], "agree on 7 of 8"), (f"f{LETTERS[1][1:]}", "agree on 8 of 9")],
+    ids=["overwritten", "added"],
+)
+def test_replicas_that_differ_beyond_what_a_dry_run_counts_stop_the_run(spelling, uuid, text):
+    scene = large_cluster(SPELLINGS[spelling])
+    scene.newer[uuid] = 7
+    scene.spellings[uuid] = SPELLINGS[spelling](uuid)
+    scene.client.schema.update_class_shard("Article", "READONLY")
+
+    with pytest.raises(MigrationError, match=text):
+        scene.apply()
+
+
+def test_objects_that_no_prefix_finds_stop_the_run():
+    scene = large_cluster("({})".format)
+
+    with pytest.raises(MigrationError, match="at least 4 objects, but filters by uuid find 2"):
+        scene.apply()
+
+
+def test_a_dry_run_that_is_always_full_stops_the_run():
+    scene = Cluster()
+    scene.find_on_any = lambda _: answer(200, {"results": {"matches": 4, "limit": 3, "objects": [{}]}})
+
+    with pytest.raises(MigrationError, match="can't be compared"):
+        scene.apply()
 
 
 def test_objects_are_written_to_all_replicas():
