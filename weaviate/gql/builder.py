@@ -276,9 +276,13 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
 
     def _argument_nodes(self) -> list[ArgumentNode]:
         given = self._arguments
+        if not given:
+            return []
         return [argument_node(name, given[name]) for name in _in_order(self._argument_order, *given)]
 
     def _fitted(self) -> Flow[Self]:
+        if self._arguments.keys().isdisjoint(_SEARCHES_WITH_VECTORS):
+            return self
         changed = yield from fitted_searches(self._arguments, self._class_name, self._connection)
         if not changed:
             return self
@@ -341,13 +345,14 @@ _cached_class_name = lru_cache(maxsize=1024)(_checked_class_name)
 
 
 _FIRST_WITH_MULTI_VECTORS = (1, 29)
+_SEARCHES_WITH_VECTORS = ("nearVector", "hybrid")
 
 
 def fitted_searches(
     arguments: Mapping[str, ValueNode], class_name: str, connection: BaseConnection
 ) -> Flow[dict[str, ValueNode]]:
     """Return the arguments of a query that have to change, because their class has multi-vectors."""
-    searches = [name for name in ("nearVector", "hybrid") if name in arguments and _has_single_row(arguments[name])]
+    searches = [name for name in _SEARCHES_WITH_VECTORS if name in arguments and _has_single_row(arguments[name])]
     if not searches or connection.apis.release < _FIRST_WITH_MULTI_VECTORS:
         return {}
     if not (names := multi_vector_names((yield from Catalog.of(connection).recent_class(class_name)))):

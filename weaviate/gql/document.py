@@ -309,7 +309,8 @@ def _print_field(node: FieldNode) -> str:
 def _print_inline_fragment(node: InlineFragmentNode) -> str:
     on: NamedTypeNode | None = node.type_condition  # may be None in 3.3, whose types say otherwise
     condition = "" if on is None else f" on {on.name.value}"
-    return f"...{condition}{_print_directives(node.directives or ())}{_print_selection_set(node.selection_set)}"
+    directives = _print_directives(node.directives) if node.directives else ""
+    return f"...{condition}{directives}{_print_selection_set(node.selection_set)}"
 
 
 def _print_directives(nodes: Iterable[Node]) -> str:

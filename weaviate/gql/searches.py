@@ -149,7 +149,7 @@ def near_text_content(content: Any) -> dict[str, Any]:
     copy = near_content(content, "nearText")
     for key in ("moveTo", "moveAwayFrom"):
         move: object = copy.get(key)
-        if is_mapping(move):
+        if move is not None and is_mapping(move):
             _check_move(move, f"nearText.{key}")
     return copy
 

@@ -124,8 +124,10 @@ def _has_empty_braces(selections: Sequence[SelectionNode]) -> bool:
     return not selections or any(_has_empty_braces(inner.selections) for inner in nested if inner is not None)
 
 
-def merge(selections: Iterable[SelectionNode]) -> tuple[SelectionNode, ...]:
+def merge(selections: Sequence[SelectionNode]) -> tuple[SelectionNode, ...]:
     """Merge fields of the same name and fragments on the same class. Servers resolve only the first of them."""
+    if len(selections) == 1:
+        return (selections[0],)
     merged: dict[object, SelectionNode] = {}
     for index, node in enumerate(selections):
         key = (node.alias or node.name).value if type(node) is FieldNode else _key(node, index)
@@ -252,7 +254,7 @@ def _additional_nodes(properties: Any, checker: ArgumentChecker) -> list[Selecti
     if is_list(properties):
         if not all(isinstance(name, str) for name in properties):
             raise QueryTypeError("additional properties in a list must be str")
-        return parse_selections(sorted(properties))
+        return [*_parse_strings(*sorted(properties))]
     raise wrong_type(properties, "str, list, dict, tuple or AdditionalProperties", "additional properties")
 
 

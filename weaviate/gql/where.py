@@ -157,8 +157,9 @@ def _value(
 
 
 def _has_escaped_quote(value: Any) -> bool:
-    texts = value if is_list_or_tuple(value) else [value]
-    return any(isinstance(text, str) and '\\"' in text for text in texts)
+    if isinstance(value, str):
+        return '\\"' in value
+    return is_list_or_tuple(value) and any(isinstance(text, str) and '\\"' in text for text in value)
 
 
 def plain_where(content: Where | AnyDict | Condition[Any], path: str = "where") -> dict[str, Any]:

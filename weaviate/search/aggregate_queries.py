@@ -100,8 +100,8 @@ class AggregateTranslation:
         return self.answer_to(self._message)
 
     def only_message(self) -> JsonObject:
-        """Return the message that `answer` sends."""
-        return {**self._message}
+        """Return the message that `answer` sends, without the fields that add no bytes to it."""
+        return {key: value for key, value in self._message.items() if value is not None and value != []}
 
     def answer_to(self, message: AnyDict) -> Flow[list[JsonObject]]:
         """Send `only_message` with other values, and return what `answer` does."""
@@ -111,7 +111,7 @@ class AggregateTranslation:
         return [self._read(group) for group in inner_list(section(reply, "groupedResults"), "groups")]
 
     def _read(self, group: JsonObject) -> JsonObject:
-        found = inner_list(section(group, "aggregations"), "aggregations")
+        found = inner_list(group.get("aggregations"), "aggregations")
         properties = {item["property"]: item for item in found}
         return select(self._fields, self._type, lambda field: self._value(field, group, properties))
 
