@@ -2,10 +2,21 @@
 
     python -m tests.search.explore --minutes 10 --seed 1
     python -m tests.search.explore --minutes 10 --version 1.30
+    python -m tests.search.explore --only python --maximum-results 40
+    python -m tests.search.explore --case 100017
+    python -m tests.search.explore --local
     python -m tests.search.explore --record
 
-It starts a server, by default the newest, and compares its answers with those of `plain_answers.py`. If the server has
-both query APIs, half of the time is for comparing these with each other.
+It starts a server, by default the newest. It draws classes (`drawn_classes.py`), their histories (`histories.py`) and
+calls (`drawn_calls.py`), and checks these against plain Python (`plain_answers.py`, `verdicts.py`):
+
+* Where the plain request is right, the client is, and an old client answers as a new one does.
+* No write reaches an object that its filter does not mean.
+* Reported counts are true.
+* Local mode answers as the client does on the server, or one of them warns.
+
+`causes.py` lists the wrong answers that are accepted. Each other kind is printed once, as a program.
+If the server has both query APIs, half of the time is for comparing these with each other.
 """
 
 from __future__ import annotations
@@ -20,20 +31,20 @@ import tempfile
 import time
 from collections import Counter
 from contextlib import contextmanager
-from itertools import cycle
+from itertools import count
 from pathlib import Path
-from random import Random
 from typing import TYPE_CHECKING, Any
 
 from hypothesis import HealthCheck, Phase, given, seed, settings
 
-import weaviate
 from tests import servers
 from tests.local.conftest import exchange_with
 from tests.search import library, modules
 from tests.search.comparison import Server, difference
-from tests.search.plain_answers import Shop
+from tests.search.drawn_classes import LOCAL_VERSION, Abilities
+from tests.search.findings import Exploration
 from tests.search.queries import queries
+from tests.search.verdicts import settings_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator
@@ -42,6 +53,9 @@ RECORDINGS = Path(__file__).with_name("recordings.json.gz")
 RECORDED = 250
 ATTEMPTS = 8
 """How often both are asked before a difference counts: some answers change from one request to the next."""
+CASES_OF_A_SEED = 100_000
+ROUND = 20
+"""The number of cases that share a restart."""
 
 
 @contextmanager
@@ -99,60 +113,81 @@ def compare(server: Server, query: str) -> str:
     return f"different: {found}"
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser()
+def parse_arguments() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--minutes", type=float, default=1)
     parser.add_argument("--seed", type=int, default=0)
     parser.add_argument("--version", choices=servers.VERSIONS, default=servers.NEWEST)
+    parser.add_argument("--only", choices=["python", "apis"], help="run one of the two comparisons")
+    parser.add_argument("--case", type=int, nargs="+", help="run only these cases")
+    parser.add_argument("--local", action="store_true", help="check local mode, without a server")
+    parser.add_argument("--maximum-results", type=int, default=10_000, help="the server's QUERY_MAXIMUM_RESULTS")
+    parser.add_argument("--async-indexing", action="store_true", help="turn it on, and draw dynamic indexes")
+    parser.add_argument("--as-in-tests", action="store_true", help="draw for a shared server with default settings")
+    parser.add_argument("--shrink", type=float, default=10, help="the seconds for shrinking each kind of finding")
     parser.add_argument("--record", action="store_true")
-    arguments = parser.parse_args()
-    logging.getLogger("weaviate").setLevel(logging.ERROR)  # many queries are refused
+    return parser.parse_args()
+
+
+def main() -> None:
+    arguments = parse_arguments()
+    logging.getLogger("weaviate").setLevel(logging.CRITICAL)  # many calls are refused
     if arguments.record:
         with filled_server(arguments.version) as server:
             record(server)
         return
-    has_messages = arguments.version >= "1.39"
-    seconds = arguments.minutes * (30 if has_messages else 60)
-    counts = compare_with_python(arguments.version, seconds, arguments.seed, has_messages=has_messages)
-    print(counts.total(), "queries against plain Python:", dict(counts), flush=True)
-    if has_messages:
-        counts += (by_api := compare_apis(arguments.version, seconds, arguments.seed))
-        print(by_api.total(), "queries by both APIs:", dict(by_api))
-    sys.exit(bool(counts["wrong"] or counts["different"]))
+    with_python = arguments.only != "apis"
+    with_apis = arguments.version >= "1.39" and not (arguments.only == "python" or arguments.case or arguments.local)
+    seconds = arguments.minutes * (30 if with_python and with_apis else 60)
+    has_failed = with_python and compare_with_python(arguments, seconds)
+    if with_apis:
+        counts = compare_apis(arguments.version, seconds, arguments.seed)
+        print(counts.total(), "queries by both APIs:", dict(counts))
+        has_failed = has_failed or counts["different"] > 0
+    sys.exit(has_failed)
 
 
-def compare_with_python(version: str, seconds: float, number: int, *, has_messages: bool) -> Counter[str]:
-    """Count the outcomes of queries to new classes, by each API in turn."""
-    draw, counts = Random(number), Counter[str]()
-    apis = cycle(["graphql", "search"] if has_messages else ["graphql"])
+@contextmanager
+def new_exploration(arguments: argparse.Namespace) -> Iterator[Exploration]:
+    version = LOCAL_VERSION if arguments.local else arguments.version
+    abilities = Abilities(version, arguments.maximum_results, arguments.async_indexing, not arguments.as_in_tests)
+    if arguments.local:
+        yield Exploration(None, abilities)
+        return
     with tempfile.TemporaryDirectory() as folder:
-        # Servers sort in another way once they have written their files.
-        started = servers.start(version, Path(folder), {"PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS": "1"})
+        database = servers.start(
+            version, Path(folder), {} if arguments.as_in_tests else settings_of(abilities)
+        ).database
+
+        def restart() -> None:
+            database.stop()
+            database.start()
+
         try:
-            end = time.monotonic() + seconds
-            while time.monotonic() < end:
-                with weaviate.Client(started.url, additional_config=weaviate.Config(query_api=next(apis))) as client:
-                    shop = Shop(client, "Shop", draw)
-                    for query, outcome in (ask_twice_if_wrong(shop) for _ in range(400)):
-                        counts[outcome.partition(": ")[0]] += 1
-                        if outcome.startswith("wrong"):
-                            print(query, f"    {outcome}", sep="\n", flush=True)
-                    client.schema.delete_class("Shop")
+            yield Exploration(database.url, abilities, restart)
         finally:
-            started.database.stop()
-    return counts
+            database.stop()
 
 
-def ask_twice_if_wrong(shop: Shop) -> tuple[str, str]:
-    """Tell a lasting fault from one that passes, as while a server writes its files."""
-    state = shop.draw.getstate()
-    query, outcome = shop.ask()
-    if outcome.startswith("wrong"):
-        time.sleep(3)
-        shop.draw.setstate(state)
-        if shop.ask()[1] == "right":
-            return query, outcome.replace("wrong", "wrong for a moment", 1)
-    return query, outcome
+def compare_with_python(arguments: argparse.Namespace, seconds: float) -> bool:
+    """Run drawn cases, and print their outcomes. Return True if there are findings."""
+    with new_exploration(arguments) as exploration:
+        start = time.monotonic()
+        first = arguments.seed * CASES_OF_A_SEED
+        rounds = (range(number, number + ROUND) for number in count(first, ROUND))
+        for seeds in [arguments.case] if arguments.case else rounds:
+            for verdict in exploration.run(seeds):
+                elapsed = time.monotonic() - start
+                print(f"{elapsed:4.0f} s, case {verdict.case.seed}: {verdict.outcome}: {verdict.cause}", flush=True)
+            if time.monotonic() - start > seconds:
+                break
+        outcomes = exploration.outcomes
+        print(
+            f"{exploration.cases} cases, {outcomes.total()} calls against plain Python: {dict(outcomes)}\n", flush=True
+        )
+        for report in exploration.reports(arguments.shrink):
+            print(report, flush=True)
+    return bool(exploration.findings)
 
 
 def compare_apis(version: str, seconds: float, number: int) -> Counter[str]:

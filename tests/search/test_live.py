@@ -2,7 +2,6 @@
 
 import time
 from contextlib import ExitStack
-from random import Random
 
 import pytest
 
@@ -11,7 +10,6 @@ from tests.local.conftest import exchange_with
 from tests.search import library, modules
 from tests.search.comparison import Server
 from tests.search.explore import compare, explored
-from tests.search.plain_answers import Shop
 from tests.servers import NEWEST
 from weaviate.exceptions import UnexpectedStatusCodeException
 
@@ -97,12 +95,3 @@ def answers(client):
     except UnexpectedStatusCodeException:
         return False
     return True
-
-
-def test_answers_are_those_of_plain_python(weaviate_url):
-    with weaviate.Client(weaviate_url) as client:
-        shop = Shop(client, "PlainShop", Random(1))
-        outcomes = [shop.ask() for _ in range(60)]
-        client.schema.delete_class("PlainShop")
-
-    assert [each for each in outcomes if each[1] != "right"] == []

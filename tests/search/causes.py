@@ -1,0 +1,120 @@
+"""The faults that a run accepts, and guesses at the cause of a finding."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import TYPE_CHECKING
+
+from tests.search.calls import Count, Delete, Get, Import, Page
+from tests.search.drawn_classes import WITHOUT_WORDS
+from tests.search.plain_answers import conditions, name_of
+
+if TYPE_CHECKING:
+    from collections.abc import Callable
+
+    from tests.search.calls import Call
+    from tests.search.drawn_classes import Abilities
+    from tests.search.plain_answers import Contents, Row
+
+
+@dataclass(frozen=True)
+class Circumstances:
+    """A call, and what is unusual about its class and history."""
+
+    call: Call
+    contents: Contents
+    facts: set[str]
+
+    def names(self, *operators: str) -> set[str]:
+        """Return the properties that the filter uses with one of these operators, or with any."""
+        found = conditions(self.call.where)
+        return {name_of(each) for each in found if not operators or each["operator"] in operators}
+
+    def measured(self) -> set[str]:
+        """Return the properties whose length the filter uses."""
+        return {name_of(each) for each in conditions(self.call.where) if each["path"] != [name_of(each)]}
+
+    def sorted_by(self) -> set[str]:
+        return {name for name, _ in self.call.sort} if isinstance(self.call, Get) else set()
+
+    def any_is(self, fact: str, names: set[str]) -> bool:
+        return any(f"{fact} {name}" in self.facts for name in names)
+
+    def has_text_without_words(self, names: set[str]) -> bool:
+        values = [row.get(name) for row in self.contents.rows.values() for name in names]
+        items = [item for value in values for item in (value if isinstance(value, list) else [value])]
+        return any(item in WITHOUT_WORDS or item == "" for item in items)
+
+    def has_only_range_index(self, names: set[str]) -> bool:
+        items = [self.contents.properties.get(name, {}) for name in names]
+        return any(item.get("indexRangeFilters") and not item.get("indexFilterable") for item in items)
+
+    def has_shards(self) -> bool:
+        return (self.contents.definition.get("shardingConfig") or {}).get("actualCount", 1) > 1
+
+
+@dataclass(frozen=True)
+class KnownFault:
+    name: str
+    reason: str
+    applies: Callable[[Circumstances, Abilities], bool]
+    outcomes: tuple[str, ...] = ("wrong, as plain is",)
+    symptom: str = ""
+    """A part of the finding's text."""
+
+
+KNOWN_FAULTS = [
+    KnownFault(
+        "length of a late property",
+        "server-faults.md: the index lacks the older objects, and only IsNull has a workaround",
+        lambda given, _: given.any_is("late", given.measured()),
+    ),
+    KnownFault(
+        "IsNull of a late property",
+        "server-faults.md: the workaround needs Not, which came with 1.33",
+        lambda given, server: given.any_is("late", given.names("IsNull")) and not server.since("1.33"),
+    ),
+    KnownFault(
+        "failures of a delete in a read-only shard",
+        "the server counts each read-only shard as one failed object, and the client returns that count",
+        lambda given, _: isinstance(given.call, Delete) and given.call.may_fail,
+        outcomes=("wrong count", "wrong, as plain is"),
+        symptom="failed, but",
+    ),
+]
+"""Wrong answers that the client neither repairs nor warns of. Keep each as narrow as its reason."""
+
+
+def known_fault(given: Circumstances, server: Abilities, outcome: str, text: str) -> KnownFault | None:
+    for fault in KNOWN_FAULTS:
+        if outcome in fault.outcomes and fault.symptom in text and fault.applies(given, server):
+            return fault
+    return None
+
+
+def suspect(given: Circumstances) -> str:
+    """Name the likeliest cause of a finding. It only groups the output: the shrunk program shows the real cause."""
+    call = given.call
+    nulls = given.names("IsNull") | given.measured()
+    suspects = {
+        "a read-only shard": getattr(call, "may_fail", False),
+        "an index that was added in place": given.any_is("indexed", given.names() | given.sorted_by()),
+        "null or length of a name with _": any(name.startswith("_") for name in nulls),
+        "null or length of a late property": given.any_is("late", nulls),
+        "null or length of a text without words": given.has_text_without_words(nulls),
+        "only a range index": given.has_only_range_index(given.names()),
+        "a filter by uuids in upper case": "upper case" in given.facts and "_id" in given.names(),
+        "expired objects": bool(given.contents.expired) and not isinstance(call, Count),
+        "a sort in several shards": given.has_shards() and bool(given.sorted_by()),
+        "uuids in upper case": "upper case" in given.facts and not isinstance(call, Page | Import),
+    }
+    guess = next((name for name, applies in suspects.items() if applies), None)
+    kind = "query" if isinstance(call, Get) else type(call).__name__.lower()
+    return f"{kind}, {guess or ' '.join(sorted(_operators(call.where))) or 'no filter'}"
+
+
+def _operators(where: Row | None) -> set[str]:
+    if where is None:
+        return set()
+    kind = "range" if "Than" in where["operator"] else where["operator"]
+    return {kind}.union(*map(_operators, where.get("operands", ())))

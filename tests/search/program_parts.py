@@ -1,0 +1,82 @@
+"""The functions that drawn programs call. A printed program includes the source of those that it needs."""
+
+import time
+import uuid
+
+
+def uid(number):
+    return str(uuid.uuid5(uuid.NAMESPACE_DNS, str(number)))
+
+
+def vector(number):
+    return [1.0, number * 37 % 101 / 101]
+
+
+def write(client, name, tenant, rows, spell=str.lower):
+    """Store objects by a plain REST batch."""
+    objects = [
+        {"class": name, "id": spell(uid(row["n"])), "vector": vector(row["n"]), "properties": row} for row in rows
+    ]
+    if tenant:
+        objects = [each | {"tenant": tenant} for each in objects]
+    for item in client.rest.batch.objects_create(body={"objects": objects}):
+        assert not item.result.errors, item.result.errors
+
+
+def patch(client, name, tenant, rows):
+    for row in rows:
+        if client.data_object.exists(uid(row["n"]), name, tenant=tenant):
+            client.data_object.update(row, name, uid(row["n"]), tenant=tenant)
+
+
+def remove(client, name, tenant, numbers):
+    for number in numbers:
+        if client.data_object.exists(uid(number), name, tenant=tenant):
+            client.data_object.delete(uid(number), name, tenant=tenant)
+
+
+def add_index(client, name, changed):
+    definition = client.schema.get(name)
+    for item in definition["properties"]:
+        if item["name"] == changed["name"]:
+            item.update(changed)
+    client.schema.apply({"classes": [definition]}, alias=False, accept=["ttl"])
+
+
+def reload_tenant(client, name, tenant):
+    for status in ("COLD", "HOT"):
+        client.rest.schema.tenants_update(name, body=[{"name": tenant, "activityStatus": status}])
+
+
+def set_shard(client, name, tenant, status):
+    shard = tenant or min(each["name"] for each in client.schema.get_class_shards(name))
+    client.schema.update_class_shard(name, status, shard)
+
+
+def wait_for_flush():
+    """The server needs PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS=1."""
+    time.sleep(3)
+
+
+def restart():
+    input("Restart the server, then press Enter: ")
+
+
+def rows_of(answer):
+    if answer.get("errors"):
+        raise RuntimeError(answer["errors"][0]["message"])
+    (by_class,) = answer["data"].values()
+    (rows,) = by_class.values()
+    return rows
+
+
+def built(client, query):
+    return rows_of(query.do())
+
+
+def raw(client, query):
+    return rows_of(client.query.raw(query.build()))
+
+
+def plain(client, query):
+    return rows_of(client.rest.graphql.post(body={"query": query.build()}).to_dict())

@@ -1,0 +1,305 @@
+"""Run a case on a server and on local mode, and judge each call against plain Python."""
+
+from __future__ import annotations
+
+import os
+import warnings
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass, field
+from typing import TYPE_CHECKING, Any
+from unittest.mock import patch
+
+import weaviate
+from tests.search import program_parts
+from tests.search.calls import Call, touched, uuids_of, values_of
+from tests.search.causes import Circumstances, known_fault, suspect
+from tests.search.histories import CREATE, FLUSH, RESTART, Step
+from tests.search.plain_answers import Contents, numbers_of
+from weaviate.exceptions import WeaviateBaseError
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from tests.search.drawn_classes import Abilities
+    from tests.search.histories import Case
+    from tests.search.plain_answers import Row
+
+WORSE = "worse than plain"
+WRONG = "wrong, as plain is"
+WRONG_WRITE = "wrong write"
+WRONG_WRITE_OF_SERVER = "wrong write, as plain is"
+WRONG_COUNT = "wrong count"
+STALE = "old client differs"
+LOCAL = "local mode differs"
+FAILED_STEP = "history failed"
+FINDINGS = (WRONG_WRITE, WRONG_WRITE_OF_SERVER, WRONG_COUNT, WORSE, STALE, WRONG, LOCAL, FAILED_STEP)
+"""The outcomes that fail a run, the worst first."""
+
+
+def settings_of(server: Abilities) -> dict[str, str]:
+    """Return the environment of a server, which local mode reads too."""
+    return {
+        "ASYNC_INDEXING": str(server.async_indexing).lower(),
+        "DISTRIBUTED_TASKS_SCHEDULER_TICK_INTERVAL_SECONDS": "1",
+        "OBJECTS_TTL_DELETE_SCHEDULE": "@every 8760h",
+        "PERSISTENCE_MEMTABLES_FLUSH_DIRTY_AFTER_SECONDS": "1",  # servers sort in another way once they have files
+        "QUERY_MAXIMUM_RESULTS": str(server.maximum_results),
+        "RUNTIME_REINDEX_ENABLED": "true",
+    }
+
+
+@dataclass(frozen=True)
+class Answer:
+    """What a call returned or raised, and what is wrong with it."""
+
+    result: Any
+    error: str | None
+    problem: str | None
+    warned: frozenset[str]
+
+    @property
+    def is_right(self) -> bool:
+        return not self.error and not self.problem
+
+    def __str__(self) -> str:
+        text = f"raises {self.error:.250}" if self.error else self.problem or "is right"
+        return f"{text}, with a warning" if self.warned else text
+
+
+@dataclass(frozen=True)
+class Verdict:
+    outcome: str
+    cause: str = ""
+    """A guess, by which findings are grouped."""
+    text: str = ""
+    case: Case | None = None
+    """For a finding: the case up to its call."""
+    codes: list[str] = field(default_factory=list)
+    """The source code of these steps."""
+
+
+class Stage:
+    """The variables of a drawn program on a server, or on local mode if there is no URL."""
+
+    def __init__(self, url: str | None, case: Case, server: Abilities) -> None:
+        self.url = url
+        self.server = server
+        self.name = f"Case{case.seed}"
+        self.query_api = case.query_api
+        self.client = self.connect()
+        self.other = weaviate.Client(url) if url else self.client
+        self.variables = vars(program_parts) | {"weaviate": weaviate, "NAME": self.name, "other": self.other}
+        self._contents: Contents | None = None
+
+    def connect(self) -> weaviate.Client:
+        if self.url:
+            return weaviate.Client(self.url, additional_config=weaviate.Config(query_api=self.query_api))
+        with patch.dict(os.environ, settings_of(self.server)):
+            return weaviate.Client(":memory:", production_schema=True)
+
+    def close(self) -> None:
+        with self.client, self.other, suppress(WeaviateBaseError):
+            self.other.schema.delete_class(self.name)
+
+    def change(self, step: Step) -> None:
+        self._contents = None
+        with warnings.catch_warnings(action="ignore"):
+            self._execute(step.code(), self.client)
+
+    def _execute(self, code: str, client: weaviate.Client) -> Any:
+        self.variables |= {"client": client, "result": None}
+        exec(code, self.variables)
+        return self.variables["result"]
+
+    def answer(self, call: Call, client: weaviate.Client | None = None) -> Answer:
+        before = self.contents()
+        result = error = None
+        with warnings.catch_warnings(record=True, action="always") as caught:
+            try:
+                result = self._execute(call.code(before), client or self.client)
+            except Exception as raised:
+                error = f"{type(raised).__name__}: {raised}"
+        if call.writes:
+            self._contents = None
+        problem = None if error else call.problem(result, before, self.contents())
+        warned = frozenset(str(each.message) for each in caught if issubclass(each.category, UserWarning))
+        return Answer(result, error, problem, warned)
+
+    def contents(self) -> Contents:
+        if self._contents is None:
+            definition = self.other.rest.schema.objects_get(self.name).to_dict()
+            tenant = self.variables["TENANT"]
+            neighbors = self._list("neighbor") if tenant else {}
+            self._contents = Contents(definition, self._list(tenant), neighbors, self.server.maximum_results)
+        return self._contents
+
+    def _list(self, tenant: str | None) -> dict[str, Row]:
+        rows: dict[str, Row] = {}
+        options = {"class_": self.name, "limit": min(self.server.maximum_results, 1000)}
+        if tenant:
+            options["tenant"] = tenant
+        while objects := self.other.rest.objects.list(**options).to_dict().get("objects"):
+            for item in objects:
+                key = item["id"].lower()
+                rows[key] = item["properties"] | {"_id": key, "_creationTimeUnix": str(item["creationTimeUnix"])}
+            options["after"] = key
+        return rows
+
+
+class Run:
+    """One run of a case. Without a URL, local mode takes the place of the server."""
+
+    def __init__(self, case: Case, url: str | None, server: Abilities, *, only_last: bool = False) -> None:
+        self.case = case
+        self.url = url
+        self.server = server
+        self.only_last = only_last
+        self.verdicts: list[Verdict] = []
+        self._facts: set[str] = set()
+        self._codes: list[str] = []
+        self._twin: Stage | None = None
+
+    def steps(self) -> Iterator[str]:
+        """Run the case. Yields `RESTART` and `FLUSH`, which the caller carries out for many cases at once."""
+        with ExitStack() as stack:
+            self._stage = Stage(self.url, self.case, self.server)
+            stack.callback(self._stage.close)
+            if self.url and self.server.since("1.39"):  # local mode follows that version
+                self._twin = Stage(None, self.case, self.server)
+                stack.callback(self._twin.close)
+            for index, step in enumerate(self.case.steps):
+                if isinstance(step, Call):
+                    self._call(step, index)
+                    continue
+                self._codes.append(step.code())
+                if CREATE in step.template:
+                    self._facts.clear()
+                self._facts.update(step.facts)
+                if step.template in (RESTART, FLUSH):
+                    yield step.template
+                elif not self._change(step, index):
+                    return
+
+    def _change(self, step: Step, index: int) -> bool:
+        for stage in filter(None, [self._stage, self._twin]):
+            try:
+                stage.change(step)
+            except (WeaviateBaseError, AssertionError) as error:
+                outcome = FAILED_STEP if stage is self._stage else LOCAL
+                case = self.case.with_steps(self.case.steps[: index + 1])
+                text = f"{type(error).__name__}: {error!s:.300}"
+                self.verdicts.append(Verdict(outcome, f"{step.template:.40}", text, case, list(self._codes)))
+                self._twin = None
+                return stage is not self._stage
+        return True
+
+    def _call(self, call: Call, index: int) -> None:
+        before = self._stage.contents()
+        if self.only_last and index < len(self.case.steps) - 1:
+            for stage in filter(None, [self._stage, self._twin]):
+                stage.answer(call)
+            self._codes.append(call.code(before))
+            return
+        if self._twin and _values(self._twin.contents()) != _values(before):
+            self._twin = None  # after a wrong write, or one to a read-only shard, which has other objects there
+        outcome, text = self._judge(call)
+        shown = call
+        if outcome in (WORSE, WRONG, LOCAL) and not call.writes:
+            shown, text = self._simplest(call, outcome, text)
+        given = Circumstances(shown, before, self._facts)
+        if fault := known_fault(given, self.server, outcome, text):
+            is_local_kinder = text.endswith("in local mode, it is right") and not getattr(call, "may_fail", False)
+            outcome = LOCAL if is_local_kinder else f"known: {fault.name}"
+        if outcome in FINDINGS:
+            case = self.case.with_steps([*self.case.steps[:index], shown])
+            self.verdicts.append(Verdict(outcome, suspect(given), text, case, [*self._codes, shown.code(before)]))
+        else:
+            self.verdicts.append(Verdict(outcome))
+        self._codes.append(call.code(before))
+
+    def _simplest(self, call: Call, outcome: str, text: str) -> tuple[Call, str]:
+        for simpler in call.simpler():
+            new_outcome, new_text = self._judge(simpler)
+            if new_outcome == outcome:
+                return self._simplest(simpler, outcome, new_text)
+        return call, text
+
+    def _judge(self, call: Call) -> tuple[str, str]:
+        """Return the outcome of a call, and a text that explains it."""
+        ours, outcome, text = self._judge_write(call) if call.writes else self._judge_read(call)
+        if self._twin is None:
+            return outcome, text
+        local = self._twin.answer(call)
+        is_same = local.is_right == ours.is_right and bool(local.error) == bool(ours.error)
+        is_excused = local.warned or ours.warned or getattr(call, "may_fail", False)
+        if not is_same and not is_excused and outcome in ("right", "refused"):
+            return LOCAL, f"on the server, the call {ours}; in local mode, it {local}"
+        if outcome == WRONG:
+            text += f"; in local mode, it {local}"
+        return outcome, text
+
+    def _plain(self, call: Call) -> Answer | None:
+        plain = call.plain(self._stage.contents())
+        return plain and self._stage.answer(plain, self._stage.other)
+
+    def _judge_read(self, call: Call) -> tuple[Answer, str, str]:
+        stage = self._stage
+        ours = stage.answer(call)
+        may_be_stale = bool(self.url and self._facts & {"changed by other", "recreated"})
+        if may_be_stale:
+            with stage.connect() as client:
+                new = stage.answer(call, client)
+            if new.is_right != ours.is_right and self._is_steady(call, new):
+                return ours, STALE, f"by the old client, the call {ours}; by a new one, it {new}"
+        if ours.is_right:
+            return ours, "right", ""
+        plain = self._plain(call)
+        outcome = _outcome(ours, plain)
+        if outcome in FINDINGS and stage.answer(call).is_right:
+            outcome = "wrong for a moment"  # as while a server writes its files
+        return ours, outcome, f"the call {ours}; the plain request {plain or 'does not exist'}"
+
+    def _is_steady(self, call: Call, first: Answer) -> bool:
+        """Return True if new clients always get the same. Some faults of the server come and go."""
+        for _ in range(4):
+            with self._stage.connect() as client:
+                if self._stage.answer(call, client).is_right != first.is_right:
+                    return False
+        return True
+
+    def _judge_write(self, call: Any) -> tuple[Answer, str, str]:
+        before = self._stage.contents()
+        plain = self._plain(call)
+        ours = self._stage.answer(call)
+        after = self._stage.contents()
+        text = f"the call {ours}; the plain request {plain or 'does not exist'}"
+        if after.neighbors != before.neighbors:
+            return ours, WRONG_WRITE, "the call changes the objects of another tenant"
+        if harmed := set(touched(before, after)) - call.meant(before):
+            is_servers = plain is not None and not plain.error and harmed <= set(uuids_of(plain.result))
+            text = f"the call reaches {numbers_of(sorted(harmed), before)}, which it does not mean; the plain request {plain}"
+            return ours, WRONG_WRITE_OF_SERVER if is_servers else WRONG_WRITE, text
+        if ours.is_right:
+            return ours, "right", ""
+        if ours.error and call.may_fail:
+            return ours, "refused", text
+        if (ours.problem or "").startswith("reports") and (plain is None or plain.is_right):
+            return ours, WRONG_COUNT, text
+        return ours, _outcome(ours, plain) if plain else WORSE, text
+
+
+def _outcome(ours: Answer, plain: Answer | None) -> str:
+    """Return the outcome of an answer that is not right."""
+    if plain and plain.is_right:
+        return WORSE
+    if ours.error:
+        is_deliberate = not ours.error.startswith(_CRASHES)
+        return "refused" if is_deliberate else WORSE
+    return "warned" if ours.warned else WRONG
+
+
+_CRASHES = ("AssertionError", "AttributeError", "IndexError", "KeyError", "NameError", "RecursionError", "TypeError")
+
+
+def _values(contents: Contents) -> dict[str, Row]:
+    return {key: values_of(row) for key, row in contents.rows.items()}
