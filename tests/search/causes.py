@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from tests.search.calls import Count, Delete, Get, Import, Page
+from tests.search.calls import Count, Delete, Get, Page
 from tests.search.drawn_classes import WITHOUT_WORDS
 from tests.search.plain_answers import conditions, name_of
 
@@ -106,7 +106,7 @@ def suspect(given: Circumstances) -> str:
         "a filter by uuids in upper case": "upper case" in given.facts and "_id" in given.names(),
         "expired objects": bool(given.contents.expired) and not isinstance(call, Count),
         "a sort in several shards": given.has_shards() and bool(given.sorted_by()),
-        "uuids in upper case": "upper case" in given.facts and not isinstance(call, Page | Import),
+        "uuids in upper case": "upper case" in given.facts and not isinstance(call, Page),
     }
     guess = next((name for name, applies in suspects.items() if applies), None)
     kind = "query" if isinstance(call, Get) else type(call).__name__.lower()

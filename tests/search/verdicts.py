@@ -255,7 +255,7 @@ class Run:
             return ours, "right", ""
         plain = self._plain(call)
         outcome = _outcome(ours, plain)
-        if outcome in FINDINGS and stage.answer(call).is_right:
+        if outcome in FINDINGS and all(stage.answer(call).is_right for _ in range(4)):
             outcome = "wrong for a moment"  # as while a server writes its files
         return ours, outcome, f"the call {ours}; the plain request {plain or 'does not exist'}"
 
@@ -272,12 +272,13 @@ class Run:
         plain = self._plain(call)
         ours = self._stage.answer(call)
         after = self._stage.contents()
-        text = f"the call {ours}; the plain request {plain or 'does not exist'}"
+        of_plain = f"the plain request {plain or 'does not exist'}"
+        text = f"the call {ours}; {of_plain}"
         if after.neighbors != before.neighbors:
             return ours, WRONG_WRITE, "the call changes the objects of another tenant"
         if harmed := set(touched(before, after)) - call.meant(before):
             is_servers = plain is not None and not plain.error and harmed <= set(uuids_of(plain.result))
-            text = f"the call reaches {numbers_of(sorted(harmed), before)}, which it does not mean; the plain request {plain}"
+            text = f"the call reaches {numbers_of(sorted(harmed), before)}, which it does not mean; {of_plain}"
             return ours, WRONG_WRITE_OF_SERVER if is_servers else WRONG_WRITE, text
         if ours.is_right:
             return ours, "right", ""
