@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from tests.search.calls import Count, Delete, Get, Page
+from tests.search.calls import Count, Delete, Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import WITHOUT_WORDS
 from tests.search.plain_answers import conditions, name_of
 
@@ -95,17 +95,22 @@ def known_fault(given: Circumstances, server: Abilities, outcome: str, text: str
 def suspect(given: Circumstances) -> str:
     """Name the likeliest cause of a finding. It only groups the output: the shrunk program shows the real cause."""
     call = given.call
-    nulls = given.names("IsNull") | given.measured()
+    nulls = given.names("IsNull")
+    lengths = given.measured()
+    is_walk = isinstance(call, OffsetWalk | KeyWalk)
     suspects = {
         "a read-only shard": getattr(call, "may_fail", False),
+        "sorted pages in several shards": is_walk and given.has_shards() and bool(given.sorted_by()),
         "an index that was added in place": given.any_is("indexed", given.names() | given.sorted_by()),
-        "null or length of a name with _": any(name.startswith("_") for name in nulls),
-        "null or length of a late property": given.any_is("late", nulls),
-        "null or length of a text without words": given.has_text_without_words(nulls),
+        "IsNull of a name with _": any(name.startswith("_") for name in nulls),
+        "length of a name with _": any(name.startswith("_") for name in lengths),
+        "IsNull of a late property": given.any_is("late", nulls),
+        "length of a late property": given.any_is("late", lengths),
+        "IsNull of a text without words": given.has_text_without_words(nulls),
+        "length of a text": bool(lengths),
         "only a range index": given.has_only_range_index(given.names()),
         "a filter by uuids in upper case": "upper case" in given.facts and "_id" in given.names(),
         "expired objects": bool(given.contents.expired) and not isinstance(call, Count),
-        "a sort in several shards": given.has_shards() and bool(given.sorted_by()),
         "uuids in upper case": "upper case" in given.facts and not isinstance(call, Page),
     }
     guess = next((name for name, applies in suspects.items() if applies), None)

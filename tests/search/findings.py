@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any
 from tests.search import program_parts
 from tests.search.calls import Call
 from tests.search.histories import CREATE, FLUSH, RESTART, Step, draw_case
-from tests.search.verdicts import FINDINGS, Run
+from tests.search.verdicts import FINDINGS, LOCAL, Run
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Iterator
@@ -77,7 +77,7 @@ class Exploration:
             verdict = self._shrunk(shortest, time.monotonic() + seconds)
             seeds = list(dict.fromkeys(each.case.seed for each in group))
             yield (
-                f"# {key[0].upper()}: {key[1]}. {len(group)} calls in the cases {', '.join(map(str, seeds[:6]))}\n"
+                f"# {key[0].upper()}: {verdict.cause}. {len(group)} calls in the cases {', '.join(map(str, seeds[:6]))}\n"
                 f"# {verdict.text}\n"
                 f"# Again: {self._command(verdict.case)}\n"
                 f"{program(verdict)}\n"
@@ -96,7 +96,9 @@ class Exploration:
 
     def _shrunk(self, verdict: Verdict, end: float) -> Verdict:
         """Leave out what the finding does not need, for as long as there is time."""
-        for shrink in (_without_reads, _without_a_step, _without_properties, _with_less_data, _without_a_step):
+        if len(verdict.case.steps) == 1:
+            return verdict
+        for shrink in (_without_much, _without_a_step, _without_properties, _with_less_data, _without_a_step):
             position = 0
             while time.monotonic() < end and (candidates := list(shrink(verdict.case))[position:]):
                 if smaller := self._repeated(candidates[0], verdict):
@@ -107,7 +109,7 @@ class Exploration:
 
     def _repeated(self, case: Case, verdict: Verdict) -> Verdict | None:
         """Return the last verdict of a case if it is the same finding."""
-        run = Run(case, self.url, self.server, only_last=True)
+        run = Run(case, self.url, self.server, only_last=True, with_local=verdict.outcome == LOCAL)
         try:
             self._finish([run])
         except (KeyError, TypeError):  # the call names a property that the smaller class lacks
@@ -122,11 +124,19 @@ def _gist(text: str) -> list[str]:
     return re.findall(r"raises|is right|lacks|repeats|don't match|reaches", text)[:2]
 
 
-def _without_reads(case: Case) -> Iterator[Case]:
+def _without_much(case: Case) -> Iterator[Case]:
+    """Yield the case without its reads, its waits, its first classes, and its writes by a filter."""
     *earlier, last = case.steps
-    kept = [step for step in earlier if isinstance(step, Step) or step.writes]
-    if len(kept) < len(earlier):
-        yield case.with_steps([*kept, last])
+    templates = [step.template if isinstance(step, Step) else "" for step in earlier]
+    created = max(index for index, template in enumerate(templates) if CREATE in template)
+    for kept in (
+        [step for step in earlier if isinstance(step, Step) or step.writes],
+        [step for step in earlier if isinstance(step, Call) or step.template not in (FLUSH, RESTART)],
+        earlier[created:],
+        [step for step in earlier if isinstance(step, Step)],
+    ):
+        if len(kept) < len(earlier):
+            yield case.with_steps([*kept, last])
 
 
 def _without_a_step(case: Case) -> Iterator[Case]:

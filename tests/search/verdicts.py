@@ -13,6 +13,7 @@ import weaviate
 from tests.search import program_parts
 from tests.search.calls import Call, touched, uuids_of, values_of
 from tests.search.causes import Circumstances, known_fault, suspect
+from tests.search.drawn_classes import LOCAL_VERSION
 from tests.search.histories import CREATE, FLUSH, RESTART, Step
 from tests.search.plain_answers import Contents, numbers_of
 from weaviate.exceptions import WeaviateBaseError
@@ -149,11 +150,14 @@ class Stage:
 class Run:
     """One run of a case. Without a URL, local mode takes the place of the server."""
 
-    def __init__(self, case: Case, url: str | None, server: Abilities, *, only_last: bool = False) -> None:
+    def __init__(
+        self, case: Case, url: str | None, server: Abilities, *, only_last: bool = False, with_local: bool = True
+    ) -> None:
         self.case = case
         self.url = url
         self.server = server
         self.only_last = only_last
+        self.with_local = with_local and url is not None and server.since(LOCAL_VERSION)
         self.verdicts: list[Verdict] = []
         self._facts: set[str] = set()
         self._codes: list[str] = []
@@ -164,7 +168,7 @@ class Run:
         with ExitStack() as stack:
             self._stage = Stage(self.url, self.case, self.server)
             stack.callback(self._stage.close)
-            if self.url and self.server.since("1.39"):  # local mode follows that version
+            if self.with_local:
                 self._twin = Stage(None, self.case, self.server)
                 stack.callback(self._twin.close)
             for index, step in enumerate(self.case.steps):
