@@ -6,7 +6,6 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from tests.search.calls import Count, Delete, Get, KeyWalk, OffsetWalk, Page
-from tests.search.drawn_classes import WITHOUT_WORDS
 from tests.search.plain_answers import conditions, name_of
 
 if TYPE_CHECKING:
@@ -24,6 +23,7 @@ class Circumstances:
     call: Call
     contents: Contents
     facts: set[str]
+    """Those of `Step.facts`, and "same tokens NAME" after an update that changed a value, but not its tokens."""
 
     def names(self, *operators: str) -> set[str]:
         """Return the properties that the filter uses with one of these operators, or with any."""
@@ -39,11 +39,6 @@ class Circumstances:
 
     def any_is(self, fact: str, names: set[str]) -> bool:
         return any(f"{fact} {name}" in self.facts for name in names)
-
-    def has_text_without_words(self, names: set[str]) -> bool:
-        values = [row.get(name) for row in self.contents.rows.values() for name in names]
-        items = [item for value in values for item in (value if isinstance(value, list) else [value])]
-        return any(item in WITHOUT_WORDS or item == "" for item in items)
 
     def has_only_range_index(self, names: set[str]) -> bool:
         items = [self.contents.properties.get(name, {}) for name in names]
@@ -106,8 +101,8 @@ def suspect(given: Circumstances) -> str:
         "length of a name with _": any(name.startswith("_") for name in lengths),
         "IsNull of a late property": given.any_is("late", nulls),
         "length of a late property": given.any_is("late", lengths),
-        "IsNull of a text without words": given.has_text_without_words(nulls),
-        "length of a text": bool(lengths),
+        "IsNull after an update without new tokens": given.any_is("same tokens", nulls),
+        "length after an update without new tokens": given.any_is("same tokens", lengths),
         "only a range index": given.has_only_range_index(given.names()),
         "a filter by uuids in upper case": "upper case" in given.facts and "_id" in given.names(),
         "expired objects": bool(given.contents.expired) and not isinstance(call, Count),

@@ -165,8 +165,13 @@ def draw_value(draw: Random, data_type: str) -> Any:
         case "boolean":
             return draw.random() < 0.5
         case "geoCoordinates":
-            return draw.choice(PLACES)
+            return _draw_place(draw)
     return _draw_text(draw)
+
+
+def _draw_place(draw: Random) -> Row:
+    """Return a point within 1 km of a place. The geo index is approximate, and loses some of many equal points."""
+    return {name: round(degrees + draw.uniform(-0.004, 0.004), 4) for name, degrees in draw.choice(PLACES).items()}
 
 
 def _draw_text(draw: Random) -> str:

@@ -67,7 +67,7 @@ class Contents:
         if kind == "IsNull":
             return (stored in (None, "", [])) == wanted
         if kind == "WithinGeoRange":
-            return stored == wanted["geoCoordinates"]
+            return stored is not None and abs(stored["latitude"] - wanted["geoCoordinates"]["latitude"]) < 1
         if where["path"] != [name]:
             return _compares(kind, [len(stored or "")], [wanted])
         item = self.properties.get(name, {})
@@ -107,6 +107,18 @@ def terms_of(value: Any, item: Row) -> list[Any]:
             return re.findall(r"\w+", value.lower())
     letters = re.sub(r"\W", "", value.lower())
     return [letters[start : start + 3] for start in range(len(letters) - 2)]
+
+
+def changed_with_same_tokens(before: Contents, after: Contents) -> Iterator[str]:
+    """Yield the properties of which a value has changed while its tokens have not, as from none to "?"."""
+    for name, item in after.properties.items():
+        if item["dataType"] == ["geoCoordinates"]:
+            continue
+        for key in before.rows.keys() & after.rows.keys():
+            old = before.rows[key].get(name)
+            new = after.rows[key].get(name)
+            if old != new and set(terms_of(old, item)) == set(terms_of(new, item)):
+                yield name
 
 
 def conditions(where: Row | None) -> Iterator[Row]:

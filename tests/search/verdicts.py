@@ -15,7 +15,7 @@ from tests.search.calls import Call, touched, uuids_of, values_of
 from tests.search.causes import Circumstances, known_fault, suspect
 from tests.search.drawn_classes import LOCAL_VERSION
 from tests.search.histories import CREATE, FLUSH, RESTART, Step
-from tests.search.plain_answers import Contents, numbers_of
+from tests.search.plain_answers import Contents, changed_with_same_tokens, numbers_of
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
@@ -162,6 +162,7 @@ class Run:
         self._facts: set[str] = set()
         self._codes: list[str] = []
         self._twin: Stage | None = None
+        self._seen: Contents | None = None
 
     def steps(self) -> Iterator[str]:
         """Run the case. Yields `RESTART` and `FLUSH`, which the caller carries out for many cases at once."""
@@ -174,15 +175,27 @@ class Run:
             for index, step in enumerate(self.case.steps):
                 if isinstance(step, Call):
                     self._call(step, index)
+                    self._look()
                     continue
                 self._codes.append(step.code())
                 if CREATE in step.template:
                     self._facts.clear()
+                    self._seen = None
                 self._facts.update(step.facts)
                 if step.template in (RESTART, FLUSH):
                     yield step.template
-                elif not self._change(step, index):
+                elif self._change(step, index):
+                    self._look()
+                else:
                     return
+
+    def _look(self) -> Contents:
+        """Return the class as it is, and note what the last write has done to it."""
+        contents = self._stage.contents()
+        if self._seen is not None and self._seen is not contents:
+            self._facts.update(f"same tokens {name}" for name in changed_with_same_tokens(self._seen, contents))
+        self._seen = contents
+        return contents
 
     def _change(self, step: Step, index: int) -> bool:
         for stage in filter(None, [self._stage, self._twin]):
@@ -198,7 +211,7 @@ class Run:
         return True
 
     def _call(self, call: Call, index: int) -> None:
-        before = self._stage.contents()
+        before = self._look()
         if self.only_last and index < len(self.case.steps) - 1:
             for stage in filter(None, [self._stage, self._twin]):
                 stage.answer(call)
