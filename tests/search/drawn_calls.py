@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from tests.search.calls import (
+    DEFAULT_LIMIT,
     VALUE_KEYS,
     Count,
     Delete,
@@ -192,6 +193,8 @@ class Calls:
         draw = self.draw
         query = self._query()
         limit = draw.choice([None, 1, 3, 5, 10, 30])
+        if self.server.maximum_results < DEFAULT_LIMIT:  # servers refuse their own default then
+            limit = limit or 20
         offset = draw.choice([None, None, None, 0, 3, -2, -7])
         return Page(**query, sort=self._sort(query["where"]), returned=self._returned(), limit=limit, offset=offset)
 

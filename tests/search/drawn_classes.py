@@ -144,7 +144,8 @@ def draw_property(draw: Random, name: str, server: Abilities) -> Row:
     if data_type.startswith("text"):
         item["indexSearchable"] = draw.random() < 0.7
         item["tokenization"] = draw.choice(["word", "word", "word", "field", "lowercase", "whitespace", "trigram"])
-        if server.since("1.39") and draw.random() < 0.15:
+        has_index = item["indexFilterable"] or item["indexSearchable"]
+        if server.since("1.39") and draw.random() < 0.15 and has_index:
             item["textAnalyzer"] = {"asciiFold": True}
     if data_type in NUMERIC and server.since("1.30"):
         item["indexRangeFilters"] = draw.random() < 0.25

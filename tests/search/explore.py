@@ -2,7 +2,7 @@
 
     python -m tests.search.explore --minutes 10 --seed 1
     python -m tests.search.explore --minutes 10 --version 1.30
-    python -m tests.search.explore --only python --maximum-results 40
+    python -m tests.search.explore --only python --maximum-results 40 --async-indexing
     python -m tests.search.explore --case 100017
     python -m tests.search.explore --local
     python -m tests.search.explore --record
@@ -126,7 +126,10 @@ def parse_arguments() -> argparse.Namespace:
     parser.add_argument("--as-in-tests", action="store_true", help="draw for a shared server with default settings")
     parser.add_argument("--shrink", type=float, default=10, help="the seconds for shrinking each kind of finding")
     parser.add_argument("--record", action="store_true")
-    return parser.parse_args()
+    arguments = parser.parse_args()
+    if arguments.local and arguments.maximum_results != 10_000:
+        parser.error("--maximum-results needs a server")
+    return arguments
 
 
 def main() -> None:

@@ -64,9 +64,9 @@ class Exploration:
             need = FLUSH if waiting[FLUSH] else RESTART
             ready = waiting[need]
             waiting[need] = []
-            if ready and self.url and need == FLUSH:
+            if ready and need == FLUSH:
                 time.sleep(max(flushed_at - time.monotonic(), 0))
-            elif ready and self.url:
+            elif ready:
                 self.restart()
 
     def reports(self, seconds: float) -> Iterator[str]:

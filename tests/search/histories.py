@@ -122,7 +122,7 @@ class History:
         if has_tenants:
             tenants = "other.schema.add_class_tenants(NAME, [weaviate.Tenant('shop'), weaviate.Tenant('neighbor')])"
             template = f"{before}{CREATE}\nTENANT = 'shop'\n{tenants}"
-        self.steps.append(Step(template, deepcopy(self.definition), ("recreated",) if before else ()))
+        self.steps.append(Step(template, deepcopy(self.definition), ("redefined",) if before else ()))
         if has_tenants:
             self.steps.append(Step("write(other, NAME, 'neighbor', DATA)", self._rows(range(4))))
         self._write(range(self.size))
@@ -156,7 +156,7 @@ class History:
             return
         self.changed = name = draw.choice(free)
         who = draw.choice(["other", "other", "client"])
-        facts = (f"late {name}", f"changed by {who}")
+        facts = (f"late {name}", "redefined")
         if DATA_TYPES[name] == "text" and draw.random() < 0.4:  # by auto-schema
             item = {"name": name, "dataType": ["text"]}
             self.steps.append(Step(f"write({who}, NAME, TENANT, DATA)", [{"n": self.size * 2, name: "sea"}], facts))
@@ -182,7 +182,7 @@ class History:
         item, setting = self.draw.choice(choices)
         item[setting] = True
         self.changed = item["name"]
-        facts = (f"indexed {self.changed}", "changed by other")
+        facts = (f"indexed {self.changed}", "redefined")
         self.steps.append(Step("add_index(other, NAME, DATA)", {"name": self.changed, setting: True}, facts))
         if self.draw.random() < 0.7:
             self._read(3)

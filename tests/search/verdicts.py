@@ -2,12 +2,11 @@
 
 from __future__ import annotations
 
-import os
+import time
 import warnings
 from contextlib import ExitStack, suppress
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
-from unittest.mock import patch
 
 import weaviate
 from tests.search import program_parts
@@ -36,9 +35,12 @@ FAILED_STEP = "history failed"
 FINDINGS = (WRONG_WRITE, WRONG_WRITE_OF_SERVER, WRONG_COUNT, WORSE, STALE, WRONG, LOCAL, FAILED_STEP)
 """The outcomes that fail a run, the worst first."""
 
+LOCAL_CLEAN_UP = 50
+"""The seconds after which local mode is no longer compared for a class with expiry. It cleans up after a minute."""
+
 
 def settings_of(server: Abilities) -> dict[str, str]:
-    """Return the environment of a server, which local mode reads too."""
+    """Return the environment of a server."""
     return {
         "ASYNC_INDEXING": str(server.async_indexing).lower(),
         "DISTRIBUTED_TASKS_SCHEDULER_TICK_INTERVAL_SECONDS": "1",
@@ -95,8 +97,7 @@ class Stage:
     def connect(self) -> weaviate.Client:
         if self.url:
             return weaviate.Client(self.url, additional_config=weaviate.Config(query_api=self.query_api))
-        with patch.dict(os.environ, settings_of(self.server)):
-            return weaviate.Client(":memory:", production_schema=True)
+        return weaviate.Client(":memory:", production_schema=True)
 
     def close(self) -> None:
         with self.client, self.other, suppress(WeaviateBaseError):
@@ -157,7 +158,9 @@ class Run:
         self.url = url
         self.server = server
         self.only_last = only_last
-        self.with_local = with_local and url is not None and server.since(LOCAL_VERSION)
+        is_like_local = server.since(LOCAL_VERSION) and server.maximum_results == 10_000
+        self.with_local = with_local and url is not None and is_like_local
+        self._start = 0.0
         self.verdicts: list[Verdict] = []
         self._facts: set[str] = set()
         self._codes: list[str] = []
@@ -166,6 +169,7 @@ class Run:
 
     def steps(self) -> Iterator[str]:
         """Run the case. Yields `RESTART` and `FLUSH`, which the caller carries out for many cases at once."""
+        self._start = time.monotonic()
         with ExitStack() as stack:
             self._stage = Stage(self.url, self.case, self.server)
             stack.callback(self._stage.close)
@@ -183,7 +187,8 @@ class Run:
                     self._seen = None
                 self._facts.update(step.facts)
                 if step.template in (RESTART, FLUSH):
-                    yield step.template
+                    if self.url:
+                        yield step.template
                 elif self._change(step, index):
                     self._look()
                 else:
@@ -205,7 +210,9 @@ class Run:
                 outcome = FAILED_STEP if stage is self._stage else LOCAL
                 case = self.case.with_steps(self.case.steps[: index + 1])
                 text = f"{type(error).__name__}: {error!s:.300}"
-                self.verdicts.append(Verdict(outcome, f"{step.template:.40}", text, case, list(self._codes)))
+                has_new_index = any(fact.startswith("indexed") for fact in self._facts)
+                cause = "an index that was added in place" if has_new_index else f"{step.template:.40}"
+                self.verdicts.append(Verdict(outcome, cause, text, case, list(self._codes)))
                 self._twin = None
                 return stage is not self._stage
         return True
@@ -219,6 +226,8 @@ class Run:
             return
         if self._twin and _values(self._twin.contents()) != _values(before):
             self._twin = None  # after a wrong write, or one to a read-only shard, which has other objects there
+        if "objectTtlConfig" in before.definition and time.monotonic() - self._start > LOCAL_CLEAN_UP:
+            self._twin = None
         outcome, text = self._judge(call)
         shown = call
         if outcome in (WORSE, WRONG, LOCAL) and not call.writes:
@@ -262,8 +271,7 @@ class Run:
     def _judge_read(self, call: Call) -> tuple[Answer, str, str]:
         stage = self._stage
         ours = stage.answer(call)
-        may_be_stale = bool(self.url and self._facts & {"changed by other", "recreated"})
-        if may_be_stale:
+        if self.url and "redefined" in self._facts:
             with stage.connect() as client:
                 new = stage.answer(call, client)
             if new.is_right != ours.is_right and self._is_steady(call, new):
