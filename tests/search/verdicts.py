@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 import warnings
-from contextlib import ExitStack, suppress
+from contextlib import ExitStack, redirect_stdout, suppress
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any
 
@@ -110,7 +110,8 @@ class Stage:
 
     def _execute(self, code: str, client: weaviate.Client) -> Any:
         self.variables |= {"client": client, "result": None}
-        exec(code, self.variables)
+        with redirect_stdout(None):  # batches print their failures
+            exec(code, self.variables)
         return self.variables["result"]
 
     def answer(self, call: Call, client: weaviate.Client | None = None) -> Answer:
