@@ -152,7 +152,8 @@ class History:
         draw = self.draw
         taken = {item["name"] for item in self.definition["properties"]}
         free = [name for name in DATA_TYPES if name not in taken and name != "place"]
-        if not free:
+        has_shards = self.definition.get("shardingConfig", {}).get("desiredCount", 1) > 1
+        if not free or (has_shards and not self.server.since("1.30")):  # that can hang 1.24, for all of its clients
             return
         self.changed = name = draw.choice(free)
         who = draw.choice(["other", "other", "client"])
