@@ -195,7 +195,7 @@ def program(verdict: Verdict) -> str:
     """Return a program that repeats a finding. Its argument is the URL of a server."""
     body = "\n".join(verdict.codes)
     if len(body) > 20_000:
-        return "# The program is too long. That command shrinks it."
+        return f"# The program is too long: add --shrink 60 to that command. Its last step:\n{verdict.codes[-1]:.1000}"
     if "TENANT = 'shop'" not in body:
         body = re.sub(r"\n *if TENANT:\n.*", "", body)
     parts: dict[str, str] = {}

@@ -152,7 +152,7 @@ class History:
         draw = self.draw
         taken = {item["name"] for item in self.definition["properties"]}
         free = [name for name in DATA_TYPES if name not in taken and name != "place"]
-        has_shards = self.definition.get("shardingConfig", {}).get("desiredCount", 1) > 1
+        has_shards = self.definition.get("shardingConfig") != {"desiredCount": 1}  # each tenant has its own
         if not free or (has_shards and not self.server.since("1.30")):  # that can hang 1.24, for all of its clients
             return
         self.changed = name = draw.choice(free)
