@@ -238,6 +238,8 @@ class Calls:
         # Halfway between two objects, because servers compute with 32 bits.
         distances = sorted(map(distance_of, range(101)))
         index = draw.randrange(10, 100)
+        if self.definition["vectorIndexType"] == "hnsw" and self.size > 60:  # a larger graph can miss an object
+            return {}
         return {"distance": round((distances[index] + distances[index + 1]) / 2, 6)}
 
     def _reader(self) -> Call:
