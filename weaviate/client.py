@@ -140,6 +140,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         # Tests with a transport of their own expect queries at /v1/graphql, and local mode gains nothing by messages.
         self._connection.apis.prefers_messages = transport is None and not self._connection.is_in_process
         self._connection.validation = self._config.validation
+        self._connection.repairs = self._config.repairs
         self._connection.returns_arrays = self._config.vectors == "numpy"
 
     @abstractmethod
@@ -162,12 +163,14 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         headers: Mapping[str, str] | None = None,
         retry: Retry | Literal[False] | None = None,
         tenant: str | EllipsisType | None = ...,
+        repairs: bool | None = None,
     ) -> Self:
         """Return a client with other settings that shares connections and credentials. Closing it does nothing.
 
         `headers` are added to those of this client. `retry=False` turns retries off. `tenant` is the tenant of all
         query builders, objects and batches that name none, and `tenant=None` removes it. `query.raw` and `client.rest`
-        send only what you give them. Its batch starts with the settings of `batch.configure`.
+        send only what you give them. `repairs=False` turns the workarounds for faults of the server off. Its batch
+        starts with the settings of `batch.configure`.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -184,6 +187,8 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
             if tenant is not None and not check_type(tenant, str, "tenant"):
                 raise ValueError("tenant is empty: give the name of a tenant")
             fork._connection.tenant = tenant
+        if repairs is not None:
+            fork._connection.repairs = check_type(repairs, bool, "repairs")
         settings_for_copy = getattr(vars(self).get("batch"), "_settings_for_copy", None)
         fork._configure_batch = settings_for_copy() if settings_for_copy else self._configure_batch
         return fork
@@ -195,9 +200,9 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
 
     @cached_property
     def _query_settings(self) -> QuerySettings:
+        from weaviate._query.stages import QueryApi
         from weaviate._server.catalog import Catalog
         from weaviate.gql.execute import QuerySettings
-        from weaviate.search.query_api import QueryApi
 
         types = None if self._generated.query_types is None else self._generated.query_types.module
         api = QueryApi(self._connection)

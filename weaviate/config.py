@@ -83,9 +83,10 @@ class Config:
     `query_api`: the API that answers queries: "graphql", "search" (search messages, which servers since 1.38.3 take
     with or without GraphQL), or "auto" for the one that fits the server and the query.
     Batches also use messages where the server takes them, except with "graphql".
+    `repairs`: work around the known faults of the server. False sends each query and filter as it was written.
     `vectors`: "numpy" returns the vectors of queries and objects as float32 arrays, which takes less time than lists.
     `tracing`: create spans if the program uses OpenTelemetry.
-    `trace_queries`: add the texts of queries, with their values, to the spans of OpenTelemetry.
+    `trace_queries`: add the texts of queries, with their values, to the spans of OpenTelemetry and to the debug log.
     `grpc_port_experimental`: accepted for programs that set it, and ignored.
     """
 
@@ -100,6 +101,7 @@ class Config:
     vectors: Literal["list", "numpy"] = field(default="list", kw_only=True)
     tracing: bool = field(default=True, kw_only=True)
     trace_queries: bool = field(default=False, kw_only=True)
+    repairs: bool = field(default=True, kw_only=True)
 
     def __post_init__(self) -> None:
         check_type(self.grpc_port_experimental, int | None, "grpc_port_experimental")
@@ -110,6 +112,7 @@ class Config:
         check_minimum(self.max_response_bytes, "max_response_bytes", 1)
         check_type(self.tracing, bool, "tracing")
         check_type(self.trace_queries, bool, "trace_queries")
+        check_type(self.repairs, bool, "repairs")
         _check_choice(self.validation, _VALIDATION_LEVELS, "validation")
         _check_choice(self.query_api, _QUERY_APIS, "query_api")
         _check_choice(self.vectors, _VECTOR_TYPES, "vectors")

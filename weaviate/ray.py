@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.arguments import check_type, class_name_of
 from weaviate._core.imports import optional_package
 from weaviate._core.uuids import CONTENT, random_uuid, uuid_number, uuid_text
+from weaviate._query.stages import QueryApi
 from weaviate.batch.results import ImportResult
 from weaviate.data.object_origin import tenant_of
 from weaviate.data.uuid_ranges import END, divided
@@ -22,7 +23,6 @@ from weaviate.exceptions import BatchError
 from weaviate.files.column_names import UUID_NAMES
 from weaviate.files.import_report import CompactCounter
 from weaviate.files.table_sources import ArrowSource
-from weaviate.search.query_api import QueryApi
 from weaviate.types import printable
 from weaviate.version import install_command
 

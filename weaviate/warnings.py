@@ -118,6 +118,16 @@ class Warnings:
         "More objects may be within the distance than the server returns: {} at most, its setting "
         "QUERY_MAXIMUM_RESULTS. Lower the distance, or divide the objects by a filter.",
     )
+    workaround_skipped = _Warning(
+        UserWarning,
+        "The workaround for {} was left out of a request for {}, so Weaviate may find other objects than you mean. "
+        "Cause: {}. Config(repairs=False) turns workarounds and this warning off.",
+    )
+    slow_workaround = _Warning(
+        UserWarning,
+        "Slow query: the workaround for {0} makes the server read about {2:,} objects of {1} each time. {3} "
+        "client.with_options(repairs=False) sends the query as it is, which is fast but can give a wrong answer.",
+    )
     date_out_of_range = _Warning(
         UserWarning,
         "{} has a date {}. Weaviate compares such dates wrongly, so filters and deletes match other objects than they "

@@ -7,6 +7,7 @@ import struct
 import sys
 import warnings
 from contextlib import nullcontext
+from uuid import uuid4
 
 import httpx
 import pytest
@@ -158,6 +159,66 @@ def test_a_property_that_was_added_later(client, name, check, repaired, back_end
     assert client.batch.delete_objects(name, is_null)["results"]["successful"] == 5
 
 
+@pytest.mark.since("1.39")
+@pytest.mark.parametrize(("name_of_text", "text"), [("_source", "crawler"), ("reply", "?")])
+def test_a_value_that_the_null_index_lacks_is_not_deleted(client, make_class, name_of_text, text):
+    name = make_class(prop("n", "int"), prop(name_of_text, "text"), invertedIndexConfig={"indexNullState": True})
+    for n in range(3):
+        client.data_object.create({"n": n}, name, uid(n))
+    client.data_object.update({name_of_text: text}, name, uid(1))
+    is_null = {"path": [name_of_text], "operator": "IsNull", "valueBoolean": True}
+
+    assert numbers(client.query.get(name, ["n"]).with_where(is_null | {"valueBoolean": False}).do()) == [1]
+    assert client.batch.delete_objects(name, is_null)["results"]["successful"] == 2
+    assert numbers(client.query.get(name, ["n"]).do()) == [1]
+
+
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+def test_a_text_that_the_null_index_takes_for_empty_is_not_deleted(client, make_class):
+    name = make_class(prop("n", "int"), prop("reply", "text"), invertedIndexConfig={"indexNullState": True})
+    for n in range(2):
+        client.data_object.create({"n": n, "reply": ""}, name, uid(n))
+    client.data_object.update({"reply": "?"}, name, uid(1))
+
+    client.batch.delete_objects(name, {"path": ["reply"], "operator": "IsNull", "valueBoolean": True})
+
+    assert numbers(client.query.get(name, ["n"]).do()) == [1]
+
+
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+def test_a_delete_spares_a_uuid_that_was_imported_in_upper_case(client, make_class):
+    name, kept = make_class(prop("n", "int")), "abcdefab-1111-4111-8111-000000000001"
+    objects = [{"class": name, "id": uuid.upper(), "properties": {"n": n}} for n, uuid in enumerate([kept, uid(1)])]
+    client.rest.batch.objects_create(body={"objects": objects})
+
+    client.batch.delete_objects(name, {"path": ["id"], "operator": "NotEqual", "valueText": kept})
+
+    assert numbers(client.query.get(name, ["n"]).do()) == [0]
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.not_for("memory", "http", reason="local mode cleans up by itself")
+def test_expired_objects_end_no_reader_early_and_repeat_no_object(url_with):
+    living = [n for n in range(100) if n % 10 != 7]
+    expiry = {"enabled": True, "deleteOn": "until", "defaultTtl": 0, "filterExpiredObjects": True}
+    with weaviate.Client(url_with({"OBJECTS_TTL_DELETE_SCHEDULE": "0 0 1 1 *"})) as client:
+        name = f"Expiring{uuid4().hex}"
+        properties = [prop("n", "int"), prop("until", "date")]
+        client.schema.create_class({"class": name, "properties": properties, "objectTtlConfig": expiry})
+        rows = [
+            {"n": n, "until": f"{2200 if n in living else 2000}-01-01T00:00:00Z", "vector": [1, n]} for n in range(100)
+        ]
+        client.batch.import_objects(rows, name)
+
+        matches = client.data_object.iterate(name, where=ALL, batch_size=20)
+        exported = client.data_object.export(name, vectors=True, batch_size=20).to_dicts()
+        page = client.query.get(name, ["n", "until"]).with_sort(by("n", "desc")).with_limit(10)
+
+        assert sorted(each["properties"]["n"] for each in matches) == living
+        assert sorted(each["properties"]["n"] for each in exported) == [*range(100)]
+        assert numbers(page.do()) == living[::-1][:9]
+
+
 def test_a_geo_filter_in_an_aggregate_and_a_delete(client, name, repaired, back_end):
     with pytest.warns(UserWarning, match="old versions") if back_end.version == "1.30" else nullcontext():
         repaired(faults.GEO_FILTER, client.query.aggregate(name).with_where(HERE).with_meta_count(), right=[3])
@@ -183,6 +244,28 @@ def test_a_geo_filter_with_many_matches(weaviate_url):
         with pytest.raises(ValueError, match="would delete objects inside the area"):
             client.batch.delete_objects("ManyPlaces", {"operator": "Not", "operands": [HERE]})
         client.schema.delete_class("ManyPlaces")
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.not_for("memory", "http", f"{NEWEST}_without_graphql", f"{NEWEST}_asyncio", reason="it takes a second")
+def test_a_delete_outside_an_area_that_no_shard_cuts_off(client, make_class):
+    name = make_class(prop("place", "geoCoordinates"), shardingConfig={"desiredCount": 3})
+    inside = [{"place": PLACE | {"latitude": 52 + n / 10**7}} for n in range(900)]
+    client.batch.import_objects([*inside, {"place": PLACE | {"latitude": 0}}], name)
+
+    assert client.batch.delete_objects(name, {"operator": "Not", "operands": [HERE]})["results"]["successful"] == 1
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.not_for("memory", "http", reason="local mode has no such limit")
+def test_an_aggregate_that_hfresh_cuts_off_warns(client, make_class):
+    name = make_class(vectorIndexType="hfresh", vectorIndexConfig={"rq": {"rescoreLimit": 120}})
+    client.batch.import_objects([{"vector": [1, n / 1000, 0.5, 0.25]} for n in range(150)], name)
+    query = client.query.aggregate(name).with_near_vector([1, 0, 0.5, 0.25], distance=0.5).with_meta_count()
+    is_cut_off = faults.RESCORE_LIMIT.is_in(release_numbers(client.get_meta()["version"]))
+
+    with pytest.warns(UserWarning, match="at most 120 objects") if is_cut_off else nullcontext():
+        assert numbers(query.do()) == [120 if is_cut_off else 150]
 
 
 @pytest.mark.filterwarnings("ignore:.* has a date after")
@@ -223,7 +306,7 @@ def test_an_aggregate_within_a_distance_on_hfresh_ends_only_with_a_limit(doomed_
 
 
 def test_the_limit_of_an_aggregate_is_said_when_it_is_reached():
-    answer = {"data": {"Aggregate": {"Near": [{"_objects": {"count": 10_000}, "n": {"sum": 7}}]}}}
+    answer = {"data": {"Aggregate": {"Near": [{"_workaround_count": {"count": 10_000}, "n": {"sum": 7}}]}}}
     client, _ = client_of(httpx.Response(403), httpx.Response(200, json=answer))
     query = client.query.aggregate("Near").with_near_vector([1], certainty=0.5).with_fields("n { sum }")
 

@@ -33,7 +33,7 @@ data_object.exists                 1       1       1       1       1       1    
 data_object.get_by_id              1       1       1       1       1       1       P       2      3!
 data_object.get                    1       1       1       1       1       1       P       2      3!
 data_object.iterate                2       2       2       2       2       2       P       3      23
-data_object.iterate:where          4       4       4       4       4       3       P       5      27
+data_object.iterate:where          4       4       4       4       4       5       P       5      27
 data_object.export                 3       3       3       3       3      1!       P       4      25
 reference.add                      1       1       1       1       1       1       P      1!      1!
 reference.update                   1       1       1       1       1       1       P      1!      1!
@@ -46,9 +46,9 @@ batch.create_references            1       1       1       1       1       1    
 batch.flush                        1       1       1       1       1       1       4       2      4!
 batch.import_objects               2       2       2       2       2       2       5       3      23
 batch.update_objects               2       3       2       2       2       2       5       3      23
-batch.update_objects:where         3       4       3       3       3       3       6       4      24
+batch.update_objects:where         4       5       4       4       4       5       7       5      25
 batch.delete_objects               2       2       2       2       2       3       P       3      2!
-batch.delete_objects:all           2       2       2       2       2       3       P       3      23
+batch.delete_objects:all           2       2       2       2       2       3       P       3      24
 query.get                          1       1       1       1       1       1      3!       2      3!
 query.multi_get                    1       1       1       1       1       1      3!       2      3!
 query.aggregate                    1       1       1       1       1       1       P       2      3!

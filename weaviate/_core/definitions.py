@@ -76,6 +76,21 @@ def has_tenants(definition: Mapping[str, Any]) -> bool:
     return bool(section(definition, "multiTenancyConfig").get("enabled"))
 
 
+def has_several_shards(definition: Mapping[str, Any]) -> bool:
+    """Return True if a query for a class reads more than one shard. A tenant is one shard."""
+    return bool(section(definition, "shardingConfig").get("actualCount", 1) > 1)
+
+
+def expiry_filter(definition: Mapping[str, Any]) -> str | None:
+    """Return the date or timestamp by which queries leave out the expired objects of a class. None if they don't.
+
+    Servers remove these objects from the finished page, so a short page may not be the last one:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L616
+    """
+    settings = section(definition, "objectTtlConfig")
+    return settings.get("deleteOn") if settings.get("enabled") and settings.get("filterExpiredObjects") else None
+
+
 def replication_factor(definition: Mapping[str, Any]) -> int:
     """Return the number of copies of each object."""
     return section(definition, "replicationConfig").get("factor") or 1

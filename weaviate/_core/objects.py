@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime
 import re
 from array import array
+from math import asin, cos, radians, sin, sqrt
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 import orjson
@@ -34,6 +35,7 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
+_EARTH_RADIUS = 6371000.0
 _DATE = re.compile(r"(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d:\d\d)(\.\d{1,9})?(Z|[+-]\d\d:\d\d))?", re.ASCII)
 
 
@@ -165,6 +167,24 @@ def stored_date(value: object) -> str | None:
     except ValueError:
         return None
     return text
+
+
+def meters_between(one: Mapping[str, float], other: Mapping[str, float]) -> float:
+    """Return the great-circle distance between two places."""
+    latitude, other_latitude = radians(one["latitude"]), radians(other["latitude"])
+    half = sin((other_latitude - latitude) / 2) ** 2
+    across = sin(radians(other["longitude"] - one["longitude"]) / 2) ** 2
+    return 2 * _EARTH_RADIUS * asin(min(1.0, sqrt(half + cos(latitude) * cos(other_latitude) * across)))
+
+
+def date_nanoseconds(value: object) -> int | None:
+    """Return a date as servers compare it, in nanoseconds since 1970. None if the value is not a date."""
+    match = _DATE.fullmatch(stored_date(value) or "")
+    if match is None:
+        return None
+    day, time, fraction, zone = match.groups("")
+    seconds = int(datetime.datetime.fromisoformat(f"{day}T{time}{zone}").timestamp())
+    return seconds * 10**9 + int(fraction[1:].ljust(9, "0"))
 
 
 def _double(value: Any) -> float | None:

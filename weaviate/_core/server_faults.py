@@ -1,6 +1,6 @@
 """The known faults of the server, with the versions that have them.
 
-The client repairs requests by this list, or warns (`search/repairs.py`). Local mode does not copy the faults, and warns
+The client repairs requests by this list, or warns (`_query/stages.py`). Local mode does not copy the faults, and warns
 if one applies to a request and its data. `tests/server/test_known_faults.py` asks each server if it still has them, and
 `docs/guides/server-faults.md` lists them for users.
 """
@@ -9,27 +9,36 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, TypeAlias
 
 import orjson
 
 from weaviate.types import is_list, is_object
 from weaviate.warnings import Warnings, warn_caller
 
+Release: TypeAlias = tuple[int, ...]
+
 
 @dataclass(frozen=True, slots=True)
 class Fault:
-    """A fault of the versions from `first` on and before `fixed`. `text` follows the word "Weaviate" in a warning."""
+    """A fault of the server. `text` follows the word "Weaviate" in a warning.
+
+    `first` has the releases that brought the fault, and `fixed` those that fixed it. A change reaches each minor
+    version with a patch of its own, so both list one release for each minor version, the oldest first. All minor
+    versions after the last one have the change too.
+    """
 
     text: str
-    first: tuple[int, ...] = ()
-    fixed: tuple[int, ...] | None = None
+    first: tuple[Release, ...] = ()
+    fixed: tuple[Release, ...] = ()
 
-    def is_in(self, release: tuple[int, ...]) -> bool:
+    def is_in(self, release: Release) -> bool:
         """Return True if a server of this version has the fault. An unknown version counts as new."""
         if not release:
-            return self.fixed is None
-        return self.first <= release and (self.fixed is None or release < self.fixed)
+            return not self.fixed
+        has_begun = not self.first or _has_change(release, self.first)
+        is_fixed = bool(self.fixed) and _has_change(release, self.fixed)
+        return has_begun and not is_fixed
 
     def about(self, *values: object) -> str:
         """Return the text with the values for its placeholders."""
@@ -39,6 +48,14 @@ class Fault:
         """Warn of an answer that the client can't repair."""
         warn_caller(f"Weaviate {self.about(*values)}", UserWarning)
 
+
+def _has_change(release: Release, patches: tuple[Release, ...]) -> bool:
+    first_patch = next((patch for patch in patches if patch[:2] == release[:2]), patches[-1])
+    return release >= first_patch
+
+
+_WITHOUT_OLD_VERSIONS = ((1, 34, 18), (1, 35, 13), (1, 36, 3))
+"""https://github.com/weaviate/weaviate/pull/10655"""
 
 GEO_MATCHES = 800
 """The most objects that a geo filter finds in one shard."""
@@ -52,27 +69,40 @@ RANGE_PAGE = Fault(
 )
 SORT_WITHOUT_VALUE = Fault(
     "can leave out the objects without a value when it sorts by '{}' alone. Add a second sort key, such as _id.",
-    first=(1, 25),
+    first=((1, 30, 7), (1, 31, 1)),
 )
 SORT_OF_SHARDS = Fault(
     "merges the shards of a class in the wrong order if the query does not return '{}', which it sorts by. Return it.",
-    first=(1, 25),
+    first=((1, 27),),
+)
+TIES_OF_SHARDS = Fault(
+    "repeats and skips objects with equal values in the sorted pages of {}, because that class has several shards."
+    " Add _id as the last sort key."
 )
 PAGE_OF_SHARDS = Fault(
     "repeats and skips objects in the pages of a filter on {}, because that class has several shards. Sort by _id."
 )
 LATE_PROPERTY = Fault(
     "misses objects: those from before the property '{}' was added are not in its indexes for null and length."
-    " Use Not with IsNull false, which finds them."
+    " weaviate-typed repairs IsNull."
+)
+STALE_STATE = Fault(
+    "keeps the old length and null state of '{}' in its indexes after an update that changes no word of it, such as"
+    ' from "" to "?". Delete the object, and create it again.'
+)
+UUID_SPELLING = Fault(
+    "indexes the uuid {} as it was written in a REST batch, so filters by _id in lower case don't find it. Write uuids"
+    " in lower case, with hyphens."
 )
 OLD_VERSIONS = Fault(
     "lets NotEqual, ContainsNone and Not on {} match the old versions of changed objects, also in a batch delete. Add a"
     " filter that objects must match, such as _id Like *.",
-    fixed=(1, 39),
+    fixed=_WITHOUT_OLD_VERSIONS,
 )
 GEO_FILTER = Fault(
     "finds nothing with a geo filter on '{}' in an aggregate or a batch delete. Search first, and use the ids.",
-    fixed=(1, 40),
+    # The branch of 1.39 has the fix too. No release of it was seen, and without the fix Not would delete everything.
+    fixed=((1, 38, 10), (1, 40)),
 )
 GEO_LIMIT = Fault(
     f"finds at most the {GEO_MATCHES} nearest objects of each shard with a geo filter on '{{}}', so some may be"
@@ -89,15 +119,15 @@ TRIGRAM_PATTERN = Fault(
 # Searches
 
 BOOST_PROPERTY = Fault(
-    "ignores a boost by '{}', because the query does not return that property. Return it too.", first=(1, 38)
+    "ignores a boost by '{}', because the query does not return that property. Return it too.", first=((1, 38),)
 )
 BOOST_THRESHOLD = Fault(
     "can return other objects: it applies the distance or certainty only after the boost has chosen the page, so far"
     " objects take the places of near ones. Leave the threshold out, and filter the results by their distance.",
-    first=(1, 38),
+    first=((1, 38),),
 )
 EXPIRED_OBJECTS = Fault(
-    "can return expired objects, because the query does not return their date '{}'. Return it too.", first=(1, 35)
+    "can return expired objects, because the query does not return their date '{}'. Return it too.", first=((1, 35),)
 )
 
 # Aggregates
@@ -106,20 +136,26 @@ OPEN_DISTANCE = Fault(
     "never ends an aggregate within a distance in this index of {} without an object limit, so the client sent {:,}."
     " That limit was reached, and more objects may be in range. Set a higher one with with_object_limit."
 )
+RESCORE_LIMIT = Fault(
+    "finds at most {1:,} objects in each shard with the hfresh index of {0}, so more may be within the distance of this"
+    " aggregate. Raise rq.rescoreLimit of the index, or upgrade to 1.40.",
+    first=((1, 35),),
+    fixed=((1, 40),),
+)
 NEGATED_COUNT = Fault(
     "can count deleted objects and old versions for NotEqual, ContainsNone or Not on {}. Add a filter that objects"
     " must match, such as _id Like *."
 )
 COUNT_BY_UUIDS = Fault(
     "can count a few old versions of changed objects of {} for a negated or geo filter. Count a property that all"
-    " objects have in place of meta, or upgrade to 1.39.",
-    first=(1, 25),
-    fixed=(1, 39),
+    " objects have in place of meta, or upgrade to 1.37.",
+    first=((1, 25),),
+    fixed=_WITHOUT_OLD_VERSIONS,
 )
 HYBRID_FILTER = Fault(
     "ignores the filter of this aggregate of {} in the keyword part of its hybrid search, so it may count too many"
     " objects. Use alpha=1, or with_bm25 for keywords alone.",
-    fixed=(1, 40),
+    fixed=((1, 38, 10), (1, 39, 1)),
 )
 HYBRID_PROPERTIES = Fault(
     "ignores the properties of the hybrid search in this aggregate of {}, and looks for the keywords in all texts."
@@ -139,7 +175,7 @@ DELETE_FROM_EMPTY = Fault("fails to delete a reference while '{}' is an empty li
 REFERENCE_AFTER_MODULE = Fault(
     "returns null for the reference '{}' by GraphQL, because a module that is selected before it names it."
     " Select _additional last.",
-    first=(1, 25),
+    first=((1, 27),),
 )
 TARGET_WITHOUT_TENANTS = Fault(
     "fails to return references to {} in the query of a tenant, because that class has no tenants."

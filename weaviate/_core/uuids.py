@@ -10,7 +10,7 @@ from uuid import NAMESPACE_DNS, UUID
 from weaviate._core.arguments import get_valid_uuid
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Iterable, Iterator, Sequence
 
 
 _VARIANTS = dict(zip("0123456789abcdef", "89ab" * 4, strict=True))
@@ -76,6 +76,15 @@ def read_uuid(value: Any) -> str:
         return get_valid_uuid(value.strip() if isinstance(value, str) else value)
     except (TypeError, ValueError):
         raise ValueError("a uuid, as in the first row") from None
+
+
+def in_both_cases(uuids: Iterable[str]) -> list[str]:
+    """Return uuids, or prefixes of uuids, in lower and in upper case, for a filter by `_id`.
+
+    A REST batch indexes a uuid as it was written, and servers return it in lower case:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/objects.go#L167
+    """
+    return [*dict.fromkeys(spelling for uuid in uuids for spelling in (uuid, uuid.upper()))]
 
 
 def uuid_text(number: int) -> str:

@@ -37,9 +37,13 @@ _MOST_ENTRIES = 256
 # Classes. Status 404 means that a class is missing. A role, or a proxy, may also hide it from a client.
 
 
-def find_class(name: str) -> Flow[JsonObject | None]:
-    """Return the definition of a class, also by its alias. None if it does not exist."""
-    response = expect((yield operations.schema_objects_get.build(name)), f"Get class {name}", 200, 404)
+def find_class(name: str, *, from_leader: bool = True) -> Flow[JsonObject | None]:
+    """Return the definition of a class, also by its alias. None if it does not exist.
+
+    Without `from_leader`, any node answers with the definition by which it runs queries.
+    """
+    operation = operations.schema_objects_get.build(name, consistency=None if from_leader else False)
+    response = expect((yield operation), f"Get class {name}", 200, 404)
     return None if response.status_code == 404 else decode_object(response, f"Get class {name}")
 
 
@@ -222,6 +226,8 @@ class Catalog:
     def __init__(self, apis: ServerApis) -> None:
         self.apis = apis
         self._entries: dict[Hashable, tuple[tuple[int, float], Any]] = {}
+        self.warned: set[Hashable] = set()
+        """The keys of the warnings that are given only once."""
 
     @classmethod
     def of(cls, connection: BaseConnection) -> Catalog:
@@ -238,10 +244,14 @@ class Catalog:
         stamp = self.apis.stamp()
         self._entries.pop(key, None)
         if value := (yield from look_up):
-            if len(self._entries) >= _MOST_ENTRIES:
-                self._entries.clear()
-            self._entries[key] = stamp, value
+            self.keep(key, value, stamp)
         return value
+
+    def keep(self, key: Hashable, value: object, stamp: tuple[int, float] | None = None) -> None:
+        """Keep a value under a key. `stamp` is from the time when its look-up began."""
+        if len(self._entries) >= _MOST_ENTRIES:
+            self._entries.clear()
+        self._entries[key] = stamp or self.apis.stamp(), value
 
     def recent_class(self, name: str, *, fresh: bool = False) -> Flow[JsonObject | None]:
         """`visible_class`, but unless it is `fresh`, the definition may be a minute old. It must not be changed."""

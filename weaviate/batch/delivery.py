@@ -25,6 +25,7 @@ from weaviate.batch.outcomes import (
     rejected_items,
 )
 from weaviate.batch.settings import DefaultRetries
+from weaviate.connect.fallback import Fallback
 from weaviate.connect.flow import Pause, Together, respond
 from weaviate.connect.message_api import may_have_stored, needs_rest
 from weaviate.connect.operations import unexpected_status
@@ -49,7 +50,6 @@ if TYPE_CHECKING:
     from weaviate.batch.sizing import Sizer
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Steps
-    from weaviate.connect.retry import Outcome
     from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
@@ -81,7 +81,7 @@ _WRITE_TIMEOUT = (
 class Chunk:
     """Items that are sent in one request, and the retries that they had.
 
-    `failed_message` is the outcome of a message after which the items go to the REST API. Items with `check_at` were
+    After a failed message, `fallback` sends the items to the REST API. Items with `check_at` were
     stored, and are looked up at that time because of a late write.
     """
 
@@ -90,7 +90,7 @@ class Chunk:
     connection_errors: int = 0
     rejections: int = 0
     saw_restart: bool = False
-    failed_message: Outcome | None = None
+    fallback: Fallback = field(default_factory=Fallback)
     check_at: float | None = None
 
     @property
@@ -184,7 +184,7 @@ class Delivery:
     def _send(self, chunk: Chunk) -> Steps[list[Chunk]]:
         """Send a chunk once. Returns the chunks to send next, in reverse order."""
         apis = self._connection.apis
-        as_message = chunk.failed_message is None and apis.has_messages and not self._read_all
+        as_message = chunk.fallback.failure is None and apis.has_messages and not self._read_all
         as_message = as_message and all(is_message(item.payload) for item in chunk.items)
         connection = self._limited_connection(self._until)
         started = connection.clock()
@@ -195,16 +195,16 @@ class Delivery:
             _doubt(chunk.items)
             return self._split(chunk, error)
         except WeaviateBaseError as error:
-            if as_message and isinstance(error, WeaviateConnectionError) and apis.needs_fallback(error):
-                chunk.failed_message = error
+            if as_message and isinstance(error, WeaviateConnectionError):
+                chunk.fallback = chunk.fallback.after(apis, error)
             raise
         except BaseException:
             _doubt(chunk.items)
             raise
         if as_message and needs_rest(response, len(chunk.items)):
             return (yield from self._send_by_rest(chunk, response))
-        if as_message and apis.needs_fallback(response):
-            chunk.failed_message = response
+        if as_message:
+            chunk.fallback = chunk.fallback.after(apis, response)
         return (yield from self._receive(chunk, response, connection.clock() - started))
 
     def _receive(self, chunk: Chunk, response: Response, seconds: float) -> Steps[list[Chunk]]:
@@ -213,8 +213,7 @@ class Delivery:
         if 200 <= status < 300:
             if self._patience:
                 self._patience.saw_response()
-            if chunk.failed_message is not None:
-                self._connection.apis.saw_fallback_work(chunk.failed_message)
+            chunk.fallback.report_success(self._connection.apis)
             following = yield from self._read(chunk, response)
             # Rejections are fast, and must not make requests larger.
             if not (self._rejections.waits or chunk.rejections):
@@ -230,7 +229,7 @@ class Delivery:
 
     def _send_by_rest(self, chunk: Chunk, response: Response) -> Steps[list[Chunk]]:
         """Send a chunk that the message API refused as a whole. The REST API has a result for each item."""
-        chunk.failed_message = response
+        chunk.fallback = Fallback(response)
         if may_have_stored(response):
             _doubt(chunk.items)
         if chunk.items[0].kind == "reference":
@@ -387,7 +386,7 @@ class Delivery:
         if wait is None and not exhausted:
             extend_message(error, self._retries.budget_note())
         # The REST API gets its turn also where retries are off.
-        return 0.0 if exhausted and number == 1 and outcome is chunk.failed_message else wait
+        return 0.0 if exhausted and number == 1 and outcome is chunk.fallback.failure else wait
 
     def _split(self, chunk: Chunk, error: SendError) -> list[Chunk]:
         """Return two halves of a chunk that was too large. A single item has failed."""

@@ -3,27 +3,33 @@
 from __future__ import annotations
 
 import time
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type, class_name_of
 from weaviate._core.definitions import replication_factor, section
 from weaviate._core.uuids import uuid_text
-from weaviate._server.catalog import Catalog, read_nodes
+from weaviate._server.catalog import find_class, read_nodes
 from weaviate._server.patience import Patience
 from weaviate._server.schema_calls import list_shards
 from weaviate.connect import operations
+from weaviate.connect.fallback import Fallback
 from weaviate.connect.flow import Pause
-from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, call
+from weaviate.connect.message_api import RefusedCall, call
 from weaviate.connect.operations import decode_object, expect
-from weaviate.exceptions import QueryTypeError, QueryValueError, WeaviateConnectionError, WeaviateGraphQLError
+from weaviate.exceptions import (
+    QueryTypeError,
+    QueryValueError,
+    UnexpectedStatusCodeException,
+    WeaviateConnectionError,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
 
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
-    from weaviate.connect.retry import Outcome
     from weaviate.types import JsonObject
 
 POLL_SECONDS = 0.25
@@ -63,31 +69,39 @@ class Deletion:
         if check_type(self.output, str, "output") not in ("minimal", "verbose"):
             raise ValueError(f'output must be "minimal" or "verbose", {self.output!r} was given')
         given = replace(self, where=rest_where(self.where))
-        right = yield from given._with_right_filter()
         if dry_run:
-            answer = yield from right.by_rest(dry_run=True)
-        elif repeat:
-            answer = yield from right.repeated()
-        else:
-            answer = yield from right.once()
-        return answer if right is given else answer | {"match": section(answer, "match") | {"where": given.where}}
+            right, _ = yield from given._with_right_filter()
+            return given._as_given((yield from right.by_rest(dry_run=True)), right)
+        return (yield from given.repeated() if repeat else given.once())
 
-    def _with_right_filter(self) -> Flow[Deletion]:
-        """Return a deletion whose filter matches the right objects despite the known faults of the server."""
+    def once(self) -> Flow[JsonObject]:
+        """Delete as many objects as the server does at once."""
+        right, is_provisional = yield from self._with_right_filter()
+        if not is_provisional:
+            return self._as_given((yield from right._send()), right)
+        preview = yield from replace(right, output="verbose").by_rest(dry_run=True)
+        uuids = [item["id"] for item in _objects(preview) if item.get("id")]
+        checked, _ = yield from self._with_right_filter(among=uuids)
+        answer = yield from checked._send()
+        return self._as_given(_with_unlisted(answer, preview), checked)
+
+    def _with_right_filter(self, among: Sequence[str] | None = None) -> Flow[tuple[Deletion, bool]]:
+        """Return a deletion that matches the right objects despite faults of the server, and `is_provisional`."""
+        from weaviate._query.stages import QueryApi
         from weaviate.gql.where import rest_where
-        from weaviate.search.filter_repairs import has_operator, repaired_operators
-
-        if not has_operator(self.where, repaired_operators(self.connection.apis.release)):
-            return self
-        from weaviate.search.query_api import QueryApi
 
         where = _without_array_keys(self.where)
         try:
-            right = yield from QueryApi(self.connection).right_filter(self.class_name, where, self.tenant, deletes=True)
-        except WeaviateGraphQLError:
+            right = yield from QueryApi(self.connection).write_filter(self.class_name, self.tenant, where, among)
+        except QueryValueError:
             yield from self.by_rest(dry_run=True)  # raises the usual error for an unknown class or a wrong filter
             raise
-        return self if right is where else replace(self, where=rest_where(right))
+        deletion = self if right.where is where else replace(self, where=rest_where(right.where))
+        return deletion, right.is_provisional
+
+    def _as_given(self, answer: JsonObject, sent: Deletion) -> JsonObject:
+        """Return a response that has the user's filter, and not the one that was sent."""
+        return answer if sent is self else answer | {"match": section(answer, "match") | {"where": self.where}}
 
     def by_rest(self, *, dry_run: bool = False) -> Flow[JsonObject]:
         """Delete by the client's clock."""
@@ -98,28 +112,21 @@ class Deletion:
         )
         return decode_object(expect(response, "Delete in batch", 200), "Delete in batch")
 
-    def once(self) -> Flow[JsonObject]:
-        """Delete as many objects as the server does at once, by its clock if it has messages."""
+    def _send(self) -> Flow[JsonObject]:
+        """Send the filter as it is. The deletion has the time of the server if that has messages."""
         if not (yield from self._takes_message()):
             return (yield from self.by_rest())
         # Messages take filters that the REST API refuses, have no statuses for errors, and lack `match` and `limit`.
         preview = yield from self.by_rest(dry_run=True)
-        failure: Outcome | None = None
         try:
-            reply = yield from call("BatchDelete", self._message())
+            fallback, reply = yield from Fallback.attempt(self.connection.apis, call("BatchDelete", self._message()))
         except (RefusedCall, QueryTypeError, QueryValueError):
-            pass  # servers also refuse to reply if a shard has failed, after they have deleted in the others
-        except MessagesUnavailableError as error:
-            failure = error.response
-        except WeaviateConnectionError as error:
-            if not self.connection.apis.needs_fallback(error):
-                raise
-            failure = error
-        else:
+            # Servers also refuse to reply if a shard has failed, after they have deleted in the others.
+            fallback, reply = Fallback(), None
+        if reply is not None:
             return preview | _now() | {"dryRun": False, "results": section(preview, "results") | self._results(reply)}
         answer = yield from self.by_rest()
-        if failure is not None:
-            self.connection.apis.saw_fallback_work(failure)
+        fallback.report_success(self.connection.apis)
         return _with_vanished(answer, preview)
 
     def repeated(self) -> Flow[JsonObject]:
@@ -136,9 +143,13 @@ class Deletion:
     def _takes_message(self) -> Flow[bool]:
         """Without replicas, no clock matters, and the REST API saves a request."""
         apis = self.connection.apis
-        if not apis.has_messages or apis.choice == "search":
-            return apis.has_messages
-        definition = yield from Catalog.of(self.connection).recent_class(self.class_name)
+        if not apis.has_messages or not self.connection.repairs:
+            return False
+        if apis.choice == "search":
+            return True
+        definition = None
+        with suppress(UnexpectedStatusCodeException):  # a message is right for every class
+            definition = yield from find_class(self.class_name, from_leader=False)
         return definition is None or replication_factor(definition) > 1
 
     def _message(self) -> JsonObject:
@@ -190,6 +201,18 @@ def _with_deleted(answer: JsonObject, number: int, objects: list[JsonObject]) ->
     totals: JsonObject = {key: _count(answer, key) + number for key in ("matches", "successful")}
     if objects:
         totals["objects"] = objects + _objects(answer)
+    return answer | {"results": section(answer, "results") | totals}
+
+
+def _with_unlisted(answer: JsonObject, preview: JsonObject) -> JsonObject:
+    """Return a response with the matches and failures for which a verbose dry run had no uuids."""
+    failures = [item for item in _objects(preview) if not item.get("id")]
+    listed = len(_objects(preview)) - len(failures)
+    totals: JsonObject = {
+        "matches": _count(answer, "matches") + max(0, _count(preview, "matches") - listed),
+        "failed": _count(answer, "failed") + len(failures),
+        "objects": _objects(answer) + failures or None,
+    }
     return answer | {"results": section(answer, "results") | totals}
 
 

@@ -101,6 +101,7 @@ class BaseConnection:
         self.tracing = True
         self.trace_queries = False
         self.returns_arrays = False
+        self.repairs = True
         self.is_in_process = False  # True for local mode inside this process, which no other program can reach
         self.has_user_transport = True
         self.apis = ServerApis(clock)

@@ -34,6 +34,9 @@ if TYPE_CHECKING:
 
 
 T = TypeVar("T")
+StepT = TypeVar("StepT")
+ReplyT = TypeVar("ReplyT")
+PassedT = TypeVar("PassedT")
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,7 +108,9 @@ def respond(request: Operation[Any] | Request) -> Flow[Response]:
     return (yield request)
 
 
-def intercept(flow: Flow[T], handler: Callable[[FlowStep], Flow[Response]]) -> Flow[T]:
+def intercept(
+    flow: Generator[StepT, ReplyT, T], handler: Callable[[StepT], Generator[PassedT, Any, ReplyT]]
+) -> Generator[PassedT, Any, T]:
     """Run a flow, with `handler(step)` in place of each step. The flow gets what the handler returns or raises.
 
     A handler passes a step on by `return (yield step)`. It does not see the steps inside of a `Concurrent`.

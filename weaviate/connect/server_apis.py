@@ -49,6 +49,7 @@ class ServerApis:
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
         self.choice: Literal["auto", "graphql", "search"] = "auto"
         self.release: tuple[int, ...] = ()
+        self.is_local_mode = False  # in this process or over HTTP. It has none of the faults of a real server
         self.message_tables = INSTALLED
         self.prefers_messages = True
         self.uses_grpc_web = False

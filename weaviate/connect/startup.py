@@ -37,6 +37,9 @@ LIVE = _get("/.well-known/live", repeatable=False)
 READY = _get("/.well-known/ready", repeatable=False)
 OPENID = _get("/.well-known/openid-configuration", repeatable=True)
 META = _get("/meta", repeatable=True)
+LOCAL_MODE_HEADER = "x-weaviate-local-mode"
+"""Local mode adds this header to its response to `META`."""
+
 _POLL_TIMEOUTS = Timeouts(0.5, 0.5, 0.5)
 _POLL_INTERVAL = 1.0
 
@@ -62,6 +65,7 @@ def start(
         raise connection_error(problem, "ConnectionError")
     context = f"Connecting to Weaviate at {connection.url}, GET /meta"
     connection.server_version = str(decode_object(expect(response, context, 200), context).get("version") or "")
+    connection.apis.is_local_mode = LOCAL_MODE_HEADER in response.headers
     if () < connection.apis.release < (1, 14):
         raise WeaviateStartUpError(
             f"Weaviate at {connection.url} has version {connection.server_version}, and this client needs 1.14 or "

@@ -8,19 +8,25 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple, Unpack
 import orjson
 
 from weaviate._core.arguments import PRIMITIVE_TYPES, check_minimum, check_type, class_name_of
-from weaviate._core.definitions import UNNAMED, has_only_default_vector, properties_by_name, vectors_by_name
+from weaviate._core.definitions import (
+    UNNAMED,
+    expiry_filter,
+    has_only_default_vector,
+    properties_by_name,
+    vectors_by_name,
+)
 from weaviate._core.uuids import uuid_before, uuid_number, uuid_text
 from weaviate._server.catalog import is_hidden, read_class
 from weaviate._server.error_texts import lower_limit
 from weaviate._server.objects import Pager
 from weaviate._server.patience import Patience
-from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall
+from weaviate.connect.fallback import Fallback
+from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns, unpacked
 from weaviate.data.object_origin import with_tenant, with_twins
-from weaviate.data.uuid_ranges import END, UuidRange, boundary, prefixes
+from weaviate.data.uuid_ranges import END, UuidRange
 from weaviate.exceptions import (
     UnexpectedStatusCodeException,
-    WeaviateConnectionError,
     WeaviateGraphQLError,
 )
 from weaviate.search.filters import filter_message, uuid_filter
@@ -33,9 +39,8 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
-    from weaviate.connect.retry import Outcome
+    from weaviate.data.match_finder import MatchFinder
     from weaviate.gql.argument_checker import Where
-    from weaviate.search.query_api import QueryApi
     from weaviate.search.replies import FoundObject
     from weaviate.types import AnyDict, ClassName, JsonObject
 
@@ -44,9 +49,6 @@ _MOST_OBJECTS = 9_999
 """Servers return at most 10,000 objects by default (QUERY_MAXIMUM_RESULTS). The matches of a filter take one more."""
 
 _MATCHES_PER_PAGE = 1000
-
-_FILLING = 0.7
-"""How full a batch of matches should be. If a range has too many, its matches are read again."""
 
 
 class Page(NamedTuple):
@@ -93,12 +95,13 @@ class ObjectReader:
             from weaviate.gql.where import plain_where
 
             self._where = plain_where(where)
-        self._right_where: JsonObject | None = None  # what the server needs for the same matches
+        self._definition: JsonObject | None = None
+        self._writes = False
         self._properties = None if properties is None else _names(properties, "properties")
         self._vectors = vectors if isinstance(vectors, bool) else _names(vectors, "vectors")
         self._has_only_uuids = False
         self.tenant = tenant
-        self._failed_message: Outcome | None = None
+        self._fallback = Fallback()
         self._batch_size = min(size, _MOST_OBJECTS)
         self._pager = Pager(self.name, tenant, batch_size if where is None else self._batch_size)
         self.patience = patience or Patience(connection, self.job, needs_response=True)
@@ -110,8 +113,9 @@ class ObjectReader:
         if self.columns is None:
             self._vectors = self._vectors or True
 
-    def read_only_uuids(self) -> None:
-        """Read only `id`, which needs neither the definition of the class nor a second request for matches."""
+    def read_only_uuids(self, *, for_writes: bool = False) -> None:
+        """Read only `id`, which can do without the definition of the class. Pass `for_writes` to change the objects."""
+        self._writes = for_writes
         self.columns, self._has_only_uuids = ArrowColumns([], []), True
 
     def read(self, part: UuidRange) -> Flow[Page]:
@@ -134,12 +138,10 @@ class ObjectReader:
         yield from self._reconcile()
         columns, size = self.columns, self._batch_size
         try:
-            if self._where is None:
+            if self._finder is None:
                 page = yield from self._read_all(part, columns)
             else:
-                if self._right_where is None:
-                    self._right_where = yield from self._queries.right_filter(self.name, self._where, self.tenant)
-                page = yield from self._read_matches(part, self._right_where, columns)
+                page = yield from self._read_matches(part, self._finder, columns)
         except (RefusedCall, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             # The matches of a filter take one more.
             if (maximum := lower_limit(size + 1, error)) and size > 1:
@@ -148,24 +150,27 @@ class ObjectReader:
             if isinstance(error, RefusedCall):
                 raise WeaviateGraphQLError([{"message": str(error)}], None) from None
             raise
-        if (failure := self._failed_message) is not None:
-            self._failed_message = None
-            self._connection.apis.saw_fallback_work(failure)
+        fallback, self._fallback = self._fallback, Fallback()
+        fallback.report_success(self._connection.apis)
         objects = [self._selected(item) for item in page.objects]
         return page._replace(objects=with_tenant(objects, self.tenant, self._connection))
 
     def count(self) -> Flow[int | None]:
         """Return the number of objects, None if the server doesn't tell."""
+        from weaviate._query.stages import QueryApi  # without a filter, reading needs no graphql-core
+
         try:
-            return (yield from self._queries.count(self.name, self.tenant, self._where))
+            return (yield from QueryApi(self._connection).count(self.name, self.tenant, self._where))
         except WeaviateGraphQLError:
             return None
 
     @cached_property
-    def _queries(self) -> QueryApi:
-        from weaviate.search.query_api import QueryApi  # without a filter, reading needs no graphql-core
+    def _finder(self) -> MatchFinder | None:
+        if self._where is None:
+            return None
+        from weaviate.data.match_finder import MatchFinder
 
-        return QueryApi(self._connection)
+        return MatchFinder(self._connection, self.name, self.tenant, self._where, writes=self._writes)
 
     def _reconcile(self) -> Flow[None]:
         """At QUORUM and ALL, make the replicas equal once."""
@@ -177,7 +182,7 @@ class ObjectReader:
 
     def _read_columns(self) -> Flow[ArrowColumns]:
         """Read the definition of the class. Raises `ValueError` for unknown properties and vectors."""
-        definition = yield from read_class(self.name)
+        definition = self._definition = yield from read_class(self.name)
         self._stored_name = definition["class"]  # objects have that of their class, also behind an alias
         properties = properties_by_name(definition)
         vectors = list(vectors_by_name(definition))
@@ -199,8 +204,11 @@ class ObjectReader:
     def _read_all(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page]:
         # Without vectors, JSON takes less CPU time. A message can't begin with the first uuid of all.
         whole, after = None, uuid_before(part.start)
-        if columns.vectors and part.start:
+        if columns.vectors and part.start and not expiry_filter(self._definition or {}):
             whole = yield from self._search(columns, limit=self._batch_size, after=after)
+        # Messages drop expired objects from a finished page. So only the list can show that a page is the last one.
+        if whole is not None and len(whole) < self._batch_size:
+            whole = None
         include = self._include(columns)
         objects = (yield from self._pager.page(after, include, most=self._batch_size)) if whole is None else whole
         is_last = len(objects) < min(self._batch_size, self._pager.limit)
@@ -212,46 +220,39 @@ class ObjectReader:
             objects = yield from self._complete(objects, columns, include)
         return Page(objects, end, end - part.start)
 
-    def _read_matches(self, part: UuidRange, where: JsonObject, columns: ArrowColumns) -> Flow[Page]:
-        limit, start, end = self._batch_size, part.start, part.end
-        if part.step < end - start:
-            end = min(end, boundary(start + part.step * 2 // 3, start + part.step * 5 // 4))
-        attempt = 0
-        while len(found := (yield from self._find(_within(where, start, end), columns, limit + 1))) > limit:
-            # The server chose which ones to return. They show where objects are, but the first ones may be missing.
-            attempt += 1
-            if attempt % 2:
-                numbers = sorted(map(uuid_number, found))
-                end = boundary(numbers[limit // 24], numbers[limit // 12 + 1])
-            else:
-                end = boundary(start + (end - start) // 4, start + (end - start) // 2)
-        objects = [item for _, item in sorted(found.items()) if item is not None]
+    def _read_matches(self, part: UuidRange, finder: MatchFinder, columns: ArrowColumns) -> Flow[Page]:
+        read_objects = partial(self._search_by_filter, columns)
+        found, end, step = yield from finder.next_matches(part, self._batch_size, self._definition, read_objects)
         if self._has_only_uuids:
-            objects = [{"id": uuid} for uuid in sorted(found)]
-        elif len(objects) < len(found):
-            include = self._include(columns)
-            objects = yield from self._pager.listed(sorted(found), include)
-            objects = yield from self._complete(objects, columns, include)
-        step = int((end - start) * min(8, _FILLING * limit / len(found))) if found else END
-        return Page(objects, end, step)
+            return Page([{"id": uuid} for uuid in sorted(found)], end, step)
+        objects = [item for item in found.values() if item is not None]
+        if len(objects) < len(found):
+            objects = yield from self._read_by_uuids(sorted(found), columns)
+        return Page(sorted(objects, key=lambda item: item["id"]), end, step)
 
-    def _find(self, where: JsonObject, columns: ArrowColumns, limit: int) -> Flow[dict[str, JsonObject | None]]:
-        """Return at most `limit` of the objects that match a filter by their uuids.
-
-        Objects are None if they have to be read one by one: GraphQL lacks large numbers, messages lack references.
-        """
+    def _search_by_filter(self, columns: ArrowColumns, where: JsonObject, limit: int) -> Flow[list[JsonObject] | None]:
         from weaviate.search.fields import translated
 
-        objects = None
-        if self._connection.apis.has_messages:
-            objects = yield from self._search(columns, limit=limit, filters=translated("where", where, filter_message))
-        if objects is not None:
-            return {item["id"]: item for item in objects}
-        return dict.fromkeys((yield from self._queries.find(self.name, self.tenant, where, limit)))
+        if not self._can_search(columns):
+            return None
+        return (yield from self._search(columns, limit=limit, filters=translated("where", where, filter_message)))
+
+    def _read_by_uuids(self, uuids: list[str], columns: ArrowColumns) -> Flow[list[JsonObject]]:
+        """Return whole objects, by a message or from the list. GraphQL lacks large numbers."""
+        searched = None
+        if self._fallback.failure is None:
+            searched = yield from self._search(columns, limit=len(uuids), filters=uuid_filter(uuids))
+        missing = sorted({*uuids} - {item["id"] for item in searched or ()})
+        include = self._include(columns)
+        listed = yield from self._pager.listed(missing, include)
+        return (searched or []) + (yield from self._complete(listed, columns, include))
+
+    def _can_search(self, columns: ArrowColumns) -> bool:
+        return self._connection.apis.has_messages and all(map(_is_whole_in_messages, columns.properties))
 
     def _search(self, columns: ArrowColumns, **which: Unpack[messages.SearchRequest]) -> Flow[list[JsonObject] | None]:
         """Return objects by a message. None if messages are off, or if they lack some values of the class."""
-        if not self._connection.apis.has_messages or not all(map(_is_whole_in_messages, columns.properties)):
+        if not self._can_search(columns):
             return None
         message: messages.SearchRequest = {
             "collection": self.name,
@@ -266,16 +267,11 @@ class ObjectReader:
                 "vectors": [name for name in columns.vectors if name != UNNAMED],
             },
         }
-        try:
-            results: list[FoundObject] = (yield from search(message | which))["results"]
-        except MessagesUnavailableError as error:
-            self._failed_message = error.response
+        fallback, reply = yield from Fallback.attempt(self._connection.apis, search(message | which))
+        if reply is None:
+            self._fallback = fallback
             return None
-        except WeaviateConnectionError as error:
-            if not self._connection.apis.needs_fallback(error):
-                raise
-            self._failed_message = error
-            return None
+        results: list[FoundObject] = reply["results"]
         return None if _has_large_integers(results) else [_rest_object(self._stored_name, found) for found in results]
 
     def _include(self, columns: ArrowColumns) -> str | None:
@@ -347,19 +343,6 @@ def _rest_object(class_name: str, found: FoundObject) -> JsonObject:
     if metadata["vectors"]:
         item["vectors"] = {vector["name"]: packed_vector(vector) for vector in metadata["vectors"]}
     return item
-
-
-def _within(where: JsonObject, start: int, end: int) -> JsonObject:
-    """Return a filter for the matches in a range of uuids.
-
-    Servers find prefixes fast. For `GreaterThan`, they read all uuids that are greater. Ranges should have round ends,
-    because for each prefix, servers copy all uuids that were written in the last minute:
-    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/cursor_memtable_collection.go#L25
-    """
-    if (start, end) == (0, END):
-        return where
-    parts = [{"path": ["id"], "operator": "Like", "valueText": f"{prefix}*"} for prefix in prefixes(start, end)]
-    return {"operator": "And", "operands": [where, {"operator": "Or", "operands": parts}]}
 
 
 def _names(values: Any, argument: str) -> list[str]:

@@ -6,13 +6,13 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import has_tenants
+from weaviate._query.conditions import conditions
+from weaviate._query.stages import QueryApi
 from weaviate._server.catalog import look_up_class, read_class
 from weaviate._server.replicas import MatchesOnAnyReplica, ReplicasUnknownError, on_all_nodes, read_at_all
 from weaviate.exceptions import WeaviateGraphQLError
 from weaviate.gql.get import GetQuery
 from weaviate.gql.where import rest_where
-from weaviate.search.filter_repairs import conditions
-from weaviate.search.query_api import QueryApi
 
 if TYPE_CHECKING:
     from collections.abc import Sequence
@@ -62,9 +62,7 @@ def consistent_uuids(queries: QueryApi, name: str, tenant: str | None, uuids: Se
     This uses a filter, so it misses objects whose uuids a REST batch has indexed in mixed case or without hyphens.
     """
     try:
-        found = yield from queries.among(name, tenant, uuids, consistent=True)
-        in_upper_case = [uuid.upper() for uuid in uuids if uuid not in found and uuid != uuid.upper()]
-        return found | (yield from queries.among(name, tenant, in_upper_case, consistent=True))
+        return (yield from queries.among(name, tenant, uuids, consistent=True))
     except WeaviateGraphQLError as error:
         raise _not_comparable(name, error) from None
 

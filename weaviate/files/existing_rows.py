@@ -19,10 +19,10 @@ from weaviate.files.import_report import CompactCounter, Note
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
+    from weaviate._query.stages import QueryApi
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.files.row_reader import Destination, ReadPart
-    from weaviate.search.query_api import QueryApi
     from weaviate.types import JsonObject
 
 
@@ -64,7 +64,7 @@ class UuidLookUp:
 
     @cached_property
     def _queries(self) -> QueryApi:
-        from weaviate.search.query_api import QueryApi  # other imports need no graphql-core
+        from weaviate._query.stages import QueryApi  # other imports need no graphql-core
 
         return QueryApi(self._connection)
 

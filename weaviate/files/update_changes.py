@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import ABOUT, omit, properties_by_name, section
 from weaviate._core.objects import ColumnVector, vector_fields, vectors_of
+from weaviate._query.conditions import conditions
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
@@ -27,7 +28,6 @@ from weaviate.files.kept_vectors import KeptVectors
 from weaviate.files.object_source import ObjectSource, detached
 from weaviate.files.records import JsonSource
 from weaviate.files.sources import ROW_ERRORS
-from weaviate.search.filter_repairs import conditions
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
@@ -265,7 +265,7 @@ class Matches:
             properties=[],
             patience=patience,
         )
-        self.reader.read_only_uuids()
+        self.reader.read_only_uuids(for_writes=True)
         # Through a reference, the change of one object can decide whether another one matches.
         self._reads_ahead = any(len(each["path"]) > 1 for each in conditions(where))
         self._pages = deque[str]()

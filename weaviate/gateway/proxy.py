@@ -16,6 +16,7 @@ from urllib.parse import quote, unquote
 import orjson
 from graphql import GraphQLError
 
+from weaviate._query.api_choice import answer_by_messages
 from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.authentication import cluster_headers
 from weaviate.connect.connection import BaseConnection
@@ -40,7 +41,6 @@ from weaviate.gql.execute import QueryDocument, QueryText
 from weaviate.gql.variables import inline_variables
 from weaviate.local.http_server import BodyLimit
 from weaviate.search.known_names import KnownNames
-from weaviate.search.query_api import answer_by_messages
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any
 
+from weaviate.connect.startup import LOCAL_MODE_HEADER
 from weaviate.local.exchange import LocalResponse, Refusal
 from weaviate.local.modules import MODULE, module_names
 
@@ -51,7 +52,7 @@ def root(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: 
 
 def meta(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
     """GET /v1/meta."""
-    return LocalResponse(200, information(server))
+    return LocalResponse(200, information(server), {LOCAL_MODE_HEADER: "true"})
 
 
 def information(server: ServerState) -> dict[str, Any]:

@@ -19,6 +19,7 @@ from weaviate._core.definitions import (
     without_properties,
 )
 from weaviate._core.marks import CHECKPOINT_MARK, is_later_version, marked_alias, split_version, under_alias
+from weaviate._query.stages import QueryApi
 from weaviate._server import schema_calls
 from weaviate._server.catalog import FIRST_WITH_ALIASES, read_inventory, resolve_all
 from weaviate.connect import operations
@@ -40,7 +41,6 @@ from weaviate.migration.evidence import is_unmarked_copy
 from weaviate.migration.migration_plan import ClassPlan, MigrationPlan, SchemaChange
 from weaviate.migration.object_access import ObjectAccess
 from weaviate.migration.wanted_schema import WantedClass, has_path
-from weaviate.search.query_api import QueryApi
 from weaviate.types import is_object
 
 if TYPE_CHECKING:

@@ -7,13 +7,13 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import count_text
 from weaviate._core.definitions import has_tenants, section, vectors_by_name
+from weaviate._query.stages import QueryApi
 from weaviate._server import schema_calls
 from weaviate._server.replicas import MatchesOnAnyReplica, Replica, ReplicasUnknownError, on_all_nodes, read_replicas
 from weaviate.connect.flow import Pause
 from weaviate.data.reconciliation import consistent_after, consistent_uuids, repair_replicas, unrepaired
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 from weaviate.migration.object_access import ObjectAccess
-from weaviate.search.query_api import QueryApi
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence

@@ -1,1 +1,1 @@
-"""Queries without the GraphQL API: documents translated to search messages, and their replies to answers."""
+"""Translate GraphQL documents to search messages, and their replies to answers."""

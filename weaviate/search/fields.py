@@ -175,10 +175,11 @@ def selected_fields(
 
 def document_of(roots: Iterable[Field]) -> DocumentNode:
     """Return the document with these root fields. The reverse of `selected_fields`."""
-    return query_document(*map(_field_node, roots))
+    return query_document(*map(node_of, roots))
 
 
-def _field_node(item: Field) -> FieldNode:
+def node_of(item: Field) -> FieldNode:
+    """Return the node of a field."""
     arguments = [argument_node(name, value_node(value)) for name, value in item.arguments.items() if value is not None]
     selections = None if item.selection is None else _selection_nodes(item.selection)
     return field_node(item.name, selections, arguments=arguments, alias=None if item.key == item.name else item.key)
@@ -186,7 +187,7 @@ def _field_node(item: Field) -> FieldNode:
 
 def _selection_nodes(selection: Selection) -> list[SelectionNode]:
     fragments = [fragment_node(name, _selection_nodes(inner)) for name, inner in selection.by_class.items()]
-    return [*map(_field_node, selection.fields), *fragments]
+    return [*map(node_of, selection.fields), *fragments]
 
 
 def value_node(value: Any) -> ValueNode:

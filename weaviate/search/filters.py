@@ -7,6 +7,7 @@ from contextlib import suppress
 from datetime import UTC, datetime, timedelta
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.uuids import in_both_cases
 from weaviate.exceptions import QueryTypeError, QueryValueError
 from weaviate.types import is_list
 
@@ -73,7 +74,8 @@ def uuid_filter(uuids: Sequence[str], also: messages.Filters | None = None) -> m
     """Return a filter for these objects, or for those of them that `also` matches."""
     if also is not None:
         return {"operator": "OPERATOR_AND", "filters": [also, uuid_filter(uuids)]}
-    return {"operator": "OPERATOR_CONTAINS_ANY", "target": {"property": "_id"}, "valueTextArray": {"values": uuids}}
+    values = in_both_cases(uuids)
+    return {"operator": "OPERATOR_CONTAINS_ANY", "target": {"property": "_id"}, "valueTextArray": {"values": values}}
 
 
 def _target(path: list[Any]) -> messages.FilterTarget:

@@ -29,7 +29,9 @@ class KnownNames:
     expires or the client changes the schema. Safe for use by several threads.
     """
 
-    def __init__(self, apis: ServerApis, catalog: Catalog | None = None) -> None:
+    def __init__(self, apis: ServerApis, catalog: Catalog | None = None, *, only_if_needed: bool = False) -> None:
+        self.only_if_needed = only_if_needed
+        """True to check only the names that the server does not check itself, and to keep its words for errors."""
         self.tables = apis.message_tables
         self._catalog = catalog or Catalog(apis)
 

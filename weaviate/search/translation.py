@@ -90,8 +90,10 @@ def _unknown_names(
     If the look-up fails, a refusal keeps the server's reason, and names that the server has checked itself are right.
     For others, which `is_needed` stands for, its error is raised, unless the user may not read the classes.
     """
+    if names is None or (names.only_if_needed and not is_needed):
+        return []
     try:
-        return [] if names is None else (yield from names.errors(document, fresh=fresh or is_needed))
+        return (yield from names.errors(document, fresh=fresh or is_needed))
     except UnauthorizedException:
         raise
     except WeaviateBaseError as error:

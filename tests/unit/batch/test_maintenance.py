@@ -131,13 +131,13 @@ def batch_with_messages(*answers, replicas=3):
     return Batch(connection, use_messages=True), transport
 
 
-def test_without_replicas_a_deletion_takes_one_request_once_the_class_is_known():
-    batch, server = batch_with_messages(found(), replicas=1)
+def test_without_replicas_a_deletion_reads_its_class_anew_and_needs_no_dry_run():
+    batch, server = batch_with_messages(answer(200, {"class": "A"}), found(), replicas=1)
 
     for _ in range(2):
         batch.delete_objects("A", WHERE)
 
-    assert [request.method for request in server.requests] == ["GET", "DELETE", "DELETE"]
+    assert [request.method for request in server.requests] == ["GET", "DELETE", "GET", "DELETE"]
 
 
 def test_a_server_with_messages_deletes_by_its_own_clock():

@@ -83,15 +83,16 @@ def test_a_query_that_no_fault_touches_is_sent_as_it_is(change):
 
 
 def test_a_short_descending_page_gets_the_objects_without_a_value_of_all_shards():
-    first, rest = [{"n": 2, "k": "a"}, {"n": None, "k": "c"}], [{"n": None, "k": "b"}, {"n": None, "k": "c"}]
-    client, server = client_of(
-        *(httpx.Response(200, json={"data": {"Get": {"Event": rows}}}) for rows in (first, rest))
-    )
+    first = [{"n": 2, "k": "a"}, {"n": None, "k": "c"}]
+    whole = [{"n": 2, "k": "a"}, {"n": None, "k": "b"}, {"n": None, "k": "c"}]
+    definition, count = {"class": "Event"}, {"data": {"Aggregate": {"Event": [{"meta": {"count": 3}}]}}}
+    answers = [{"data": {"Get": {"Event": first}}}, definition, count, {"data": {"Get": {"Event": whole}}}]
+    client, server = client_of(*(httpx.Response(200, json=each) for each in answers))
 
     answer = client.query.get("Event", ["n", "k"]).with_sort({"path": ["n"], "order": "desc"}).with_limit(5).do()
 
     assert [row["k"] for row in answer["data"]["Get"]["Event"]] == ["a", "b", "c"]
-    assert all(part in server.requests[1].content for part in (b"limit:4", b"offset:1"))
+    assert server.requests[-1].content.count(b"order:desc") == 2
 
 
 def test_a_short_page_that_is_sorted_by_a_text_is_complete():

@@ -6,6 +6,7 @@ from types import SimpleNamespace
 from urllib.parse import quote
 
 from tests.unit.support import Clock, answer, connection_over
+from weaviate._query.stages import QueryApi
 from weaviate.batch import Batch
 from weaviate.config import Retry
 from weaviate.connect.transport import Response, connection_error
@@ -14,7 +15,6 @@ from weaviate.gql.execute import QuerySettings
 from weaviate.gql.query import Query
 from weaviate.local.server import LocalTransport
 from weaviate.schema import Schema
-from weaviate.search.query_api import QueryApi
 
 FAULTS = {
     "403": answer(403, {"code": "forbidden", "message": "not on the list"}),

@@ -7,10 +7,10 @@ from graphql import build_client_schema, get_introspection_query
 
 from tests.unit.search.support import reply_with
 from tests.unit.support import answer, connection_over
+from weaviate._query.api_choice import answer_by_messages
 from weaviate.connect.server_apis import ServerApis
 from weaviate.gql.execute import QueryText
 from weaviate.search.known_names import KnownNames
-from weaviate.search.query_api import answer_by_messages
 
 ARTICLE = {"class": "Article", "properties": [{"name": "title", "dataType": ["text"]}]}
 ROW = {"properties": {"nonRefProps": {"fields": {"title": {"textValue": "Tides"}}}}, "metadata": {"id": ""}}

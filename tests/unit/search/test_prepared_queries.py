@@ -108,7 +108,7 @@ def random_query(chance):
 def without_plans(ask):
     chance = random.Random(1)
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr("weaviate.search.query_api.prepared", lambda *_: None)
+        patch.setattr("weaviate._query.api_choice.prepared", lambda *_: None)
         return {query: ask(query) for query in (random_query(chance) for _ in range(400))}
 
 

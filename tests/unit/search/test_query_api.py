@@ -11,6 +11,7 @@ import pytest
 from tests.unit.connect.login_world import WEAVIATE, World
 from tests.unit.search.support import reply_with
 from tests.unit.support import Clock, answer, connection_over
+from weaviate._query.stages import QueryApi
 from weaviate.auth import AuthClientPassword
 from weaviate.config import Config, Retry
 from weaviate.connect.transport import Response, request_error
@@ -22,7 +23,6 @@ from weaviate.exceptions import (
 )
 from weaviate.gql.execute import QuerySettings
 from weaviate.gql.query import Query
-from weaviate.search.query_api import QueryApi
 
 GRAPHQL_OFF = answer(422, {"error": [{"message": "graphql api is disabled"}]})
 MESSAGES_OFF = answer(404, {"code": 404, "message": "path /v1/grpc-web/... was not found"})

@@ -6,11 +6,11 @@ import re
 from copy import copy
 from dataclasses import dataclass
 from functools import reduce
-from math import asin, cos, radians, sin, sqrt
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
 from weaviate._core.definitions import is_reference
+from weaviate._core.objects import meters_between
 from weaviate._core.tokenization import Analyzer
 from weaviate.local.exchange import Refusal
 from weaviate.local.json_values import excerpt, objects, parse_uuid, sequence
@@ -162,7 +162,6 @@ def _check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
 # Find the documents that match a filter, and note where a real server finds others.
 
 
-EARTH_RADIUS = 6371000.0
 RANGES = frozenset({"GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual"})
 
 
@@ -366,7 +365,7 @@ class Evaluation:
         return {
             document
             for document, stored in self.partition.documents.items()
-            if name in stored.properties and _meters(center, stored.properties[name]) <= furthest
+            if name in stored.properties and meters_between(center, stored.properties[name]) <= furthest
         }
 
     def value_index(self, definition: Mapping[str, Any]) -> TermIndex:
@@ -445,14 +444,6 @@ def _check_indexed(definition: Mapping[str, Any]) -> None:
     """Refuse a property without any inverted index."""
     if not any(definition[flag] for flag in FLAGS):
         raise _missing_index(definition["name"])
-
-
-def _meters(one: Mapping[str, float], other: Mapping[str, float]) -> float:
-    """Return the great-circle distance between two places."""
-    latitude, other_latitude = radians(one["latitude"]), radians(other["latitude"])
-    half = sin((other_latitude - latitude) / 2) ** 2
-    across = sin(radians(other["longitude"] - one["longitude"]) / 2) ** 2
-    return 2 * EARTH_RADIUS * asin(min(1.0, sqrt(half + cos(latitude) * cos(other_latitude) * across)))
 
 
 def _single(clause: WhereClause) -> Any:

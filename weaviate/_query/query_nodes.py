@@ -9,63 +9,28 @@ from graphql import FieldNode, OperationDefinitionNode, OperationType
 
 from weaviate.connect.repeatable import PAID_FIELDS
 from weaviate.gql.document import argument_node, field_node, fields_of, selections
-from weaviate.gql.execute import QueryDocument, QueryText
 from weaviate.search.fields import Field, Selection, document_of, selected_fields, value_node
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
+    from collections.abc import Iterable
 
     from graphql import DocumentNode, SelectionNode
 
-    from weaviate.gql.execute import QueryLike
     from weaviate.types import JsonObject
 
 _LEVELS = 3
 """The operation, its roots and their classes have one type each, so a fragment there only lists more fields."""
 
 
-class ParsedQuery:
-    """A query whose document is made only once.
+def plain_roots(document: DocumentNode, written_text: str | None, operation_name: str | None) -> list[FieldNode]:
+    """Return the root fields of a query without variables, directives or named fragments.
 
-    `roots` have no variables, directives or named fragments, and inline ones only below the fields of a class.
+    Inline fragments remain only below the fields of a class. `written_text` is None if the client made the document.
     """
-
-    def __init__(self, query: QueryLike, document: DocumentNode, roots: Sequence[FieldNode]) -> None:
-        self.query, self.document, self.roots = query, document, roots
-        self.classes = [(root, node) for root in roots for node in selections(root) if isinstance(node, FieldNode)]
-        """The query for each class, after its root."""
-
-    @classmethod
-    def of(cls, query: QueryLike, operation_name: str | None) -> ParsedQuery:
-        """Read a query. Raises `graphql.GraphQLError` or `WeaviateQueryError` if it is not valid."""
-        if isinstance(query, ParsedQuery):
-            return query
-        document = query.ast()
-        text = written_text(query)
-        if text is None or (not operation_name and _is_plain(document, text)):
-            return cls(query, document, _roots(document))
-        whole = Field("", "", {}, selected_fields(document, {}, operation_name))
-        return cls(query, document, _roots(document_of(_without_fragments(whole, _LEVELS).fields)))
-
-    @property
-    def is_paid(self) -> bool:
-        """True if a module may call a model for the query: to embed a search, to rerank or to generate."""
-        queries = [node for _, node in self.classes]
-        names = {each.name.value for node in queries for each in node.arguments or ()} - {"nearObject", "nearVector"}
-        return any(name.startswith(("ask", "hybrid", "near")) for name in names) or any(map(calls_models, queries))
-
-    def ast(self) -> DocumentNode:
-        """Return the query as a graphql-core document."""
-        return self.document
-
-    def build(self) -> str:
-        """Return the query as text."""
-        return self.query.build()
-
-
-def written_text(query: QueryLike) -> str | None:
-    """Return the text of a query that the user wrote, None for one of a builder."""
-    return query.build() if isinstance(query, (QueryDocument, QueryText)) else None
+    if written_text is None or (not operation_name and _is_plain(document, written_text)):
+        return _roots(document)
+    whole = Field("", "", {}, selected_fields(document, {}, operation_name))
+    return _roots(document_of(_without_fragments(whole, _LEVELS).fields))
 
 
 def _is_plain(document: DocumentNode, text: str) -> bool:

@@ -1,6 +1,8 @@
-"""`_additional { vector }` of a class whose only vector is named `default`. Servers return it under `vectors` alone.
+"""`_additional { vector }` of a class whose only vector is named `default`.
 
-Other classes cost no request: only an answer without vectors makes the client read the class.
+Symptom: servers return that vector only under `vectors`, so v3 code gets an empty one.
+Remedy: select `vectors { default }` too, and move it to `vector`.
+Cost: none for other classes. Only an answer without vectors makes the client read the class, and ask again.
 """
 
 from __future__ import annotations
@@ -8,27 +10,22 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from graphql import FieldNode, GraphQLError, InlineFragmentNode
+from graphql import FieldNode, InlineFragmentNode
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, section
-from weaviate._server.catalog import Catalog
-from weaviate.exceptions import WeaviateQueryError
-from weaviate.gql.document import field_node, fields_of, fragment_node, key_of, query_document, selections
-from weaviate.gql.execute import QueryDocument
+from weaviate._query.query_nodes import with_selections
+from weaviate._query.staged_query import INVALID_QUERY, answer_to
+from weaviate.gql.document import field_node, fields_of, fragment_node, key_of, selections
 from weaviate.search.answer_vectors import objects_at
-from weaviate.search.query_nodes import ParsedQuery, with_selections, written_text
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Iterator
 
     from graphql import SelectionNode
 
-    from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.gql.execute import QueryLike
+    from weaviate._query.staged_query import StagedQuery, StageFlow
     from weaviate.search.answer_vectors import KeyPath
-    from weaviate.search.thresholds import Send
     from weaviate.types import JsonObject
 
 _SELECTS_VECTOR = re.compile(r"\bvector\b(?![\s,]*:)")
@@ -36,44 +33,32 @@ _ALIAS = "_default"
 """The alias under which the client selects `vectors { default }`."""
 
 
-def answer_with_default_vectors(
-    query: QueryLike, operation_name: str | None, send: Send, connection: BaseConnection
-) -> Flow[JsonObject]:
-    """Return the answer to a query, in which `vector` is the vector `default` where a class has no other."""
-    text = written_text(query)
-    if text is not None and not _SELECTS_VECTOR.search(text):
-        return send(query, operation_name)
+def with_default_vectors(query: StagedQuery) -> StageFlow[JsonObject] | None:
+    """The stage that returns the vector `default` as `vector`, where a class has no other."""
+    if query.written_text is not None and not _SELECTS_VECTOR.search(query.written_text):
+        return None
     try:
-        parsed = ParsedQuery.of(query, operation_name)
         places = [
             place
-            for root, node in parsed.classes
+            for root, node in query.classes()
             if root.name.value == "Get"
             for place in _places(node, node.name.value, (key_of(root), key_of(node)))
         ]
-    except (GraphQLError, RecursionError, WeaviateQueryError):
-        return send(query, operation_name)  # the answer has the error
-    if not places:
-        return send(parsed, operation_name)
-    return _Query(parsed, operation_name, places, send, Catalog.of(connection)).answer()
+    except INVALID_QUERY:
+        return None
+    return _VectorQuery(query, places).answer() if places else None
 
 
-class _Query:
+class _VectorQuery:
     """A query that selects vectors. `places` has the class and the keys of each."""
 
-    def __init__(
-        self,
-        query: ParsedQuery,
-        operation_name: str | None,
-        places: list[tuple[str, KeyPath]],
-        send: Send,
-        catalog: Catalog,
-    ) -> None:
-        self._query, self._operation_name, self._places = query, operation_name, places
-        self._send, self._catalog = send, catalog
-        self._is_paid = query.is_paid
+    def __init__(self, query: StagedQuery, places: list[tuple[str, KeyPath]]) -> None:
+        self._query = query
+        self._places = places
+        self._catalog = query.context.catalog
+        self._is_paid = query.is_paid()
 
-    def answer(self) -> Flow[JsonObject]:
+    def answer(self) -> StageFlow[JsonObject]:
         known: set[str] = set()
         for name in dict.fromkeys(name for name, _ in self._places):
             recalled = self._catalog.recall(name)
@@ -93,17 +78,17 @@ class _Query:
         second = yield from self._ask(found)
         return answer if second.get("errors") and not answer.get("errors") else second
 
-    def _ask(self, classes: Collection[str]) -> Flow[JsonObject]:
+    def _ask(self, classes: Collection[str]) -> StageFlow[JsonObject]:
         """Send the query, with the vector `default` for these classes."""
         if not classes:
-            return (yield from self._send(self._query, self._operation_name))
+            return (yield from answer_to(self._query))
         roots = [
             with_selections(root, (_with_default(node, node.name.value, classes) for node in fields_of(root)))
             if root.name.value == "Get"
             else root
-            for root in self._query.roots
+            for root in self._query.roots()
         ]
-        answer = yield from self._send(QueryDocument(query_document(*roots)), None)
+        answer: JsonObject = yield self._query.with_roots(roots, "a vector named default")
         for _, (*keys, last) in self._places:
             for owner in objects_at(section(answer, "data"), keys):
                 vectors: JsonObject = owner.pop(_ALIAS + last, None) or {}

@@ -1,0 +1,167 @@
+"""Workarounds take other ways for thousands of objects than for a few. These ways give the answers of plain Python."""
+
+import logging
+from datetime import UTC, datetime, timedelta
+from uuid import NAMESPACE_DNS, uuid5
+
+import pytest
+
+import weaviate
+from tests import local_mode
+from tests.local.conftest import prop
+from tests.servers import NEWEST
+
+pytestmark = [
+    pytest.mark.since("1.30"),
+    pytest.mark.slow,
+    pytest.mark.not_for(*local_mode.BACK_ENDS, reason="it has none of the faults"),
+]
+SIZE = 2600
+START = datetime(2024, 1, 1, tzinfo=UTC)
+
+
+def row(n):
+    values = {"n": n, "price": n * 7919 % SIZE / 4, "stars": n % 5, "at": day(n * 1009 % SIZE)}
+    return values | ({"gap": n * 31 % 97, "ranged": n * 13 % 89} if n % 200 else {})
+
+
+def day(number):
+    return (START + timedelta(hours=number)).strftime("%Y-%m-%dT%H:%M:%SZ")
+
+
+def uuid_of(n):
+    return str(uuid5(NAMESPACE_DNS, str(n)))
+
+
+def write(client, name, rows, spell=str):
+    """Store objects as another program would, by a REST batch."""
+    objects = [{"class": name, "id": spell(uuid_of(each["n"])), "properties": each} for each in rows]
+    assert not any(each.result.errors for each in client.rest.batch.objects_create(body={"objects": objects}))
+
+
+ROWS = [row(n) for n in range(SIZE)]
+
+
+@pytest.fixture(scope="module", params=[1, 3], ids=["one shard", "three shards"])
+def shop(request, weaviate_url):
+    name = f"Shop{request.param}"
+    types = {"n": "int", "price": "number", "stars": "int", "at": "date", "gap": "int"}
+    properties = [*map(prop, types, types.values()), prop("ranged", "int", indexRangeFilters=True)]
+    settings = {"shardingConfig": {"desiredCount": request.param}, "invertedIndexConfig": {"indexNullState": True}}
+    with weaviate.Client(weaviate_url) as client:
+        client.schema.create_class({"class": name, "properties": properties, **settings})
+        write(client, name, ROWS[::2])
+        write(client, name, ROWS[1::2], str.upper)
+        yield name
+        client.schema.delete_class(name)
+
+
+def where(name, operator, value):
+    key = {bool: "valueBoolean", float: "valueNumber", int: "valueInt", str: "valueDate"}[type(value)]
+    return {"path": [name], "operator": operator, key: value}
+
+
+def numbers(query):
+    ((rows,),) = (root.values() for root in query.do()["data"].values())
+    return [each["meta"]["count"] if "meta" in each else each["n"] for each in rows]
+
+
+def walk(query, size, end):
+    return [n for offset in range(0, end, size) for n in numbers(query.with_limit(size).with_offset(offset))]
+
+
+@pytest.mark.parametrize("name", ["price", "stars", "gap", "ranged"])
+@pytest.mark.parametrize("order", ["asc", "desc"])
+def test_sorted_pages_have_each_object_once(client, shop, name, order):
+    query = client.query.get(shop, ["n"]).with_sort({"path": [name], "order": order})
+
+    found = walk(query, 650, SIZE + 1)
+
+    values = [ROWS[n].get(name, -1) for n in found]
+    assert sorted(found) == [*range(SIZE)]
+    assert values == sorted(values, reverse=order == "desc")
+
+
+@pytest.mark.parametrize(
+    ("operator", "bound", "first"),
+    [("GreaterThan", 100, SIZE - 1), ("LessThan", 2500, 2499), ("LessThanEqual", 2500, 2500), ("LessThan", 8, 7)],
+)
+def test_newest_first_in_a_range(client, shop, operator, bound, first):
+    query = client.query.get(shop, ["n"]).with_where(where("at", operator, day(bound)))
+    query.with_sort({"path": ["at"], "order": "desc"})
+
+    assert [ROWS[n]["at"] for n in walk(query, 10, 20)] == [day(each) for each in range(first, -1, -1)][:20]
+    assert [ROWS[n]["at"] for n in numbers(query.with_limit(5).with_offset(0))][0] == day(first)
+
+
+@pytest.mark.parametrize(
+    ("given", "matches"),
+    [
+        (where("price", "GreaterThan", 400.0), lambda each: each["price"] > 400),
+        (where("stars", "LessThan", 2), lambda each: each["stars"] < 2),
+        (where("stars", "Equal", 3), lambda each: each["stars"] == 3),
+    ],
+)
+def test_filtered_pages_have_each_match_once(client, shop, given, matches):
+    expected = [each["n"] for each in ROWS if matches(each)]
+    query = client.query.get(shop, ["n"]).with_where(given)
+
+    found = walk(query, 300, len(expected))
+
+    assert sorted(found) == expected
+    assert walk(query, 10, 30) == found[:30]
+
+
+def test_an_iteration_checks_wide_ranges_itself(client, shop):
+    ranges = [where("at", "GreaterThan", day(99)), where("price", "LessThanEqual", 600.0)]
+    given = {"operator": "And", "operands": [*ranges, where("stars", "NotEqual", 0)]}
+
+    found = list(client.data_object.iterate(shop, where=given, batch_size=100))
+
+    expected = [each for each in ROWS if each["at"] > day(99) and each["price"] <= 600 and each["stars"]]
+    assert [each["properties"] for each in found] == sorted(expected, key=lambda each: uuid_of(each["n"]))
+
+
+@pytest.mark.only(NEWEST)
+def test_the_server_sorts_by_its_index_if_no_value_is_missing(client, shop, caplog):
+    caplog.set_level(logging.DEBUG, "weaviate")
+
+    numbers(client.query.get(shop, ["n", "price"]).with_sort({"path": ["price"]}).with_limit(3))
+
+    (sent,) = [line for line in caplog.messages if line.startswith("workaround for an ascending sort:")]
+    assert sent.count('path:["price"]') == 2  # one sort key, and IsNull
+
+
+@pytest.mark.parametrize(
+    "spell", [lambda each: each.replace("-", ""), "{{{}}}".format, "urn:uuid:{}".format, str.title]
+)
+def test_an_iteration_finds_uuids_in_any_spelling(client, make_class, spell):
+    name = make_class(prop("n", "int"))
+    write(client, name, [{"n": n} for n in range(60)], spell)
+
+    found = client.data_object.iterate(name, where=where("n", "NotEqual", 0), batch_size=10)
+
+    assert sorted(each["properties"]["n"] for each in found) == [*range(1, 60)]
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.parametrize(
+    ("late", "value"), [(prop("note", "text"), "?"), (prop("_note", "text"), "seen"), (prop("_rank", "int"), 0)]
+)
+@pytest.mark.parametrize("with_value", [3, 1150], ids=["few with a value", "most with a value"])
+def test_is_null_on_many_objects_that_its_index_lacks(client, make_class, late, value, with_value):
+    name = make_class(prop("n", "int"), prop("mark", "int"), invertedIndexConfig={"indexNullState": True})
+    write(client, name, [{"n": n} for n in range(1200)])
+    client.schema.property.create(name, late)
+    write(client, name, [{"n": n, late["name"]: value} for n in range(with_value)])
+    is_null = where(late["name"], "IsNull", True)
+    has_value = {"operator": "Not", "operands": [is_null]}
+    last_ones = {"operator": "And", "operands": [is_null, where("n", "LessThan", with_value + 2)]}
+
+    assert numbers(client.query.get(name, ["n"]).with_where(is_null).with_limit(2)) == [with_value, with_value + 1]
+    assert numbers(client.query.aggregate(name).with_where(has_value).with_meta_count()) == [with_value]
+    assert client.batch.update_objects(name, {"mark": 1}, where=last_ones).updated == 2
+    results = client.batch.delete_objects(name, is_null)["results"]
+
+    assert (results["matches"], results["successful"]) == (1200 - with_value, 1200 - with_value)
+    assert sorted(each["properties"]["n"] for each in client.data_object.iterate(name)) == [*range(with_value)]

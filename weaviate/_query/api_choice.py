@@ -1,0 +1,219 @@
+"""The stage that chooses the API for a query, by `Config(query_api=...)` and by what the server has."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any
+
+from graphql import GraphQLError
+
+from weaviate._query.graphql_stages import GraphQLOffError
+from weaviate._query.staged_query import INVALID_QUERY, Spending
+from weaviate.connect.fallback import Fallback
+from weaviate.connect.message_api import MESSAGE_PATH, MessagesUnavailableError, RefusedCall, call, is_from_message_api
+from weaviate.connect.operations import unexpected_status
+from weaviate.exceptions import (
+    UnexpectedStatusCodeException,
+    WeaviateBaseError,
+    WeaviateConnectionError,
+    WeaviateTimeoutError,
+)
+from weaviate.search.answer_vectors import KeyPath, convert_vectors, vector_paths
+from weaviate.search.fields import selected_fields
+from weaviate.search.introspection import answer_introspection, is_introspection
+from weaviate.search.prepared_queries import PreparedQuery, prepared
+from weaviate.search.translation import Translation, answer_document
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from weaviate._query.staged_query import StagedQuery, StageFlow
+    from weaviate.connect.flow import Flow
+    from weaviate.connect.retry import Outcome
+    from weaviate.connect.transport import Response
+    from weaviate.gql.execute import QueryLike
+    from weaviate.search.known_names import KnownNames
+    from weaviate.types import JsonObject
+
+_NO_MESSAGES = "the server accepts no search messages"
+
+
+def choose_api(query: StagedQuery) -> StageFlow[JsonObject]:
+    """Answer a query by search messages, or pass it on to the stages of GraphQL.
+
+    With "auto", `FIRST_CHOICE` decides while the server has both APIs.
+    """
+    if query.context.connection.apis.choice == "search":
+        return _only_by_messages(query, _NO_MESSAGES)
+    return _Choice(query).answer()
+
+
+class _Choice:
+    """Asks one API for the answer to a query, and the other one if that fails and nothing was paid for yet."""
+
+    def __init__(self, query: StagedQuery) -> None:
+        self._query = query
+        self._apis = query.context.connection.apis
+        self._arrays = query.context.connection.returns_arrays
+        self._spending = Spending()
+        self._fallback = Fallback()
+
+    def answer(self) -> StageFlow[JsonObject]:
+        has_messages = self._apis.has_messages
+        translation = self._preferred_translation(only_if_needed=not has_messages)
+        if translation is not None:
+            try:
+                self._fallback, answer = yield from Fallback.attempt(
+                    self._apis, self._by_messages(translation), lambda failure: self._falls_back(translation, failure)
+                )
+            except MessagesUnavailableError as error:
+                raise _unavailable(error.response, "a search message failed") from None
+            if answer is not None:
+                if "errors" not in answer or self._spending.has_paid or translation.is_best_by_messages:
+                    return answer
+                return (yield from _unless_it_fails(self._by_graphql(), answer))
+        if not has_messages and self._apis.pauses_messages:
+            return (yield from self._answer_in_pause())
+        return (yield from self._by_graphql_unless_off())
+
+    def _falls_back(self, translation: Translation | PreparedQuery, failure: Outcome) -> bool:
+        """Return True if GraphQL is worth a try after a message failed."""
+        if self._spending.has_paid or translation.needs_messages:
+            return False
+        if not isinstance(failure, WeaviateConnectionError):
+            return True
+        if not failure.sent or not isinstance(failure, WeaviateTimeoutError):
+            return failure.sent
+        if failure.is_total and self._apis.needs_fallback(failure) and self._apis.has_graphql:
+            self._apis.saw_fallback_work(failure)  # no time is left to try it, so the next query begins with it
+        return not failure.is_total and self._apis.needs_fallback(failure)
+
+    def _answer_in_pause(self) -> StageFlow[JsonObject]:
+        """Answer by GraphQL while messages pause. Errors come from messages, as a new client would get them."""
+        answer = yield from self._by_graphql_unless_off()
+        if answer.get("errors") and self._apis.has_graphql:
+            translation = self._preferred_translation(only_if_needed=False)
+            if translation is not None and not (translation.is_paid and answer.get("data")):
+                return (yield from _unless_it_fails(self._by_messages(translation), answer))
+        return answer
+
+    def _by_messages(self, translation: Translation | PreparedQuery) -> Flow[JsonObject]:
+        if isinstance(translation, Translation) and translation.is_paid:
+            return self._spending.watch(self._by_paid_messages(translation))
+        return translation.answer(self._query.context.names, arrays=self._arrays)
+
+    def _by_paid_messages(self, translation: Translation) -> Flow[JsonObject]:
+        if not self._apis.messages_arrive:
+            # A free message finds out, because a paid one that gets lost can't be sent by GraphQL.
+            with suppress(RefusedCall):
+                yield from call("Search", translation.probe())
+        return (yield from translation.answer(self._query.context.names, arrays=self._arrays))
+
+    def _by_graphql_unless_off(self) -> StageFlow[JsonObject]:
+        """Answer by GraphQL, or by messages if it is off."""
+        spending = self._query.spending = Spending()
+        try:
+            answer = yield from self._by_graphql()
+        except GraphQLOffError as off:
+            if self._apis.choice == "graphql":
+                raise unexpected_status(off.response, f'Query: {off}, and query_api="graphql" needs it') from None
+            if spending.has_paid:
+                raise unexpected_status(off.response, f"Query: {off}") from None
+            reason = f"{off}, and {_NO_MESSAGES}"
+        else:
+            self._fallback.report_success(self._apis)
+            return answer
+        if isinstance(self._fallback.failure, WeaviateTimeoutError):
+            raise self._fallback.failure
+        return (yield from _only_by_messages(self._query, reason))
+
+    def _by_graphql(self) -> StageFlow[JsonObject]:
+        query = self._query
+        answer: JsonObject = yield query
+        if self._arrays and "vector" in query.build() and is_object(answer.get("data")):
+            convert_vectors(answer["data"], _selected_vectors(query, query.operation_name), arrays=True)
+        return answer
+
+    def _preferred_translation(self, *, only_if_needed: bool) -> Translation | PreparedQuery | None:
+        """Translate the query if messages are the first choice for it, or only if GraphQL can't answer it."""
+        apis, query = self._apis, self._query
+        if only_if_needed and not (apis.allows_messages and self._may_need_messages()):
+            return None
+        try:
+            document = query.ast()
+            translation = prepared(document, query.operation_name) or Translation(
+                document, None, query.operation_name, apis.message_tables
+            )
+        except INVALID_QUERY:
+            return None  # GraphQL may have an answer
+        is_first_choice = not only_if_needed and (not apis.has_graphql or translation.is_best_by_messages)
+        return translation if is_first_choice or translation.needs_messages else None
+
+    def _may_need_messages(self) -> bool:
+        """Return False if the text of the query shows that GraphQL can answer it. That saves translating it."""
+        if self._apis.message_tables.additions:
+            return True
+        return any(word in self._query.build() for word in ("boost", "mmr", "hybrid"))
+
+
+def _only_by_messages(query: StagedQuery, reason: str) -> Flow[JsonObject]:
+    names, arrays = query.context.names, query.context.connection.returns_arrays
+    return answer_by_messages(query, names, operation_name=query.operation_name, reason=reason, arrays=arrays)
+
+
+def _unless_it_fails(first_choice: StageFlow[JsonObject], answer: JsonObject) -> StageFlow[JsonObject]:
+    """Ask the API that a new client would have asked, after errors from the other one. They word them differently."""
+    try:
+        return (yield from first_choice)
+    except (GraphQLOffError, MessagesUnavailableError, WeaviateBaseError):
+        return answer
+
+
+def _selected_vectors(query: QueryLike, operation_name: str | None) -> list[KeyPath]:
+    try:
+        return [*vector_paths(selected_fields(query.ast(), {}, operation_name).every_field())]
+    except INVALID_QUERY:
+        return []  # only the server can read this query
+
+
+def answer_by_messages(
+    query: QueryLike,
+    names: KnownNames,
+    variables: Mapping[str, Any] | None = None,
+    operation_name: str | None = None,
+    *,
+    reason: str = f"the GraphQL API is off, and {_NO_MESSAGES}",
+    arrays: bool = False,
+) -> Flow[JsonObject]:
+    """Answer a query without the GraphQL API: `{"data": ..., "errors": [...]}`.
+
+    Raises `GraphQLRequiredError` for a clause that needs GraphQL, and `UnexpectedStatusCodeException` with `reason` if
+    the server does not accept the messages.
+    """
+    try:
+        document = query.ast()
+        if (known := None if variables else prepared(document, operation_name)) is not None:
+            return (yield from known.answer(names, arrays=arrays))
+        if is_introspection(document):
+            return (yield from answer_introspection(document, variables, operation_name))
+        return (yield from answer_document(document, variables, operation_name, names=names, arrays=arrays))
+    except GraphQLError as error:
+        return {"errors": [{"path": None, **error.formatted}]}
+    except RecursionError:
+        return {"errors": [{"locations": [], "message": "the query is nested too deeply", "path": None}]}
+    except MessagesUnavailableError as error:
+        raise _unavailable(error.response, reason) from None
+
+
+def _unavailable(response: Response, reason: str) -> UnexpectedStatusCodeException:
+    if not is_from_message_api(response):
+        reason += (
+            f". Messages need server 1.38.3 or later with its setting grpc_web_enabled, and any proxy must pass POST "
+            f"requests to {MESSAGE_PATH}"
+        )
+    elif response.status_code == 413:
+        reason = "the answer is larger than the server's GRPC_MAX_MESSAGE_SIZE: lower the limit or select less"
+    else:
+        reason = "a search message failed"
+    return unexpected_status(response, f"Query: {reason}")

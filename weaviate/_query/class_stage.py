@@ -1,0 +1,284 @@
+"""The stage that runs the workarounds for each class of a query, and sends the results as one document."""
+
+from __future__ import annotations
+
+from contextlib import closing
+from dataclasses import replace
+from functools import cache
+from typing import TYPE_CHECKING, Any, NamedTuple, cast
+
+from graphql import EnumValueNode, FieldNode, ListValueNode, ObjectValueNode
+
+from weaviate._core.definitions import section
+from weaviate._core.server_faults import DATE_KEYS, may_have_far_date, warn_of_far_dates
+from weaviate._query.class_request import HIDDEN, ClassRequest, rows_of
+from weaviate._query.conditions import listed, operators_in
+from weaviate._query.look_ups import LookUpError, LookUps
+from weaviate._query.query_nodes import with_selections
+from weaviate._query.staged_query import INVALID_QUERY, log_workaround
+from weaviate.connect.flow import intercept
+from weaviate.gql.document import field_node, fields_of, key_of, query_document
+from weaviate.search.argument_types import check_arguments
+from weaviate.search.fields import entries
+from weaviate.types import is_list, is_object
+from weaviate.warnings import Warnings
+
+if TYPE_CHECKING:
+    from collections.abc import Generator, Sequence
+
+    from graphql import ValueNode
+
+    from weaviate._core.server_faults import Release
+    from weaviate._query.class_request import Kind, Rows, Workaround, WorkaroundFlow
+    from weaviate._query.staged_query import StagedQuery, StageFlow
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import FlowStep
+    from weaviate.types import JsonObject
+
+
+class _Active(NamedTuple):
+    """The workarounds for one kind of request on one version, and the words that trigger them."""
+
+    workarounds: tuple[type[Workaround], ...]
+    triggers: frozenset[str]
+
+
+@cache
+def _active(workarounds: tuple[type[Workaround], ...], kind: str, release: Release, *, repairs: bool) -> _Active:
+    chosen = tuple(
+        each
+        for each in workarounds
+        if kind in each.kinds and (repairs or not each.is_optional) and (not each.fault or each.fault.is_in(release))
+    )
+    return _Active(chosen, frozenset[str]().union(*(each.triggers for each in chosen)))
+
+
+class ForEachClass:
+    """A stage that consists of workarounds. Each one gets the request that the one before it has yielded."""
+
+    def __init__(self, *workarounds: type[Workaround]) -> None:
+        self.workarounds = workarounds
+
+    def __call__(self, query: StagedQuery) -> StageFlow[JsonObject] | None:
+        """Return None for a query that no workaround is triggered by, after little work."""
+        connection, text = query.context.connection, query.written_text
+        if text is not None and not self._may_apply_to(text, connection):
+            return None
+        parts: list[_ClassPart] = []
+        try:
+            for root, node in query.classes():
+                if text is not None:  # builders have warned already
+                    _warn_of_far_dates(entries(node.arguments or (), {}))
+                active = self._active(root.name.value, connection)
+                if _has_trigger(node, active.triggers):
+                    parts.append(_ClassPart(query, _request_of(root, node), active.workarounds, key_of(root)))
+        except INVALID_QUERY:
+            return None
+        return _answer(query, parts) if parts else None
+
+    def applies_to_filter(self, kind: Kind, where: JsonObject, connection: BaseConnection) -> bool:
+        """Return False if no workaround is triggered by the filter of an iteration, export, delete or update."""
+        return not self._active(kind, connection).triggers.isdisjoint(operators_in(where))
+
+    def right_filter(self, query: StagedQuery, request: ClassRequest) -> StageFlow[ClassRequest]:
+        """Return a "Read" or "Write" as the workarounds change it. The caller sends it."""
+        connection = query.context.connection
+        part = _ClassPart(query, request, self._active(request.kind, connection).workarounds, request.kind)
+        with closing(part.flow()) as flow:
+            right = cast("ClassRequest", (yield from _until_request(flow)))
+        part.warn_of_skipped()
+        if right.reasons:
+            document = query_document(field_node(request.kind, [right.node()]))
+            log_workaround(document, " and ".join(right.reasons), connection)
+        return right
+
+    def _active(self, kind: str, connection: BaseConnection) -> _Active:
+        return _active(self.workarounds, kind, connection.apis.release, repairs=connection.repairs)
+
+    def _may_apply_to(self, text: str, connection: BaseConnection) -> bool:
+        """Return False if the text of a query has no trigger. That saves parsing it."""
+        kinds = [kind for kind in ("Aggregate", "Get") if kind in text]
+        has_trigger = any(word in text for kind in kinds for word in self._active(kind, connection).triggers)
+        return has_trigger or may_have_far_date(text)
+
+
+def _request_of(root: FieldNode, node: FieldNode) -> ClassRequest:
+    """Read the query for a class. Raises `QueryTypeError` for arguments of the wrong type."""
+    arguments = {name: value for name, value in entries(node.arguments or (), {}).items() if value is not None}
+    check_arguments(root.name.value, arguments)
+    check_arguments("Get", {"bm25": arguments.get("bm25")})  # aggregates have it only in this client
+    return ClassRequest(cast("Kind", root.name.value), node, arguments)
+
+
+def _has_trigger(node: FieldNode, triggers: frozenset[str]) -> bool:
+    for argument in node.arguments or ():
+        name, value = argument.name.value, argument.value
+        if name in triggers or (name == "where" and _has_operator(value, triggers)):
+            return True
+        options = value.fields if name.startswith("near") and isinstance(value, ObjectValueNode) else ()
+        if options and any(each.name.value in triggers for each in options):
+            return True
+    return False
+
+
+def _has_operator(where: ValueNode, operators: frozenset[str]) -> bool:
+    if isinstance(where, ListValueNode):
+        return any(_has_operator(operand, operators) for operand in where.values)
+    for each in where.fields if isinstance(where, ObjectValueNode) else ():
+        if isinstance(each.value, EnumValueNode) and each.value.value in operators:
+            return True
+        if each.name.value == "operands" and _has_operator(each.value, operators):
+            return True
+    return False
+
+
+def _warn_of_far_dates(value: Any) -> None:
+    """Warn about the dates in the filters of some arguments."""
+    for key, item in value.items() if is_object(value) else ():
+        if key in DATE_KEYS:
+            warn_of_far_dates(item, f"where.{key}")
+        elif not key.startswith("vector"):
+            for each in listed(item):
+                _warn_of_far_dates(each)
+
+
+class _SkippedError(Exception):
+    """A look-up of a workaround has failed."""
+
+    def __init__(self, workaround: type[Workaround], problem: str) -> None:
+        super().__init__(problem)
+        self.workaround = workaround
+
+
+class _ClassPart:
+    """The request for one class of a document, with its workarounds."""
+
+    def __init__(
+        self, query: StagedQuery, request: ClassRequest, workarounds: Sequence[type[Workaround]], root_key: str
+    ) -> None:
+        self.request = request
+        self.path = [root_key, key_of(request.given)]
+        tenant = request.arguments.get("tenant")
+        self.server = LookUps(query, request.class_name, tenant, writes=request.kind == "Write")
+        self._workarounds = workarounds
+        self._skipped: dict[type[Workaround], str] = {}
+
+    def flow(self) -> WorkaroundFlow:
+        """Run the workarounds, and yield the requests that the last one wants answered.
+
+        If a look-up fails, start again: with the current class if an older one was used, else without that workaround.
+        """
+        while True:
+            try:
+                usable = [each for each in self._workarounds if each not in self._skipped]
+                return (yield from self._run(usable, self.request))
+            except _SkippedError as error:
+                if not (yield from self.server.read_class_again()):
+                    self._skipped[error.workaround] = str(error)
+
+    def warn_of_skipped(self) -> None:
+        """Warn if the request was sent without a workaround."""
+        if self._skipped:
+            names = " and ".join(each.name for each in self._skipped)
+            Warnings.workaround_skipped(names, self.request.class_name, next(iter(self._skipped.values())))
+
+    def _run(self, workarounds: Sequence[type[Workaround]], request: ClassRequest) -> WorkaroundFlow:
+        for position, kind in enumerate(workarounds, 1):
+            if (workaround := kind(self.server)).applies(request):
+                return self._run_one(workaround, request, workarounds[position:])
+        return rows_of(request)
+
+    def _run_one(
+        self, workaround: Workaround, request: ClassRequest, later: Sequence[type[Workaround]]
+    ) -> WorkaroundFlow:
+        def answer(step: FlowStep | StagedQuery | ClassRequest) -> Generator[Any, Any, Any]:
+            if not isinstance(step, ClassRequest):
+                return (yield step)
+            if step is not request:
+                step = replace(step, reasons=(*request.reasons, workaround.name))
+            rows = yield from self._run(later, step)
+            self.server.reason = workaround.name
+            return rows
+
+        self.server.reason = workaround.name
+        try:
+            return (yield from intercept(workaround.run(request), answer))
+        except LookUpError as error:
+            raise _SkippedError(type(workaround), str(error)) from None
+
+
+def _until_request(flow: WorkaroundFlow, rows: Rows | None = None) -> StageFlow[ClassRequest | Rows]:
+    """Start a flow, or continue it with the rows that it waits for. Return its next request, or its result."""
+    try:
+        step = flow.send(rows)
+        while not isinstance(step, ClassRequest):
+            try:
+                reply = yield step
+            except Exception as error:  # noqa: BLE001 - raised again, unless the flow handles it
+                step = flow.throw(error)
+            else:
+                step = flow.send(reply)
+    except StopIteration as stop:
+        result: Rows = stop.value
+        return result
+    return step
+
+
+def _answer(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonObject]:
+    answer = yield from _attempt(query, parts)
+    # A remembered class or a guess may have caused the errors. Without data, the server has not run the query.
+    if answer.get("errors") and not (answer.get("data") and query.is_paid()):
+        is_worth_repeating = False
+        for part in parts:
+            is_worth_repeating |= yield from part.server.reconsider()
+        if is_worth_repeating:
+            answer = yield from _attempt(query, parts)
+    return answer
+
+
+def _attempt(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonObject]:
+    """Send the first requests of all classes as one document. Then let the workarounds of each class finish."""
+    flows = [part.flow() for part in parts]
+    requests: list[ClassRequest] = []
+    for flow in flows:
+        requests.append(cast("ClassRequest", (yield from _until_request(flow))))  # noqa: PERF401
+    answer: JsonObject = yield _with_requests(query, requests)
+    for part, flow in zip(parts, flows, strict=True):
+        root_key, key = part.path
+        root = section(answer.get("data"), root_key)
+        if not is_list(root.get(key)):
+            continue
+        root[key], errors = yield from _finish(query, part, flow, root[key])
+        if errors:
+            answer["errors"] = [*listed(answer.get("errors")), *errors]
+        else:
+            part.warn_of_skipped()
+    return answer
+
+
+def _with_requests(query: StagedQuery, requests: Sequence[ClassRequest]) -> StagedQuery:
+    """Return the query with the changed requests in place of the given ones."""
+    changed = {id(request.given): request.node() for request in requests if request.reasons}
+    if not changed:
+        return query
+    roots = [with_selections(root, (changed.get(id(each), each) for each in fields_of(root))) for root in query.roots()]
+    reasons = dict.fromkeys(reason for request in requests for reason in request.reasons)
+    return query.with_roots(roots, " and ".join(reasons))
+
+
+def _finish(
+    query: StagedQuery, part: _ClassPart, flow: WorkaroundFlow, rows: Rows
+) -> StageFlow[tuple[Rows | None, list[Any]]]:
+    """Answer the further requests of a class. Return its rows, or the errors without which they would be wrong."""
+    root_key, key = part.path
+    while isinstance(following := (yield from _until_request(flow, rows)), ClassRequest):
+        alias = None if root_key == following.kind else root_key
+        root = field_node(following.kind, [following.node()], alias=alias)
+        answer: JsonObject = yield query.with_roots([root], " and ".join(following.reasons) or "a failed look-up")
+        if answer.get("errors"):
+            return None, listed(answer["errors"])
+        rows = listed(section(answer.get("data"), root_key).get(key))
+    for row in following:
+        for name in [name for name in row if name.startswith(HIDDEN)]:
+            del row[name]
+    return following, []

@@ -1,0 +1,180 @@
+"""Build, inspect and rewrite filters and sort keys. They are plain dicts with the keys of GraphQL."""
+
+from __future__ import annotations
+
+from math import inf
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.objects import date_nanoseconds
+from weaviate._core.uuids import in_both_cases, uuid_text
+from weaviate.search.fields import EnumName
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Iterable, Iterator, Sequence
+
+    from weaviate.types import JsonObject
+
+RANGES = frozenset({"GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual"})
+NEGATIONS = frozenset({"ContainsNone", "Not", "NotEqual"})
+METADATA = frozenset({"_creationTimeUnix", "_id", "_lastUpdateTimeUnix", "id"})
+
+VALUE_KEYS = {"date": "valueDate", "int": "valueInt", "number": "valueNumber"}
+"""The data types that servers can sort by an index, with the key for their values in a filter."""
+
+_EXACT_BELOW = {"date": 2**63, "int": 2**53}
+_NEED_A_VALUE = RANGES | {"ContainsAll", "ContainsAny", "Equal", "Like"}
+_SOME_VALUES: dict[str, JsonObject] = {
+    "date": {"valueDate": "1970-01-01T00:00:00Z"},
+    "int": {"valueInt": 0},
+    "number": {"valueNumber": 0.0},
+    "uuid": {"valueText": uuid_text(0)},
+}
+
+
+# Building
+
+
+def condition(name: str, operator: str, **value: Any) -> JsonObject:
+    """Return a filter on one property: `condition("title", "Equal", valueText="Tides")`."""
+    return {"path": [name], "operator": EnumName(operator), **value}
+
+
+def combined(operator: str, *operands: JsonObject) -> JsonObject:
+    """Return And, Or or Not of some filters."""
+    return {"operator": EnumName(operator), "operands": list(operands)}
+
+
+def narrowed(where: JsonObject | None, more: JsonObject) -> JsonObject:
+    """Return a filter for the matches of `more` among those of `where`, which may be None."""
+    return more if where is None else combined("And", where, more)
+
+
+def no_object() -> JsonObject:
+    """Return a filter that matches nothing, at the cost of one look-up."""
+    return condition("_id", "Equal", valueText="none")
+
+
+def every_object() -> JsonObject:
+    """Return a filter that matches all objects, and reads all their uuids for it."""
+    return condition("_id", "Like", valueText="*")
+
+
+def by_uuids(uuids: Iterable[str]) -> JsonObject:
+    """Return a filter for the objects with these uuids."""
+    values = in_both_cases(uuids)
+    return condition("_id", "ContainsAny", valueText=values) if values else no_object()
+
+
+def read_whole(where: JsonObject) -> JsonObject:
+    """Return the same filter with two operands. Servers read all its matches, not only the first ones."""
+    return combined("Or", where, no_object())
+
+
+def has_any_value(name: str, data_type: str) -> JsonObject:
+    """Return a filter for the objects that the index of a property has a value for. It does not work for texts."""
+    if data_type == "boolean":
+        return combined("Or", *(condition(name, "Equal", valueBoolean=value) for value in (False, True)))
+    value = _SOME_VALUES[data_type]
+    return combined("Or", condition(name, "LessThan", **value), condition(name, "GreaterThanEqual", **value))
+
+
+def sort_key(name: str, order: str = "asc") -> JsonObject:
+    """Return a key for the argument `sort`."""
+    return {"path": [name], "order": EnumName(order)}
+
+
+def replaced(where: Any, replacements: Sequence[tuple[JsonObject, JsonObject]]) -> Any:
+    """Return a filter in which some conditions are replaced. Without replacements, it is the same object."""
+    if replacements and is_object(where) and where.get("operands") is not None:
+        return where | {"operands": [replaced(operand, replacements) for operand in listed(where["operands"])]}
+    return next((new for old, new in replacements if old is where), where)
+
+
+def with_enum_names(where: JsonObject) -> JsonObject:
+    """Return a checked filter whose operators are printed as GraphQL needs them."""
+    named = where | {"operator": EnumName(where["operator"])}
+    if "operands" in where:
+        named["operands"] = [with_enum_names(operand) for operand in where["operands"]]
+    return named
+
+
+# Inspecting. The filters may come from a query's text, so they may be malformed.
+
+
+def listed(value: Any) -> list[Any]:
+    """Return a value as a list. GraphQL takes a single value in place of one."""
+    if value is None:
+        return []
+    return value if is_list(value) else [value]
+
+
+def property_of(clause: Any) -> str | None:
+    """Return the path of a condition or a sort key if it is one property, None for any other value."""
+    path = listed(clause.get("path")) if is_object(clause) else []
+    return path[0] if len(path) == 1 and isinstance(path[0], str) else None
+
+
+def is_descending(key: JsonObject) -> bool:
+    """Return True for a sort key with the order `desc`."""
+    return key.get("order") == "desc"
+
+
+def conditions(where: Any) -> Iterator[JsonObject]:
+    """Yield the conditions of a filter, at any depth."""
+    return (clause for clause, _ in signed_conditions(where))
+
+
+def signed_conditions(where: Any, *, is_negated: bool = False) -> Iterator[tuple[JsonObject, bool]]:
+    """Yield each condition of a filter, and True if it stands below an odd number of Not."""
+    if not is_object(where):
+        return
+    if where.get("operands") is None:
+        yield where, is_negated
+        return
+    for operand in listed(where["operands"]):
+        yield from signed_conditions(operand, is_negated=is_negated != (where.get("operator") == "Not"))
+
+
+def operators_in(where: Any) -> set[str]:
+    """Return the operators of a filter, at any depth."""
+    if not is_object(where):
+        return set()
+    return {str(where.get("operator"))}.union(*map(operators_in, listed(where.get("operands"))))
+
+
+def lone_range(where: Any) -> JsonObject | None:
+    """Return the range or pattern that is all of a filter, None if there is none. Servers stop reading it early."""
+    while is_object(where) and str(where.get("operator")) in {"And", "Or"} and len(listed(where.get("operands"))) == 1:
+        (where,) = listed(where["operands"])
+    return where if property_of(where) and str(where.get("operator")) in {*RANGES, "Like"} else None
+
+
+def needs_value(where: Any, name: str) -> bool:
+    """Return True if a filter matches only objects that have a value for a property."""
+    if not is_object(where):
+        return False
+    if where.get("operator") == "And":
+        return any(needs_value(operand, name) for operand in listed(where.get("operands")))
+    if where.get("operator") == "Or":
+        operands = [operand for operand in listed(where.get("operands")) if operand != no_object()]
+        return all(needs_value(operand, name) for operand in operands)
+    if where.get("operator") == "IsNull":
+        return property_of(where) == name and where.get("valueBoolean") is False
+    return property_of(where) == name and str(where.get("operator")) in _NEED_A_VALUE
+
+
+def order_value(value: Any, data_type: str) -> float | None:
+    """Return a number, or the nanoseconds of a date. None for a missing value, or one of another type."""
+    if data_type == "date":
+        return date_nanoseconds(value)
+    return value if type(value) in {float, int} else None
+
+
+def comparable(value: Any, data_type: str) -> float | None:
+    """`order_value` for a value that the server's index has exactly. None for others.
+
+    The index has dates as nanoseconds in 64 bits, which overflow. Integers are stored as floats, which round.
+    """
+    number = order_value(value, data_type)
+    return number if number is not None and abs(number) < _EXACT_BELOW.get(data_type, inf) else None

@@ -1,0 +1,277 @@
+"""Searches with a distance or certainty by GraphQL: all objects within it, and modules for these alone.
+
+Symptom: without a limit, the GraphQL API stops after 1,100 objects, and after 100 with some vector indexes. With a
+limit it goes on to the server's setting QUERY_MAXIMUM_RESULTS, but sorts, cuts, groups and runs modules before it
+applies the distance.
+Remedy: ask again with growing limits, and run the modules in a second query for the objects that were found.
+Cost: one more search from 100 results on.
+"""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+from typing import TYPE_CHECKING, TypeAlias
+
+from weaviate._core.definitions import section
+from weaviate._query.conditions import by_uuids
+from weaviate._query.staged_query import INVALID_QUERY
+from weaviate._server.error_texts import lower_limit
+from weaviate.connect.message_api import FIRST_WITH_MESSAGES
+from weaviate.connect.repeatable import PAID_FIELDS
+from weaviate.search.argument_types import check_query
+from weaviate.search.fields import Field, Selection, node_of, selected_fields
+from weaviate.search.generative import with_shared_settings
+from weaviate.search.thresholds import (
+    FIRST_STEP,
+    FIRST_STEP_WITH_EMBEDDING,
+    MOST_RESULTS,
+    asks_for_all,
+    has_threshold,
+    needs_embedding,
+)
+from weaviate.types import is_object
+from weaviate.warnings import Warnings
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable
+
+    from weaviate._query.staged_query import StagedQuery, StageFlow
+    from weaviate.types import JsonObject
+
+
+# Rerank and generate by GraphQL for exactly the objects that a search has found: `module_calls`, for the other API.
+
+
+UUID = Field("id", "_uuid", {}, None)
+_SCORE = Field("score", "_score", {}, None)
+
+
+def selecting(field: Field, fields: Iterable[Field]) -> Field:
+    """Return a field with another selection."""
+    return replace(field, selection=Selection(tuple(fields)))
+
+
+def paid_fields(query: Field) -> list[Field]:
+    """Return the fields of `_additional` for which a module calls a model."""
+    return [item for field in _additional(query) for item in field.fields if item.name in PAID_FIELDS]
+
+
+def runs_for_candidates(query: Field, release: tuple[int, ...]) -> bool:
+    """Return True for a hybrid search whose modules would also run for its 100 candidates, as they do on 1.30."""
+    return "hybrid" in query.arguments and release < FIRST_WITH_MESSAGES
+
+
+def _additional(query: Field) -> list[Field]:
+    return [field for field in query.fields if field.name == "_additional"]
+
+
+class LaterModules:
+    """A query in two parts: `search` finds the objects, and `query_for` reranks and runs the single prompt for them.
+
+    A grouped task stays in the search: it is one call in any case, and needs the order.
+    """
+
+    def __init__(self, query: Field) -> None:
+        self._query = query
+        (self._additional,) = _additional(query)
+        first, self._later = [UUID], [UUID]
+        for field in self._additional.fields:
+            if field.name == "rerank":
+                self._later.append(selecting(field, [*field.fields, _SCORE]))
+            elif field.name == "generate" and field.arguments:
+                for name, value in with_shared_settings(field.arguments).items():
+                    part = replace(field, arguments={name: value})
+                    (self._later if name == "singleResult" else first).append(part)
+            else:
+                first.append(field)
+        others = [field for field in query.fields if field.name != "_additional"]
+        self.search = selecting(query, [*others, selecting(self._additional, first)])
+        self._grouped = next((field for field in first if field.name == "generate"), None)
+        self._inputs = [field for field in others if field.selection is None]  # "{ title }" reads only what is selected
+
+    @staticmethod
+    def fits(query: Field) -> bool:
+        """Return True if a query runs a module for each object, and can be divided."""
+        is_for_each = any(item.name == "rerank" or "singleResult" in item.arguments for item in paid_fields(query))
+        return is_for_each and len(_additional(query)) == 1 and query.arguments.keys().isdisjoint({"group", "groupBy"})
+
+    def has_uuids(self, rows: list[JsonObject]) -> bool:
+        """Return False if rows are not those of `search`, as from a mock that has one answer for all queries."""
+        return all(UUID.key in section(row, self._additional.key) for row in rows)
+
+    def query_for(self, rows: list[JsonObject]) -> Field:
+        """Return the query that runs the modules for the rows of the search."""
+        uuids = [row[self._additional.key][UUID.key] for row in rows]
+        scope = {key: value for key, value in self._query.arguments.items() if key in {"consistencyLevel", "tenant"}}
+        where = by_uuids(uuids)
+        query = replace(self._query, arguments={**scope, "where": where, "limit": len(uuids)})
+        return selecting(query, [*self._inputs, selecting(self._additional, self._later)])
+
+    def joined(self, rows: list[JsonObject], results: list[JsonObject]) -> list[JsonObject]:
+        """Return the rows of the search with the results of the modules. Objects that were deleted are missing."""
+        key = self._additional.key
+        # Servers put the result of a grouped task into the first row. After reranking, that may be another object.
+        grouped = None if self._grouped is None else rows[0][key][self._grouped.key]
+        by_uuid = {result[key].pop(UUID.key): result[key] for result in results}
+        joined: list[JsonObject] = []
+        for row in rows:
+            if (result := by_uuid.get(row[key].pop(UUID.key))) is not None:
+                cleared = {} if self._grouped is None else {self._grouped.key: None}
+                joined.append({**row, key: dict(sorted({**row[key], **cleared, **result}.items()))})
+        for name in (field.key for field in self._later if field.name == "rerank"):
+            order = sorted((-row[key][name][0].pop(_SCORE.key), place) for place, row in enumerate(joined))
+            joined = [joined[place] for _, place in order]
+        if self._grouped is not None and grouped and joined:
+            first, task = joined[0][key], self._grouped
+            own = [item.key for item in task.fields if item.name in {"error", "groupedResult"}]
+            first[task.key] = (first[task.key] or grouped) | {k: grouped[k] for k in own if grouped[k] is not None}
+        return joined
+
+
+# Find the searches that have a threshold, and answer them in several requests.
+
+
+_Rows: TypeAlias = "list[JsonObject] | None"
+
+_REASON = "a search within a distance, or its modules"
+
+_ON_ALL = frozenset({"autocut", "group", "groupBy"})
+"""Arguments that work on all objects found. They need the number of objects within the distance as limit."""
+
+_ONLY_UUIDS = Selection((Field("_additional", "_additional", {}, Selection((UUID,))),))
+
+
+class _FailedRequestError(Exception):
+    def __init__(self, answer: JsonObject) -> None:
+        super().__init__()
+        self.answer = answer
+
+
+def with_whole_distance(query: StagedQuery) -> StageFlow[JsonObject] | None:
+    """The stage that finds all objects within a distance by GraphQL, and runs modules only for the results."""
+    connection = query.context.connection
+    # Local mode returns all objects within a distance at once.
+    if connection.is_in_process or not _may_take_several_requests(query.build()):
+        return None
+    try:
+        roots = selected_fields(query.ast(), {}, query.operation_name).of_any().fields
+        gets = [(root, field) for root in roots if root.name == "Get" for field in root.fields]
+        searches = [
+            _Search(root, field, query)
+            for root, field in gets
+            if has_threshold(field.arguments) or runs_for_candidates(field, connection.apis.release)
+        ]
+    except INVALID_QUERY:
+        return None
+    return _answer_whole(query, roots, searches) if searches else None
+
+
+def _may_take_several_requests(text: str) -> bool:
+    """Return False if the text of a query shows that one request answers it. That saves parsing it."""
+    if "hybrid" in text and ("generate" in text or "rerank" in text):
+        return True
+    return any(word in text and re.search(rf"{word}[\s,]*:", text) for word in ("certainty", "distance"))
+
+
+def _answer_whole(query: StagedQuery, roots: tuple[Field, ...], searches: list[_Search]) -> StageFlow[JsonObject]:
+    """Answer a document by GraphQL. Each further request is for one class, so that no other module runs again."""
+    answer: JsonObject = {"data": {}}
+    apart = {(search.root.key, search.field.key) for search in searches if search.is_apart}
+    if not apart:
+        answer = yield query
+    elif rest := _without(roots, apart):
+        answer = yield query.with_roots([*map(node_of, rest)], _REASON)
+    # All searches come before their modules, because an unknown name in one of them discards the whole answer.
+    for step in (_Search.find, _Search.run_modules):
+        for search in searches:
+            if is_object(answer.get("data")):
+                answer = yield from search.update(answer, step)
+    return answer
+
+
+def _without(roots: tuple[Field, ...], keys: set[tuple[str, str]]) -> list[Field]:
+    kept = [(root, [field for field in root.fields if (root.key, field.key) not in keys]) for root in roots]
+    return [selecting(root, fields) if fields else root for root, fields in kept if fields or root.selection is None]
+
+
+class _Search:
+    """The query for one class. `is_apart` is True if sending it as it is would run a module in vain."""
+
+    def __init__(self, root: Field, field: Field, query: StagedQuery) -> None:
+        check_query(root.name, field)
+        self.root = root
+        self.field = field
+        self._query = query
+        release = query.context.connection.apis.release
+        self._offset: int = field.arguments.get("offset") or 0
+        self._is_open = asks_for_all(field.arguments)
+        # The filter ContainsAny came with 1.21.
+        self._later = LaterModules(field) if release >= (1, 21) and LaterModules.fits(field) else None
+        self._search = field if self._later is None else self._later.search
+        is_paid = bool(paid_fields(self._search))
+        on_all = not _ON_ALL.isdisjoint(field.arguments) or bool(self._offset and "sort" in field.arguments)
+        self._needs_count = self._is_open and (is_paid or on_all)
+        is_counted_first = self._needs_count and (is_paid or needs_embedding(field.arguments))
+        self.is_apart = self._later is not None or is_counted_first
+
+    def update(self, answer: JsonObject, step: Callable[[_Search, _Rows], StageFlow[_Rows]]) -> StageFlow[JsonObject]:
+        """Return an answer with the rows of this query after a step, or with the errors of a request that failed."""
+        data = section(answer["data"], self.root.key)
+        rows = data.get(self.field.key)
+        if not self.is_apart and (rows is None or not self._is_open):
+            return answer
+        try:
+            rows = yield from step(self, rows)
+        except _FailedRequestError as failed:
+            if not failed.answer.get("data"):
+                return failed.answer
+            rows, answer = None, {**answer, "errors": [*(answer.get("errors") or ()), *failed.answer["errors"]]}
+        root = dict(sorted({**data, self.field.key: rows}.items()))
+        return {**answer, "data": dict(sorted({**answer["data"], self.root.key: root}.items()))}
+
+    def run_modules(self, rows: _Rows) -> StageFlow[_Rows]:
+        """Return the rows with the results of the modules that the search left out."""
+        if not rows or self._later is None or not self._later.has_uuids(rows):
+            return rows
+        return self._later.joined(rows, (yield from self._rows(self._later.query_for(rows))))
+
+    def find(self, first: _Rows) -> StageFlow[list[JsonObject]]:
+        """Return the rows of the search. `first` are those of the query as it was written, if it was sent."""
+        search = self._search
+        if self._needs_count and (first != [] or self._offset):
+            kept = {key: value for key, value in search.arguments.items() if key not in _ON_ALL | {"offset", "sort"}}
+            count = len((yield from self._all(replace(search, arguments=kept, selection=_ONLY_UUIDS), None)))
+            if count >= FIRST_STEP and count > self._offset:
+                return (yield from self._rows(search, limit=count - self._offset))
+        elif self._is_open and (first is None or len(first) + self._offset >= FIRST_STEP):
+            return (yield from self._all(search, first))
+        return (yield from self._rows(search)) if first is None else first
+
+    def _all(self, field: Field, first: _Rows) -> StageFlow[list[JsonObject]]:
+        """Return the rows up to the highest limit that the server accepts."""
+        offset: int = field.arguments.get("offset") or 0
+        rows, was_refused = first or [], False
+        total = FIRST_STEP_WITH_EMBEDDING + offset if first is None else max(MOST_RESULTS, len(rows) + offset + 1)
+        while total > len(rows) + offset:
+            try:
+                rows = yield from self._rows(field, limit=total - offset)
+            except _FailedRequestError as failed:
+                lower = lower_limit(total, failed.answer["errors"])
+                if lower is None or (lower <= offset and first is None):
+                    raise
+                total, was_refused = lower, True
+                continue
+            if len(rows) + offset < total:
+                return rows
+            if not was_refused:
+                total = MOST_RESULTS if total < MOST_RESULTS else total * 10
+        Warnings.results_cut_off(len(rows) + offset)
+        return rows
+
+    def _rows(self, field: Field, **changes: int) -> StageFlow[list[JsonObject]]:
+        root = selecting(self.root, [replace(field, arguments={**field.arguments, **changes})])
+        answer = yield self._query.with_roots([node_of(root)], _REASON)
+        if answer.get("errors"):
+            raise _FailedRequestError(answer)
+        return list(section(answer.get("data"), root.key).get(field.key) or ())

@@ -1,0 +1,148 @@
+"""The last stages of a query that GraphQL answers: two workarounds, and the request itself."""
+
+from __future__ import annotations
+
+from itertools import dropwhile
+from typing import TYPE_CHECKING, Any
+
+from graphql import SKIP, DirectiveNode, FieldNode, FragmentDefinitionNode, SelectionSetNode, Visitor, visit
+
+from weaviate._core.definitions import section
+from weaviate._core.server_faults import REFERENCE_AFTER_MODULE
+from weaviate._query.query_nodes import is_module_call
+from weaviate._query.staged_query import INVALID_QUERY, answer_to
+from weaviate._server.catalog import resolve_all
+from weaviate._server.error_texts import alias_in_filter, graphql_refusal
+from weaviate.connect.message_api import FIRST_WITH_MESSAGES
+from weaviate.connect.operations import decode_object
+from weaviate.connect.repeatable import PAID_FIELDS
+from weaviate.gql.document import argument_node, boolean_node, name_node, selections
+from weaviate.gql.execute import post_graphql
+from weaviate.types import is_list, is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Collection, Mapping
+
+    from graphql import SelectionNode
+
+    from weaviate._query.staged_query import StagedQuery, StageFlow
+    from weaviate.connect.flow import Flow
+    from weaviate.connect.transport import Response
+    from weaviate.types import JsonObject
+
+
+class GraphQLOffError(Exception):
+    """The server answers no GraphQL request of this client."""
+
+    def __init__(self, reason: str, response: Response) -> None:
+        super().__init__(reason)
+        self.response = response
+
+
+def post(query: StagedQuery) -> Flow[JsonObject]:
+    """The stage that sends a query to `/v1/graphql`. Raises `GraphQLOffError`."""
+    apis = query.context.connection.apis
+    request = post_graphql(query, query.operation_name)
+    response = yield from request if query.spending is None else query.spending.watch(request)
+    reason = graphql_refusal(response)
+    if reason is not None or response.status_code == 200:
+        apis.saw_graphql(is_on=reason is None)
+    if reason is None or (response.status_code == 403 and apis.release < FIRST_WITH_MESSAGES):
+        return decode_object(response, "Query")
+    raise GraphQLOffError(reason, response)
+
+
+def with_classes_for_aliases(query: StagedQuery) -> StageFlow[JsonObject]:
+    """The stage for filters on a class that is named by an alias.
+
+    Symptom: GraphQL looks for the properties of the filter under the alias, and fails.
+    Remedy: ask the failed parts again by the names of their classes. The others are not repeated: they may cost money.
+    Cost: two more requests, only after that error.
+    """
+    answer: JsonObject = yield query
+    errors: list[Any] = answer["errors"] if is_list(answer.get("errors")) else []
+    names = [(error, name) for error in errors if (name := _unknown_class(error))]
+    classes = yield from resolve_all(name for _, name in names)
+    failed = [error for error, name in names if classes[name] != name]
+    if not failed:
+        return answer
+    paths = {tuple(error["path"]) for error in failed}
+    second = yield query.with_document(visit(query.ast(), _FailedFields(paths, classes)), "a filter on an alias")
+    for root, key in paths:
+        answer["data"][root][key] = section(section(second, "data"), root).get(key)
+    errors = [error for error in errors if error not in failed] + list(second.get("errors") or ())
+    return {"data": answer["data"], "errors": errors} if errors else {"data": answer["data"]}
+
+
+def _unknown_class(error: object) -> str | None:
+    # The error of a filter has the path [root, class]. Errors of the whole query have the path null.
+    if not is_object(error) or len(error.get("path") or ()) != 2:
+        return None
+    return alias_in_filter(str(error.get("message")))
+
+
+class _FailedFields(Visitor):
+    """Gives the failed fields the names of their classes, and skips the others, so that fragments stay in use."""
+
+    def __init__(self, paths: Collection[tuple[str, ...]], classes: Mapping[str, str]) -> None:
+        super().__init__()
+        self._paths = paths
+        self._classes = classes
+
+    def leave_field(
+        self, node: FieldNode, _key: object, _parent: object, _path: object, ancestors: list[Any]
+    ) -> FieldNode | None:
+        path = tuple((each.alias or each.name).value for each in (*ancestors, node) if isinstance(each, FieldNode))
+        owner = next(
+            (each.type_condition.name.value for each in ancestors if isinstance(each, FragmentDefinitionNode)), None
+        )
+        if owner in {"GetObjectsObj", "AggregateObjectsObj"} and len(path) == 1:
+            has_failed = any(each[1:] == path for each in self._paths)
+        elif owner in {None, "WeaviateObj"} and len(path) <= 2:
+            has_failed = any(each[: len(path)] == path for each in self._paths)
+        else:
+            return None
+        skip = DirectiveNode(name=name_node("skip"), arguments=(argument_node("if", boolean_node(value=True)),))
+        return FieldNode(
+            alias=node.alias or node.name,
+            name=name_node(self._classes.get(node.name.value, node.name.value)),
+            arguments=node.arguments,
+            directives=node.directives if has_failed else (skip,),
+            selection_set=node.selection_set,
+        )
+
+
+def with_modules_last(query: StagedQuery) -> StageFlow[JsonObject] | None:
+    """The stage that selects references before modules. It comes last, because earlier stages sort the fields.
+
+    Symptom: GraphQL adds the properties that a module names to the selection, and only the first mention of a
+    reference counts. So the reference is null.
+    Remedy: select `_additional` last.
+    Cost: none.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/graphql/local/get/class_builder_fields.go#L728
+    """
+    text = query.build()
+    if "..." not in text or not any(name in text for name in PAID_FIELDS):
+        return None
+    if not REFERENCE_AFTER_MODULE.is_in(query.context.connection.apis.release):
+        return None
+    try:
+        changed = visit(query.ast(), _ModulesLast())
+    except INVALID_QUERY:
+        return None
+    return None if changed is query.ast() else answer_to(query.with_document(changed, "a reference after a module"))
+
+
+class _ModulesLast(Visitor):
+    def enter_argument(self, *_: object) -> object:
+        return SKIP  # it may have a long vector
+
+    def leave_selection_set(self, node: SelectionSetNode, *_: object) -> SelectionSetNode | None:
+        from_module = dropwhile(lambda each: not is_module_call(each), node.selections)
+        if not any(map(_is_reference, from_module)):
+            return None
+        return SelectionSetNode(selections=tuple(sorted(node.selections, key=is_module_call)))
+
+
+def _is_reference(node: SelectionNode) -> bool:
+    return any(not isinstance(each, FieldNode) for each in selections(node))

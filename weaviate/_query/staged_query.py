@@ -1,0 +1,194 @@
+"""A query on its way through the stages, and the driver that runs them.
+
+A stage is a function that takes a `StagedQuery`. It returns None if it has nothing to do. Otherwise it returns a flow
+that may also yield queries: the later stages answer them.
+
+    def with_retry(query: StagedQuery) -> StageFlow[JsonObject]:
+        answer = yield query
+        return (yield query) if answer.get("errors") else answer
+"""
+
+from __future__ import annotations
+
+import logging
+from dataclasses import dataclass
+from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
+
+from graphql import EnumValueNode, FieldNode, GraphQLError, ObjectValueNode, Visitor, visit
+
+from weaviate._query.query_nodes import calls_models, plain_roots
+from weaviate.connect.flow import Concurrent, intercept
+from weaviate.connect.operations import Operation
+from weaviate.connect.repeatable import is_paid, may_have_run
+from weaviate.exceptions import WeaviateQueryError
+from weaviate.gql.document import print_node, print_short, query_document, selections
+from weaviate.gql.execute import QueryDocument, QueryText
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Generator, Sequence
+
+    from graphql import ArgumentNode, DocumentNode, ObjectFieldNode
+
+    from weaviate._server.catalog import Catalog
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow, FlowStep
+    from weaviate.connect.transport import Response
+    from weaviate.gql.execute import QueryLike
+    from weaviate.search.known_names import KnownNames
+    from weaviate.types import JsonObject
+
+T = TypeVar("T")
+
+StageFlow: TypeAlias = "Generator[FlowStep | StagedQuery, Any, T]"
+Stage: TypeAlias = "Callable[[StagedQuery], StageFlow[JsonObject] | None]"
+
+INVALID_QUERY = (GraphQLError, RecursionError, WeaviateQueryError)
+"""The errors of reading a query. A stage passes such a query on, and its answer has the error."""
+
+_LOG = logging.getLogger("weaviate")
+
+
+@dataclass(frozen=True, slots=True)
+class QueryContext:
+    """The parts of a client that the stages use."""
+
+    connection: BaseConnection
+    catalog: Catalog
+    names: KnownNames
+
+
+class Spending:
+    """Watches the requests of one query. Once a paid one may have run, the query must not start again."""
+
+    has_paid = False
+
+    def watch(self, flow: Flow[T]) -> Flow[T]:
+        """Run a flow, and note if it calls a paid model."""
+        return intercept(flow, self._send)
+
+    def _send(self, step: FlowStep) -> Flow[Response]:
+        before = self.has_paid or isinstance(step, Concurrent)  # only generations run concurrently
+        self.has_paid = before or (isinstance(step, Operation) and is_paid(step))
+        response = yield step
+        self.has_paid = before or (self.has_paid and may_have_run(response))
+        return response
+
+
+class StagedQuery:
+    """A query that is parsed and printed at most once, however many stages read it."""
+
+    def __init__(self, source: QueryLike, operation_name: str | None, context: QueryContext) -> None:
+        self.operation_name = operation_name
+        self.context = context
+        self.written_text = source.build() if isinstance(source, (QueryDocument, QueryText)) else None
+        """The text of a query that the user wrote. None for a builder's, which has no variables or named fragments."""
+        self.spending: Spending | None = None
+        self._source = source
+        self._text = self.written_text
+        self._document: DocumentNode | None = None
+        self._roots: Sequence[FieldNode] | None = None
+
+    def ast(self) -> DocumentNode:
+        """Return the query as a graphql-core document. Raises one of `INVALID_QUERY`."""
+        if self._document is None:
+            self._document = self._source.ast()
+        return self._document
+
+    def build(self) -> str:
+        """Return the query as text."""
+        if self._text is None:
+            self._text = self._source.build()
+        return self._text
+
+    def roots(self) -> Sequence[FieldNode]:
+        """Return the fields `Get` and `Aggregate`, without variables or directives. Raises one of `INVALID_QUERY`."""
+        if self._roots is None:
+            self._roots = plain_roots(self.ast(), self.written_text, self.operation_name)
+        return self._roots
+
+    def classes(self) -> list[tuple[FieldNode, FieldNode]]:
+        """Return the query for each class, after its root. Raises one of `INVALID_QUERY`."""
+        return [(root, node) for root in self.roots() for node in selections(root) if isinstance(node, FieldNode)]
+
+    def is_paid(self) -> bool:
+        """Return True if a module may call a model for the query: to embed a search, to rerank or to generate."""
+        queries = [node for _, node in self.classes()]
+        names = {each.name.value for node in queries for each in node.arguments or ()} - {"nearObject", "nearVector"}
+        return any(name.startswith(("ask", "hybrid", "near")) for name in names) or any(map(calls_models, queries))
+
+    def with_roots(self, roots: Sequence[FieldNode], reason: str) -> StagedQuery:
+        """Return the query that a workaround sends in place of this one, or beside it. `reason` is for the log."""
+        document = query_document(*roots)
+        log_workaround(document, reason, self.context.connection)
+        derived = StagedQuery(_PlainDocument(document), None, self.context)
+        derived.spending = self.spending
+        return derived
+
+    def with_document(self, document: DocumentNode, reason: str) -> StagedQuery:
+        """`with_roots` for a changed copy of the whole document, with its fragments and operations."""
+        log_workaround(document, reason, self.context.connection)
+        derived = StagedQuery(QueryDocument(document), self.operation_name, self.context)
+        derived.spending = self.spending
+        return derived
+
+
+@dataclass(frozen=True, slots=True)
+class _PlainDocument:
+    """A document that the client has made. Like a builder's, it needs no normalizing."""
+
+    document: DocumentNode
+
+    def ast(self) -> DocumentNode:
+        return self.document
+
+    def build(self) -> str:
+        return print_node(self.document)
+
+
+def answer_to(query: StagedQuery) -> StageFlow[JsonObject]:
+    """Pass a query on to the later stages, and return their answer."""
+    answer: JsonObject = yield query
+    return answer
+
+
+def run_stages(stages: Sequence[Stage], query: StagedQuery) -> Flow[JsonObject]:
+    """Return the answer of the first stage that has something to do. The last stage must answer every query."""
+    for position, stage in enumerate(stages, 1):
+        if (flow := stage(query)) is not None:
+            return answered_by(stages[position:], flow)
+    raise AssertionError("no stage has answered the query")
+
+
+def answered_by(stages: Sequence[Stage], flow: StageFlow[T]) -> Flow[T]:
+    """Run a flow, and let some stages answer the queries that it yields."""
+
+    def answer(step: FlowStep | StagedQuery) -> Flow[Any]:
+        if isinstance(step, StagedQuery):
+            return (yield from run_stages(stages, step))
+        return (yield step)
+
+    return intercept(flow, answer)
+
+
+# The debug log. Values are the users' data, so they appear only with `Config(trace_queries=True)`.
+
+
+_WITHOUT_DATA = frozenset({"limit", "objectLimit", "offset", "operator", "path", "sort", "valueBoolean"})
+
+
+def log_workaround(document: DocumentNode, reason: str, connection: BaseConnection) -> None:
+    """Log what a workaround sends, at level DEBUG."""
+    if _LOG.isEnabledFor(logging.DEBUG):
+        shown = document if connection.trace_queries else visit(document, _ValueMask())
+        _LOG.debug("workaround for %s: %s", reason, print_short(shown))
+
+
+class _ValueMask(Visitor):
+    def enter_argument(self, node: ArgumentNode | ObjectFieldNode, *_: object) -> object:
+        if node.name.value in _WITHOUT_DATA or isinstance(node.value, EnumValueNode):
+            return self.SKIP
+        if node.name.value == "operands" or isinstance(node.value, ObjectValueNode):
+            return None
+        return type(node)(name=node.name, value=EnumValueNode(value="?"))
+
+    enter_object_field = enter_argument

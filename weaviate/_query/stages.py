@@ -1,0 +1,182 @@
+"""The stages between a built query and its answer, in their order, and `QueryApi`, which runs them."""
+
+from __future__ import annotations
+
+from functools import cached_property
+from typing import TYPE_CHECKING, Any, NamedTuple
+
+from weaviate._query.api_choice import choose_api
+from weaviate._query.class_request import ClassRequest
+from weaviate._query.class_stage import ForEachClass
+from weaviate._query.conditions import by_uuids, combined, with_enum_names
+from weaviate._query.default_vector import with_default_vectors
+from weaviate._query.distance_searches import with_whole_distance
+from weaviate._query.graphql_stages import post, with_classes_for_aliases, with_modules_last
+from weaviate._query.look_ups import uuids_of
+from weaviate._query.staged_query import QueryContext, StagedQuery, answered_by, run_stages
+from weaviate._query.workarounds.geo_filters import GeoFilter
+from weaviate._query.workarounds.keyword_aggregates import KeywordAggregate
+from weaviate._query.workarounds.negations import CountByUuids, NegatedCount, OldVersions
+from weaviate._query.workarounds.null_filters import NullFilter
+from weaviate._query.workarounds.pages import PageOfShards, RangePage
+from weaviate._query.workarounds.sorts import AscendingSort, DescendingSort, SortOfShards, TiesOfShards
+from weaviate._query.workarounds.vector_searches import BoostThreshold, HybridAggregate, OpenDistance
+from weaviate._query.workarounds.writes import SparedUuids, StaleNullState
+from weaviate._server.catalog import Catalog
+from weaviate._server.error_texts import lower_limit
+from weaviate.exceptions import WeaviateGraphQLError
+from weaviate.gql.document import field_node
+from weaviate.gql.execute import QueryText
+from weaviate.gql.get import GetQuery
+from weaviate.search.known_names import KnownNames
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from weaviate._query.staged_query import Stage
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.gql.builder import ClassQuery
+    from weaviate.gql.execute import QueryLike
+    from weaviate.types import JsonObject
+
+FOR_EACH_CLASS = ForEachClass(
+    # These only warn, so they read the request as the user wrote it.
+    BoostThreshold,
+    HybridAggregate,
+    CountByUuids,
+    # These decide which objects match.
+    KeywordAggregate,
+    SparedUuids,
+    StaleNullState,
+    NullFilter,
+    GeoFilter,
+    OldVersions,
+    NegatedCount,
+    OpenDistance,
+    # These decide which matches are on the page. The first two may add a sort, which the later ones then see.
+    RangePage,
+    PageOfShards,
+    TiesOfShards,
+    AscendingSort,
+    DescendingSort,
+    SortOfShards,
+)
+
+STAGES: tuple[Stage, ...] = (
+    FOR_EACH_CLASS,
+    with_default_vectors,
+    choose_api,  # answers by search messages, or passes the query on to GraphQL
+    with_whole_distance,
+    with_classes_for_aliases,
+    with_modules_last,
+    post,
+)
+
+STAGES_WITHOUT_REPAIRS: tuple[Stage, ...] = (FOR_EACH_CLASS, choose_api, post)
+"""`FOR_EACH_CLASS` then runs only what is not optional."""
+
+
+class RightFilter(NamedTuple):
+    """The filter that matches on the server what the user's filter means.
+
+    A filter that `is_provisional` may also match an object that is written later. A delete or update must find its
+    matches first, and then use `QueryApi.write_filter` with their uuids.
+    """
+
+    where: JsonObject
+    is_provisional: bool = False
+
+
+class QueryApi:
+    """Sends the queries of one client through the stages. Jobs use it for their own queries and filters."""
+
+    _uuids_at_once = 1000
+
+    def __init__(self, connection: BaseConnection) -> None:
+        self._connection = connection
+
+    @cached_property
+    def _context(self) -> QueryContext:
+        connection = self._connection
+        catalog = Catalog.of(connection)
+        names = KnownNames(connection.apis, catalog, only_if_needed=not connection.repairs)
+        return QueryContext(connection, catalog, names)
+
+    @property
+    def _stages(self) -> tuple[Stage, ...]:
+        return STAGES if self._connection.repairs else STAGES_WITHOUT_REPAIRS
+
+    def __getstate__(self) -> dict[str, object]:
+        return {"_connection": self._connection}
+
+    def execute(self, query: QueryLike, operation_name: str | None = None) -> Flow[JsonObject]:
+        """Send a query and return the right answer: `{"data": ..., "errors": [...]}`."""
+        return run_stages(self._stages, StagedQuery(query, operation_name, self._context))
+
+    # The filters of jobs. They are checked, and have the keys of GraphQL. The result is the same object if it is right.
+
+    def read_filter(self, name: str, tenant: str | None, where: JsonObject) -> Flow[RightFilter]:
+        """Return the filter for an iteration or an export."""
+        return self._right_filter(ClassRequest("Read", field_node(name), {"where": where, "tenant": tenant}))
+
+    def write_filter(
+        self, name: str, tenant: str | None, where: JsonObject, among: Sequence[str] | None = None
+    ) -> Flow[RightFilter]:
+        """Return the filter for a delete or an update. With `among`, it is for these objects, and not provisional."""
+        if among is not None:
+            where = combined("And", where, by_uuids(among))
+        arguments = {"where": where, "tenant": tenant}
+        return self._right_filter(ClassRequest("Write", field_node(name), arguments, among=among))
+
+    def _right_filter(self, request: ClassRequest) -> Flow[RightFilter]:
+        if not FOR_EACH_CLASS.applies_to_filter(request.kind, request.where, self._connection):
+            return RightFilter(request.where)
+        no_query = StagedQuery(QueryText(""), None, self._context)  # look-ups take their context from a query
+        flow = FOR_EACH_CLASS.right_filter(no_query, request.changed(where=with_enum_names(request.where)))
+        right = yield from answered_by(self._stages[1:], flow)
+        return RightFilter(right.where if right.reasons else request.where, right.is_provisional)
+
+    # The queries of jobs. They raise `WeaviateGraphQLError` if a query fails. With `as_written`, the caller knows that
+    # the filter is right.
+
+    def count(self, name: str, tenant: str | None, where: Any, *, as_written: bool = False) -> Flow[int]:
+        """Return the number of matches, with the expired ones."""
+        from weaviate.gql.aggregate import AggregateQuery
+
+        query = AggregateQuery[Any](name, None).with_meta_count().with_where(where)
+        groups = yield from self._rows(query, tenant, as_written=as_written)
+        return sum(group["meta"]["count"] for group in groups)
+
+    def find(
+        self, name: str, tenant: str | None, where: Any, limit: int, properties: Sequence[str] = ()
+    ) -> Flow[dict[str, JsonObject]]:
+        """Return some matches of a right filter by their uuids, with some properties."""
+        query = GetQuery[Any](name, list(properties) or None, None).with_additional("id")
+        rows = yield from self._rows(query.with_where(where).with_limit(limit), tenant, as_written=True)
+        return dict(zip(uuids_of(rows), rows, strict=True))
+
+    def among(self, name: str, tenant: str | None, uuids: Sequence[str], *, consistent: bool = False) -> Flow[set[str]]:
+        """Return the uuids that a class has. With `consistent`, only those on which all replicas agree."""
+        found: set[str] = set()
+        while some := list(uuids[: self._uuids_at_once]):
+            query = GetQuery[Any](name, None, None).with_additional("id").with_where(by_uuids(some))
+            if consistent:
+                query.with_additional("isConsistent").with_consistency_level("ALL")
+            try:
+                rows = yield from self._rows(query.with_limit(len(some)), tenant, as_written=True)
+            except WeaviateGraphQLError as error:
+                if (lower := lower_limit(len(some), error)) is None:
+                    raise
+                self._uuids_at_once = lower
+            else:
+                found.update(uuids_of(row for row in rows if not consistent or row["_additional"]["isConsistent"]))
+                uuids = uuids[len(some) :]
+        return found
+
+    def _rows(self, query: ClassQuery[Any], tenant: str | None, *, as_written: bool) -> Flow[list[JsonObject]]:
+        staged = StagedQuery(query if tenant is None else query.with_tenant(tenant), None, self._context)
+        answer = yield from run_stages(self._stages[1:] if as_written else self._stages, staged)
+        if answer.get("errors"):
+            raise WeaviateGraphQLError(answer["errors"], answer.get("data"))
+        return [row for root in answer["data"].values() for rows in root.values() for row in rows]

@@ -1,0 +1,149 @@
+"""`aggregate(...).with_bm25(...)`: the words of a keyword search as a filter."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.arguments import property_name_of
+from weaviate._core.definitions import properties_by_name, section
+from weaviate._core.hints import did_you_mean
+from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
+from weaviate._query.class_request import Workaround, rows_of
+from weaviate._query.conditions import combined, condition, listed, narrowed, no_object
+from weaviate._server.catalog import visible_class
+from weaviate.connect import operations
+from weaviate.connect.operations import decode_object, expect
+from weaviate.exceptions import QueryValueError, ServerTooOldError
+
+if TYPE_CHECKING:
+    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+
+class KeywordAggregate(Workaround):
+    """Aggregate the objects that a keyword search finds.
+
+    Symptom: servers have no `bm25` in aggregates. So there is no plain request, and a failed look-up is an error.
+    Remedy: turn the words of the search into a filter.
+    Cost: one request for the class, and one for the tokens of each tokenization.
+    """
+
+    name = "an aggregate by keywords"
+    fault = None
+    kinds = frozenset({"Aggregate"})
+    triggers = frozenset({"bm25"})
+    is_optional = False
+
+    def applies(self, request: ClassRequest) -> bool:
+        return "bm25" in request.arguments
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        if others := sorted({*request.searches, "objectLimit"} & request.arguments.keys() - {"bm25"}):
+            raise QueryValueError(
+                f"an aggregate with bm25 is of all objects that have the words: leave {others[0]} out"
+            )
+        if not (definition := (yield from visible_class(request.class_name))):
+            raise QueryValueError(
+                f"bm25 needs the definition of {request.class_name}: it does not exist, or you may not read it"
+            )
+        release = self.server.connection.apis.release
+        words = yield from _keyword_filter(request.arguments["bm25"], definition, release)
+        return (yield from rows_of(request.changed(bm25=None, where=narrowed(request.where, words))))
+
+
+_FIRST_WITH_TOKENS = (1, 37)
+"""From this version on, servers tell the tokens of a text, and their filters drop stopwords only for `word`."""
+
+
+def _keyword_filter(search: JsonObject, definition: JsonObject, release: tuple[int, ...]) -> Flow[JsonObject]:
+    """Return a filter for the objects that a keyword search finds in a class."""
+    operator = _operator(section(search, "searchOperator"))
+    if not search.get("query"):
+        raise QueryValueError("bm25.query is empty: leave with_bm25 out to aggregate all objects")
+    by_analyzer: dict[str, list[str]] = {}
+    words: dict[str, list[str]] = {}
+    for item in _searched(listed(search.get("properties")), definition):
+        analyzer = repr((item["tokenization"], section(item, "textAnalyzer")))
+        if analyzer not in by_analyzer:
+            by_analyzer[analyzer] = yield from _words(search["query"], item, definition, release)
+        words[item["name"]] = by_analyzer[analyzer]
+    if operator == "AndCross" and len(by_analyzer) > 1:
+        raise QueryValueError(f"the operator AndCross needs one tokenization, but {', '.join(words)} have several")
+    # A search for only stopwords finds nothing, but servers refuse a filter for them.
+    if not any(words.values()):
+        return no_object()
+    if operator == "AndCross":
+        (shared,) = by_analyzer.values()
+        places = ([condition(name, "Equal", valueText=word) for name in words] for word in shared)
+        return combined("And", *(combined("Or", *each) for each in places))
+    # With And, servers want all words within one property.
+    contains = "ContainsAll" if operator == "And" else "ContainsAny"
+    return combined("Or", *(condition(name, contains, valueText=each) for name, each in words.items() if each))
+
+
+def _operator(given: JsonObject) -> str:
+    operator, minimum = given.get("operator") or "Or", given.get("minimumOrTokensMatch") or 0
+    if operator == "Or" and minimum > 1:
+        raise QueryValueError(
+            f"minimumOrTokensMatch is {minimum}: an aggregate finds keywords by a filter, which matches any of the"
+            " words or all of them. Use 1, or the operator And"
+        )
+    return operator
+
+
+def _searched(names: list[str], definition: JsonObject) -> list[JsonObject]:
+    """Return the properties that a search looks into. Weights change the order of its results, not their number."""
+    searchable = {
+        name: item
+        for name, item in properties_by_name(definition).items()
+        if item["dataType"][0] in {"text", "text[]"} and item.get("indexSearchable") is not False
+    }
+    wanted = [property_name_of(name.partition("^")[0]) for name in names] or list(searchable)
+    if not wanted:
+        raise QueryValueError(f"{definition['class']} has no text property with indexSearchable, which bm25 needs")
+    for name in wanted:
+        if name not in searchable:
+            hint = did_you_mean(name, searchable) or f": it has {', '.join(searchable) or 'none'}"
+            raise QueryValueError(f"{definition['class']} has no text property {name!r} with indexSearchable{hint}")
+    return [searchable[name] for name in wanted]
+
+
+def _words(text: str, item: JsonObject, definition: JsonObject, release: tuple[int, ...]) -> Flow[list[str]]:
+    """Return the tokens that a search looks for in a property. It drops stopwords only for `word`."""
+    if release < _FIRST_WITH_TOKENS:
+        return _own_words(text, item, definition)
+    # The endpoint drops stopwords from "query" for every tokenization, unlike the search:
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_tokenize.go#L229-L238
+    tokens = yield from _tokens(text, item, definition)
+    words: list[str] = list(
+        filter(None, dict.fromkeys(tokens["query" if item["tokenization"] == "word" else "indexed"] or ()))
+    )
+    if item["tokenization"] not in TOKENIZERS:  # a filter splits its values again, and dictionaries go by the context
+        for word in words:
+            if (parts := (yield from _tokens(word, item, definition))["indexed"]) != [word]:
+                raise QueryValueError(
+                    f"an aggregate finds keywords by a filter, and the tokenization {item['tokenization']} of"
+                    f" {item['name']} would split {word!r} into {parts} there. Count the results of query.get"
+                )
+    return words
+
+
+def _tokens(text: str, item: JsonObject, definition: JsonObject) -> Flow[Any]:
+    operation = operations.schema_objects_properties_tokenize.build(
+        definition["class"], item["name"], body={"text": text}
+    )
+    context = f"Get the tokens for {definition['class']}.{item['name']}"
+    return decode_object(expect((yield operation), context, 200), context)
+
+
+def _own_words(text: str, item: JsonObject, definition: JsonObject) -> list[str]:
+    """Return `_words` for a server that does not tell them."""
+    needs = f"an aggregate by keywords in {item['name']} needs Weaviate 1.37 or newer"
+    if item["tokenization"] not in TOKENIZERS:
+        raise ServerTooOldError(f"{needs}: older servers don't tell the tokens of {item['tokenization']}")
+    words = dict.fromkeys(filter(None, Analyzer.of(item).tokens(text)))
+    stopwords = stopwords_of(item, section(definition, "invertedIndexConfig"))
+    if item["tokenization"] != "word" and (dropped := words.keys() & stopwords):
+        raise ServerTooOldError(f"{needs}: the search finds the stopword {min(dropped)!r}, which older filters drop")
+    return [word for word in words if word not in stopwords]

@@ -1,0 +1,167 @@
+"""Workarounds for NotEqual, ContainsNone and Not.
+
+Servers answer these by removing the matches from a list of all objects that a shard ever had. That list can have
+deleted objects, and the old versions of changed ones.
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import properties_by_name
+from weaviate._query.class_request import ALL_KINDS, Workaround, rows_of
+from weaviate._query.conditions import (
+    METADATA,
+    NEGATIONS,
+    combined,
+    conditions,
+    every_object,
+    listed,
+    operators_in,
+    property_of,
+    sort_key,
+)
+from weaviate.gql.document import fields_of, key_of
+from weaviate.search.thresholds import MOST_RESULTS
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Collection
+
+    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.staged_query import StageFlow
+    from weaviate.types import JsonObject
+
+
+class OldVersions(Workaround):
+    """Keep the old versions of changed objects out of a negated filter.
+
+    Symptom: the filter matches an old version, and the server returns or deletes the current one.
+    Remedy: also ask for `_id Like *`, which only current versions match. Searches don't need that.
+    Cost: the server reads all uuids. The client says so once for a large class.
+    https://github.com/weaviate/weaviate/blob/v1.30.23/adapters/repos/db/lsmkv/bucket.go#L638-L651
+    """
+
+    name = "a negated filter"
+    fault = server_faults.OLD_VERSIONS
+    kinds = ALL_KINDS
+    triggers = NEGATIONS
+
+    def applies(self, request: ClassRequest) -> bool:
+        return not request.searches and _may_be_negative(request.where)
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        if request.kind == "Get":
+            yield from self.server.warn_if_slow("Weaviate 1.37 and newer don't need it.")
+        return (yield from rows_of(request.changed(where=combined("And", request.where, every_object()))))
+
+
+class CountByUuids(Workaround):
+    """Warn of a count that `OldVersions` or `GeoFilter` repairs with a filter by uuids.
+
+    Symptom: the index of uuids has a few old versions too, and a count does not look for the objects.
+    Remedy: none.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/filtered.go#L366
+    """
+
+    name = "a count by uuids"
+    fault = server_faults.COUNT_BY_UUIDS
+    kinds = frozenset({"Aggregate"})
+    triggers = NEGATIONS | {"WithinGeoRange"}
+
+    def applies(self, request: ClassRequest) -> bool:
+        uses_uuids = _may_be_negative(request.where) or "WithinGeoRange" in operators_in(request.where)
+        return uses_uuids and bool(_count_keys(request))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        server_faults.COUNT_BY_UUIDS.warn(request.class_name)
+        return rows_of(request)
+
+
+class NegatedCount(Workaround):
+    """Keep deleted objects out of the count of a negated filter.
+
+    Symptom: after a restart, `meta { count }` includes deleted objects and old versions.
+    Remedy: send the plain request, and check that the server can list that many objects. If it can't, or if there are
+    too many to list, subtract the objects that don't match from the size of the class.
+    Cost: the check reads the matches again, and the subtraction reads the other objects.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/filtered.go#L366
+    """
+
+    name = "a negated count"
+    fault = server_faults.NEGATED_COUNT
+    kinds = frozenset({"Aggregate"})
+    triggers = NEGATIONS
+
+    def applies(self, request: ClassRequest) -> bool:
+        is_real = not self.server.connection.apis.is_local_mode
+        return is_real and _may_be_negative(request.where) and bool(_count_keys(request))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        rows = yield from rows_of(request)
+        places = [(row[meta], key) for row in rows for meta, key in _count_keys(request) if row.get(meta)]
+        if counted := max((owner.get(key) or 0 for owner, key in places), default=0):
+            living = yield from self._count_living(request.where, counted)
+            for owner, key in places:
+                owner[key] = living
+        return rows
+
+    def _count_living(self, where: JsonObject, counted: int) -> StageFlow[int]:
+        server = self.server
+        if counted <= MOST_RESULTS and (yield from server.has_more_than(counted - 1, where, sort=sort_key("_id"))):
+            return counted
+        if not _is_negative(where, (yield from self._negated_by_list(where))):
+            return counted
+        others = yield from server.count(combined("Not", where))
+        if others > 10 * counted:
+            yield from server.warn_if_slow("A filter without a negation avoids that.", number=others)
+        # The two counts are of different moments, but the plain count is never too low.
+        return max(0, min(counted, (yield from server.count()) - others))
+
+    def _negated_by_list(self, where: JsonObject) -> StageFlow[set[str]]:
+        """Return the paths on which NotEqual and ContainsNone use the list of all objects.
+
+        A range index and the index of nested properties find the other values directly.
+        """
+        paths = {property_of(each) for each in conditions(where) if each.get("operator") in NEGATIONS}
+        names = {path for path in paths if path and "." not in path}
+        if names <= METADATA:
+            return names
+        properties = properties_by_name((yield from self.server.definition(fresh=True)))
+        by_range_index = {
+            name
+            for name, item in properties.items()
+            if item.get("indexRangeFilters") and item.get("indexFilterable") is False
+        }
+        return names - by_range_index
+
+
+def _count_keys(request: ClassRequest) -> list[tuple[str, str]]:
+    """Return the keys of each `meta { count }`. Groups and searches look for the objects, and count rightly."""
+    if request.searches or "groupBy" in request.arguments:
+        return []
+    metas = [each for each in fields_of(request.given) if each.name.value == "meta"]
+    return [(key_of(meta), key_of(each)) for meta in metas for each in fields_of(meta) if each.name.value == "count"]
+
+
+def _may_be_negative(where: Any) -> bool:
+    """Return True if a filter may match an object that is in no index."""
+    operator = where.get("operator") if is_object(where) else None
+    if operator == "And":
+        return all(map(_may_be_negative, listed(where.get("operands"))))
+    if operator == "Or":
+        return any(map(_may_be_negative, listed(where.get("operands"))))
+    return operator == "Not" or (operator in ("ContainsNone", "NotEqual") and bool(property_of(where)))
+
+
+def _is_negative(where: JsonObject, negated_by_list: Collection[str]) -> bool:
+    """Return True if a valid filter matches an object that is in no index."""
+    operands = [_is_negative(operand, negated_by_list) for operand in listed(where.get("operands"))]
+    if where["operator"] == "And":
+        return all(operands)
+    if where["operator"] == "Or":
+        return any(operands)
+    if where["operator"] == "Not":
+        return not any(operands)
+    return where["operator"] in NEGATIONS and property_of(where) in negated_by_list

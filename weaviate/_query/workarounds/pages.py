@@ -1,0 +1,163 @@
+"""Workarounds for the pages of a filter."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import has_several_shards
+from weaviate._query.class_request import Workaround, rows_of
+from weaviate._query.conditions import (
+    METADATA,
+    RANGES,
+    VALUE_KEYS,
+    combined,
+    comparable,
+    condition,
+    is_descending,
+    lone_range,
+    narrowed,
+    property_of,
+    read_whole,
+    sort_key,
+)
+from weaviate._query.look_ups import FEW
+from weaviate._query.workarounds.sort_bounds import IndexedProperty, bound_of_page
+from weaviate._query.workarounds.sorts import may_have_shards
+from weaviate.search.fields import EnumName
+
+if TYPE_CHECKING:
+    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.staged_query import StageFlow
+    from weaviate.types import JsonObject
+
+_SAMPLE = 400
+"""The objects that show if a range is slow to read."""
+
+_MOST_ABOVE = 5000
+"""Pages by key in descending order are cheap while at most this number of objects come before them."""
+
+_COMPLEMENTS = {"LessThan": "GreaterThanEqual", "LessThanEqual": "GreaterThan"}
+
+
+class RangePage(Workaround):
+    """Get the right page of a filter that is a single range or pattern.
+
+    Symptom: the server reads only the lowest values, up to offset plus limit. Then it sorts and pages just these.
+    Remedy: add a second operand, so that the server reads the whole range. If the range has many different values,
+    avoid that: take pages without a sort in the order of the values, and end a descending range behind its page.
+    Cost: a sample of the range, and up to two more look-ups. A sort by another property reads the whole range. The
+    client says so once for a large one.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher_doc_bitmap.go#L96
+    """
+
+    name = "a range with a sort or an offset"
+    fault = server_faults.RANGE_PAGE
+    kinds = frozenset({"Get"})
+    triggers = frozenset({"offset", "sort"})
+
+    def applies(self, request: ClassRequest) -> bool:
+        # With a limit alone, any matches are right.
+        is_ordered = bool(request.keys) or "offset" in request.arguments
+        return is_ordered and not request.searches and lone_range(request.where) is not None
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        lone = lone_range(request.where) or {}
+        is_by_own_values = bool(request.keys) and property_of(request.keys[0]) == property_of(lone)
+        begins_with_lowest = is_by_own_values and not is_descending(request.keys[0])
+        if begins_with_lowest and property_of(lone) in METADATA:
+            return (yield from rows_of(request))
+        ranged = None
+        if lone["operator"] in RANGES and not lone.keys().isdisjoint(VALUE_KEYS.values()):
+            ranged = yield from IndexedProperty.of(lone, self.server)
+        if ranged is not None and begins_with_lowest:
+            return (yield from rows_of(request))
+        if ranged is not None and (yield from self._is_slow_to_read(lone, ranged)):
+            if not request.keys and request.is_page:
+                return (yield from rows_of(request.changed(sort=[sort_key(ranged.name)] * 2)))
+            if is_by_own_values and (top := (yield from self._top_of_range(request, lone, ranged))) is not None:
+                return (yield from rows_of(request.changed(where=top)))
+            yield from self.server.warn_if_slow(f"Setting indexRangeFilters on {ranged.name} makes it fast.", lone)
+        return (yield from rows_of(request.changed(where=read_whole(lone))))
+
+    def _is_slow_to_read(self, lone: JsonObject, ranged: IndexedProperty) -> StageFlow[bool]:
+        """Return True if a range seems to have many different values. The result is the same for all its pages."""
+        if ranged.has_range_index or self.server.connection.apis.is_local_mode:
+            return False
+        rows, _ = yield from self.server.first_rows(ranged.name, _SAMPLE, where=lone)
+        values = {row.get(ranged.name) for row in rows}
+        return len(rows) > _SAMPLE * 3 // 4 and len(values) > _SAMPLE // 20
+
+    def _top_of_range(
+        self, request: ClassRequest, lone: JsonObject, ranged: IndexedProperty
+    ) -> StageFlow[JsonObject | None]:
+        """Return a cheap filter for the highest values of a range, down to the end of the page, or None."""
+        if lone["operator"] in _COMPLEMENTS:
+            above = lone | {"operator": EnumName(_COMPLEMENTS[lone["operator"]])}
+            if self.server.has(server_faults.OLD_VERSIONS) or (
+                yield from self.server.has_more_than(_MOST_ABOVE, above)
+            ):
+                return None
+            # A range up to a value reads all lower ones. Not of the rest reads only the higher ones.
+            below = combined("Not", above)
+            bound = yield from bound_of_page(request, ranged, below, self.server)
+            return None if bound is None else combined("And", bound, below)
+        bound = yield from bound_of_page(request, ranged, None, self.server)
+        if bound is None:
+            return None
+        key = VALUE_KEYS[ranged.data_type]
+        end_of_page = comparable(bound[key], ranged.data_type)
+        end_of_range = comparable(lone.get(key), ranged.data_type)
+        if end_of_page is None or end_of_range is None:
+            return None
+        # If the range ends before the page does, it has few values.
+        return read_whole(bound if end_of_page > end_of_range else lone)
+
+
+class PageOfShards(Workaround):
+    """Give the pages of a filter one order in a class with several shards.
+
+    Symptom: each shard returns its oldest matches, and the server merges them by uuid. Pages repeat and skip objects.
+    Remedy: sort by `_id`. With many matches, try only the lowest uuids first: a full page of them is right.
+    Cost: one or two look-ups. The server reads all matches if the lowest uuids don't fill the page.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index.go#L2280-L2283
+    """
+
+    name = "pages in several shards"
+    fault = server_faults.PAGE_OF_SHARDS
+    kinds = frozenset({"Get"})
+    triggers = frozenset({"offset"})
+
+    def applies(self, request: ClassRequest) -> bool:
+        is_filtered_page = "offset" in request.arguments and request.where is not None
+        return is_filtered_page and not request.keys and not request.searches and may_have_shards(self, request)
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        if not has_several_shards((yield from self.server.definition())):
+            return (yield from rows_of(request))
+        by_uuid = request.changed(sort=[sort_key("_id")])
+        if request.limit is not None and request.is_repeatable and not self.server.connection.apis.is_local_mode:
+            for bound in (yield from self._bounds(request.offset + request.limit)):
+                lowest = condition("_id", "LessThan", valueText=bound)
+                rows = yield from rows_of(by_uuid.changed(where=narrowed(request.where, lowest)))
+                if len(rows) == request.limit:
+                    return rows
+        return (yield from rows_of(by_uuid))
+
+    def _bounds(self, end: int) -> StageFlow[list[str]]:
+        """Return uuids below which the first `end` matches probably are: if many objects match, and if fewer do."""
+        size = yield from self.server.count()
+        if size <= 2 * FEW:
+            return []
+        bits = (size // (4 * (end + 10))).bit_length() - 1
+        return [_share_of_uuids(each) for each in range(min(bits, 28), 3, -3)]
+
+
+def _share_of_uuids(bits: int) -> str:
+    """Return the prefix below which one in `2**bits` uuids is. It has no letters, so their case does not matter.
+
+    >>> _share_of_uuids(1), _share_of_uuids(4), _share_of_uuids(6)
+    ('8', '1', '04')
+    """
+    zeros, rest = divmod(bits - 1, 4)
+    return "0" * zeros + str(8 >> rest)

@@ -1,0 +1,239 @@
+"""Workarounds for sorts. `sort_bounds.py` says how servers sort."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import expiry_filter, has_several_shards
+from weaviate._core.objects import stored_date
+from weaviate._query.class_request import Workaround, rows_of
+from weaviate._query.conditions import (
+    METADATA,
+    combined,
+    is_descending,
+    lone_range,
+    narrowed,
+    needs_value,
+    no_object,
+    property_of,
+    sort_key,
+)
+from weaviate._query.query_nodes import calls_models
+from weaviate._query.workarounds.sort_bounds import IndexedProperty, up_to_end_of_page, value_behind
+
+if TYPE_CHECKING:
+    from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
+    from weaviate._query.staged_query import StageFlow
+    from weaviate.types import JsonObject
+
+_SORT = frozenset({"sort"})
+
+_SMALLEST_DEFAULT_LIMIT = 10
+"""A query without a limit that has fewer rows has probably run out of values."""
+
+
+class TiesOfShards(Workaround):
+    """Give objects with equal values one order on all pages of a class with several shards.
+
+    Symptom: the server merges the shards by the sort keys alone, so pages repeat and skip objects that tie.
+    Remedy: add `_id` as the last key of a query that has an offset.
+    Cost: for one number or date, a look-up for the end of the page, and the server reads the ties there.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index.go#L2273
+    """
+
+    name = "ties in several shards"
+    fault = server_faults.TIES_OF_SHARDS
+    kinds = frozenset({"Get"})
+    triggers = _SORT
+
+    def applies(self, request: ClassRequest) -> bool:
+        if request.searches or "offset" not in request.arguments or not may_have_shards(self, request):
+            return False
+        return bool(request.keys) and all(property_of(key) not in {"_id", "id"} for key in request.keys)
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        if not has_several_shards((yield from self.server.definition())):
+            return (yield from rows_of(request))
+        # The server reads all matches for other keys anyway, and only the lowest values of a single range.
+        is_by_index = len(request.keys) == 1 and self.server.has(server_faults.SORT_WITHOUT_VALUE)
+        if is_by_index and lone_range(request.where) is None:
+            sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
+            if sorted_by is not None and sorted_by.is_filterable:
+                request = yield from up_to_end_of_page(request, sorted_by, self.server)
+                remedy = (
+                    f"It is fast if few objects have the same {sorted_by.name}. An ascending sort also needs"
+                    " indexNullState on the class, or indexRangeFilters on the property."
+                )
+                yield from self.server.warn_if_slow(remedy, request.where)
+        return (yield from rows_of(request.changed(sort=[*request.keys, sort_key("_id")])))
+
+
+class AscendingSort(Workaround):
+    """Keep the objects without a value in an ascending sort by one number or date.
+
+    Symptom: the server reads the page from the index of the values, and so leaves these objects out. They belong on
+    the first page, and the answer does not show that they are missing.
+    Remedy: count them by the null index or the range index. If there are any, sort them and the first values with a
+    second key. Without such an index, sort all matches with a second key.
+    Cost: one count with an index. Without one, the server reads all matches. The client says so once for a large class.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/lsm_sorter.go#L77-L78
+    """
+
+    name = "an ascending sort"
+    fault = server_faults.SORT_WITHOUT_VALUE
+    kinds = frozenset({"Get"})
+    triggers = _SORT
+
+    def applies(self, request: ClassRequest) -> bool:
+        return _may_lose_objects(request) and not is_descending(request.keys[0])
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        if self.server.connection.is_in_process:
+            return (yield from rows_of(_by_objects(request)))
+        sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
+        if sorted_by is None:
+            return (yield from rows_of(request))
+        if not sorted_by.is_filterable:  # the second key costs nothing, and helps if the index was just added
+            return (yield from rows_of(_by_objects(request)))
+        with_value = sorted_by.with_value(self.server)
+        if with_value is None:
+            yield from self.server.warn_if_slow(self._remedy(sorted_by), request.where)
+            return (yield from rows_of(_by_objects(request)))
+        return (yield from rows_of((yield from self._with_index(request, sorted_by, with_value))))
+
+    def _with_index(
+        self, request: ClassRequest, sorted_by: IndexedProperty, with_value: JsonObject
+    ) -> StageFlow[ClassRequest]:
+        """Return the request to send. It always has a filter, so that ties come in the same order on every way."""
+        without_value = narrowed(request.where, combined("Not", with_value))
+        subject = f"without {sorted_by.name}" if request.where is None else None
+        missing = yield from self.server.count_negated(without_value, subject)
+        if not missing:
+            return request if request.where is not None else sorted_by.filtered(request, with_value)
+        remedy = f"They have no {sorted_by.name}. A filter that leaves them out avoids that, such as IsNull false."
+        yield from self.server.warn_if_slow(remedy, number=missing)
+        bounded = yield from up_to_end_of_page(request, sorted_by, self.server)
+        if bounded.where is None:
+            bounded = sorted_by.filtered(request, combined("Not", no_object()))
+        return _by_objects(bounded)
+
+    def _remedy(self, sorted_by: IndexedProperty) -> str:
+        name = sorted_by.name
+        if name.startswith("_"):
+            indexes = f"indexRangeFilters on {name}"
+        else:
+            indexes = f"indexNullState on the class, or indexRangeFilters on {name},"
+        server = " on Weaviate 1.37 and newer" if self.server.has(server_faults.OLD_VERSIONS) else ""
+        return f"Setting {indexes} makes it fast{server}, and so does a range filter on {name}."
+
+
+class DescendingSort(Workaround):
+    """Keep the objects without a value in a descending sort by one number or date.
+
+    Symptom: as for `AscendingSort`, but these objects belong on the last pages.
+    Remedy: send the plain request. If its page is not full, get the objects without a value with a second key.
+    Cost: none for a full page with a limit. Otherwise one or two more requests.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/sorter/lsm_sorter.go#L106-L107
+    """
+
+    name = "a descending sort"
+    fault = server_faults.SORT_WITHOUT_VALUE
+    kinds = frozenset({"Get"})
+    triggers = _SORT
+
+    def applies(self, request: ClassRequest) -> bool:
+        return _may_lose_objects(request) and is_descending(request.keys[0])
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        if self.server.connection.is_in_process:
+            return (yield from rows_of(_by_objects(request)))
+        if not request.is_repeatable:
+            return (yield from rows_of((yield from self._in_one_request(request))))
+        name = property_of(request.keys[0]) or ""
+        if request.key_of(name) is None:
+            request = request.selecting((yield from self.server.selectable([name])))
+        rows = yield from rows_of(request)
+        key = request.key_of(name)
+        if key is None or (yield from self._is_complete(request, rows, key)):
+            return rows
+        remedy = f"They have no {name}. A filter that leaves them out avoids that."
+        yield from self.server.warn_if_slow(remedy, request.where)
+        # Both answers have the same positions, whatever has expired. Their ties may have different orders, so the
+        # values come from the first one, as on the other pages.
+        whole = yield from rows_of(_by_objects(request))
+        return [row for row in rows if row.get(key) is not None] + [row for row in whole if row.get(key) is None]
+
+    def _is_complete(self, request: ClassRequest, rows: Rows, key: str) -> StageFlow[bool]:
+        """Return True if no object without a value is missing from the page."""
+        if len(rows) == request.limit:
+            return True
+        values = [row[key] for row in rows if row.get(key) is not None]
+        if values and not _may_be_from_index(values[-1]):
+            return True
+        # A value behind the page shows that the page was full, or that only expired objects are missing from it.
+        if request.limit is not None:
+            if not expiry_filter((yield from self.server.definition_if_known())):
+                return False
+        elif len(values) < _SMALLEST_DEFAULT_LIMIT or expiry_filter((yield from self.server.definition())):
+            return False
+        end = request.offset + (request.limit or len(rows))
+        return (yield from value_behind(end, request.keys[0], request.where, self.server)) is not None
+
+    def _in_one_request(self, request: ClassRequest) -> StageFlow[ClassRequest]:
+        """Return a request that is right at once, for a query that calls a model or merges its objects."""
+        sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
+        if sorted_by is None:
+            return request
+        bounded = yield from up_to_end_of_page(request, sorted_by, self.server)
+        return bounded.changed(sort=[*request.keys, sort_key("_id")])
+
+
+class SortOfShards(Workaround):
+    """Select the properties that a query sorts by.
+
+    Symptom: the server merges shards by the returned properties, so a sort by another one has the wrong order.
+    Remedy: select it too, and remove it from the answer. That is cheaper than asking for the number of shards.
+    Cost: a few bytes for each object.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index.go#L2273
+    """
+
+    name = "a sort by a property that is not selected"
+    fault = server_faults.SORT_OF_SHARDS
+    kinds = frozenset({"Get"})
+    triggers = _SORT
+
+    def applies(self, request: ClassRequest) -> bool:
+        return "groupBy" not in request.arguments and may_have_shards(self, request) and bool(_unselected_keys(request))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        # A grouped task reads what is selected, so it gets a further property only where that is needed.
+        if not calls_models(request.given) or has_several_shards((yield from self.server.definition())):
+            request = request.selecting((yield from self.server.selectable(_unselected_keys(request))))
+        return (yield from rows_of(request))
+
+
+def may_have_shards(workaround: Workaround, request: ClassRequest) -> bool:
+    """Return False for a tenant, and for local mode in this process. Both read one shard."""
+    return "tenant" not in request.arguments and not workaround.server.connection.is_in_process
+
+
+def _unselected_keys(request: ClassRequest) -> list[str]:
+    names = [name for name in map(property_of, request.keys) if name and name not in METADATA]
+    return [name for name in names if request.key_of(name) is None]
+
+
+def _may_lose_objects(request: ClassRequest) -> bool:
+    """Return True for a sort by one property that may have to return objects without a value."""
+    name = property_of(request.keys[0]) if len(request.keys) == 1 and not request.searches else None
+    return name is not None and name not in METADATA and not needs_value(request.where, name)
+
+
+def _by_objects(request: ClassRequest) -> ClassRequest:
+    """Return the request with its key twice. The server then sorts the objects themselves."""
+    return request.changed(sort=request.keys * 2)
+
+
+def _may_be_from_index(value: Any) -> bool:
+    """Return True for a number or a date."""
+    return type(value) in {float, int} or stored_date(value) is not None

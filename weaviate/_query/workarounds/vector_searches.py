@@ -1,0 +1,146 @@
+"""Workarounds and warnings for vector and hybrid searches."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from dataclasses import replace
+from typing import TYPE_CHECKING
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import has_several_shards, section, vectors_by_name
+from weaviate._query.class_request import HIDDEN, Workaround, rows_of
+from weaviate._query.conditions import listed
+from weaviate._query.look_ups import LookUpError
+from weaviate.gql.document import field_node
+from weaviate.search.thresholds import MOST_RESULTS, has_threshold, needs_embedding
+
+if TYPE_CHECKING:
+    from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
+    from weaviate._query.staged_query import StageFlow
+    from weaviate.types import JsonObject
+
+_COUNT = f"{HIDDEN}count"
+_RESCORE_LIMIT = 350
+"""The default of `rq.rescoreLimit` for hfresh."""
+
+
+class BoostThreshold(Workaround):
+    """Warn of a boost in a search with a distance or certainty.
+
+    Symptom: the server applies the threshold after the boost has chosen the page.
+    Remedy: none.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L638-L650
+    """
+
+    name = "a boost with a distance"
+    fault = server_faults.BOOST_THRESHOLD
+    kinds = frozenset({"Get"})
+    triggers = frozenset({"boost"})
+    is_optional = False
+
+    def applies(self, request: ClassRequest) -> bool:
+        # Local mode knows if the fault touches the data, and warns itself.
+        is_remote = not self.server.connection.is_in_process
+        return is_remote and "boost" in request.arguments and has_threshold(request.arguments)
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        server_faults.BOOST_THRESHOLD.warn()
+        return rows_of(request)
+
+
+class HybridAggregate(Workaround):
+    """Warn of a hybrid aggregate with a filter or with properties.
+
+    Symptom: the keyword part of the search ignores both.
+    Remedy: none.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/filtered.go#L149
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/hybrid.go#L39-L43
+    """
+
+    name = "a hybrid aggregate"
+    fault = None
+    kinds = frozenset({"Aggregate"})
+    triggers = frozenset({"hybrid"})
+    is_optional = False
+
+    def applies(self, request: ClassRequest) -> bool:
+        return "hybrid" in request.arguments and request.arguments["hybrid"].get("alpha") != 1
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        if request.where is not None and self.server.has(server_faults.HYBRID_FILTER):
+            server_faults.HYBRID_FILTER.warn(request.class_name)
+        if request.arguments["hybrid"].get("properties") and self.server.has(server_faults.HYBRID_PROPERTIES):
+            server_faults.HYBRID_PROPERTIES.warn(request.class_name)
+        return rows_of(request)
+
+
+class OpenDistance(Workaround):
+    """End an aggregate within a distance that has no object limit.
+
+    Symptom: with 100 or more matches, the server hangs and stays busy, unless the index is hnsw.
+    Remedy: send an object limit of 10,000. Warn if the count reaches that, or the lower limit of an hfresh index.
+    The limit is also sent if the class can't be read, because the plain request may never end.
+    Cost: one request for the class.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/flat/index.go#L761
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hfresh/search.go#L68
+    """
+
+    name = "an aggregate within a distance"
+    fault = server_faults.OPEN_DISTANCE
+    kinds = frozenset({"Aggregate"})
+    triggers = frozenset({"certainty", "distance"})
+
+    def applies(self, request: ClassRequest) -> bool:
+        if self.server.connection.is_in_process or not has_threshold(request.arguments):
+            return False
+        # Servers refuse a distance from 2 on without a limit. With one, they would ignore it.
+        return "objectLimit" not in request.arguments and (_near(request).get("distance") or 0) < 2
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        definition = yield from self.server.definition_if_known(fresh=True)
+        vectors = _searched_vectors(request, definition)
+        if vectors and all(vector.get("vectorIndexType") == "hnsw" for vector in vectors):
+            return (yield from rows_of(request))
+        counted = replace(request, hidden=(*request.hidden, field_node("meta", [field_node("count")], alias=_COUNT)))
+        limited = counted.changed(objectLimit=MOST_RESULTS)
+        rows = yield from rows_of(limited)
+        count = yield from self._count(limited, rows)
+        if count >= MOST_RESULTS:
+            server_faults.OPEN_DISTANCE.warn(request.class_name, MOST_RESULTS)
+        elif self.server.has(server_faults.RESCORE_LIMIT):
+            _warn_if_capped(request, count, definition)
+        return rows
+
+    def _count(self, request: ClassRequest, rows: Rows) -> StageFlow[int]:
+        """Return the number of objects that the search has found."""
+        count: int = sum(section(row, _COUNT).get("count", 0) for row in rows)
+        # Groups lack the objects without a value. A second search by a text would cost an embedding.
+        if "groupBy" in request.arguments and count < MOST_RESULTS and not needs_embedding(request.arguments):
+            with suppress(LookUpError):
+                return (yield from self.server.count(**request.changed(groupBy=None, limit=None).arguments))
+        return count
+
+
+def _near(request: ClassRequest) -> JsonObject:
+    search: JsonObject = next(value for name, value in request.arguments.items() if name.startswith("near"))
+    return search
+
+
+def _searched_vectors(request: ClassRequest, definition: JsonObject) -> list[JsonObject]:
+    """Return the settings of the vectors that a search uses. Those that the class lacks are empty."""
+    near, vectors = _near(request), vectors_by_name(definition)
+    targets = listed(near.get("targetVectors") or section(near, "targets").get("targetVectors")) or vectors
+    return [section(vectors, name) for name in targets]
+
+
+def _warn_if_capped(request: ClassRequest, count: int, definition: JsonObject) -> None:
+    """Warn if an hfresh index may have ended the search. With an unknown class, its default limit is suspicious."""
+    limits = [
+        section(section(vector, "vectorIndexConfig"), "rq").get("rescoreLimit") or _RESCORE_LIMIT
+        for vector in _searched_vectors(request, definition)
+        if vector.get("vectorIndexType") == "hfresh"
+    ]
+    for limit in limits if definition else [_RESCORE_LIMIT]:
+        if count == limit or (count > limit and has_several_shards(definition)):
+            server_faults.RESCORE_LIMIT.warn(request.class_name, limit)
+            return

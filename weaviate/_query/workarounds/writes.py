@@ -1,0 +1,119 @@
+"""Workarounds that only deletes and updates get. They keep a write from objects that the index has wrongly."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import properties_by_name
+from weaviate._core.uuids import in_both_cases
+from weaviate._query.class_request import Workaround, rows_of
+from weaviate._query.conditions import (
+    NEGATIONS,
+    by_uuids,
+    combined,
+    condition,
+    listed,
+    property_of,
+    replaced,
+    signed_conditions,
+)
+from weaviate._query.workarounds.null_filters import find_exceptions, null_conditions
+
+if TYPE_CHECKING:
+    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.staged_query import StageFlow
+    from weaviate.types import JsonObject
+
+
+class SparedUuids(Workaround):
+    """Spare the objects that a write excludes by their uuids, also if these were imported in upper case.
+
+    Symptom: a REST batch indexes a uuid as it was written, so the uuid that the server returns does not exclude it.
+    Remedy: exclude each uuid in lower and in upper case.
+    Cost: none.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/objects.go#L167
+    """
+
+    name = "uuids in upper case"
+    fault = server_faults.UUID_SPELLING
+    kinds = frozenset({"Write"})
+    triggers = NEGATIONS
+
+    def applies(self, request: ClassRequest) -> bool:
+        return bool(_exclusions(request))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        replacements = [(clause, _in_both_cases(clause)) for clause in _exclusions(request)]
+        return rows_of(request.changed(where=replaced(request.where, replacements)))
+
+
+def _exclusions(request: ClassRequest) -> list[JsonObject]:
+    """Return the conditions that keep some uuids from matching, and lack a case of them."""
+    found: list[JsonObject] = []
+    for clause, is_negated in signed_conditions(request.where):
+        operators = ("ContainsAny", "Equal") if is_negated else ("ContainsNone", "NotEqual")
+        is_exclusion = property_of(clause) in {"_id", "id"} and clause["operator"] in operators
+        if is_exclusion and set(_spellings(clause)) != set(_uuids(clause)):
+            found.append(clause)
+    return found
+
+
+def _uuids(clause: JsonObject) -> list[str]:
+    return listed(clause.get("valueText") or clause.get("valueString"))
+
+
+def _spellings(clause: JsonObject) -> list[str]:
+    given = _uuids(clause)
+    return [*dict.fromkeys([*given, *in_both_cases(uuid.lower() for uuid in given)])]
+
+
+def _in_both_cases(clause: JsonObject) -> JsonObject:
+    if clause["operator"] == "NotEqual":  # older servers lack ContainsNone
+        return combined("And", *(condition("_id", "NotEqual", valueText=uuid) for uuid in _spellings(clause)))
+    operator = "ContainsNone" if clause["operator"] == "ContainsNone" else "ContainsAny"
+    return condition("_id", operator, valueText=_spellings(clause))
+
+
+class StaleNullState(Workaround):
+    """Spare the objects whose text the null index has wrongly.
+
+    Symptom: an update that changes no word leaves the index as it was. So after a change from "" to "?", the object
+    still matches `IsNull true`.
+    Remedy: sort the matches by that text, which puts such objects first, and exclude them by their uuids.
+    Cost: the server reads the matches once more.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/delta_analyzer.go#L78
+    """
+
+    name = "IsNull after an update"
+    fault = server_faults.STALE_STATE
+    kinds = frozenset({"Write"})
+    triggers = frozenset({"IsNull"})
+
+    def applies(self, request: ClassRequest) -> bool:
+        return not self.server.connection.apis.is_local_mode and bool(null_conditions(request))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        replacements: list[tuple[JsonObject, JsonObject]] = []
+        for clause, is_negated in null_conditions(request):
+            wants_null = clause["valueBoolean"] != is_negated
+            if wrong := (yield from self._wrongly_indexed(request, clause, wants_null=wants_null)):
+                replacements.append((clause, _without(clause, wrong, is_negated=is_negated)))
+        return (yield from rows_of(request.changed(where=replaced(request.where, replacements))))
+
+    def _wrongly_indexed(self, request: ClassRequest, clause: JsonObject, *, wants_null: bool) -> StageFlow[list[str]]:
+        name = property_of(clause) or ""
+        item = properties_by_name((yield from self.server.definition_if_known())).get(name)
+        if item is None or item["dataType"][0] not in {"text", "text[]"}:
+            return []
+        where = condition(name, "IsNull", valueBoolean=wants_null)
+        if len(null_conditions(request)) == 1:  # `NullFilter` may still add matches to another one
+            where = combined("And", where, request.where)
+        return (yield from find_exceptions(name, where, self.server, most_are_null=wants_null))
+
+
+def _without(clause: JsonObject, uuids: list[str], *, is_negated: bool) -> JsonObject:
+    """Return a condition that no longer helps some objects to match the whole filter."""
+    if is_negated:
+        return combined("Or", clause, by_uuids(uuids))
+    return combined("And", clause, *(condition("_id", "NotEqual", valueText=uuid) for uuid in in_both_cases(uuids)))

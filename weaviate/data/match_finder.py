@@ -1,0 +1,213 @@
+"""Find all matches of a filter, one range of uuids after the other. The list of a class takes no filter."""
+
+from __future__ import annotations
+
+from itertools import product
+from typing import TYPE_CHECKING, NamedTuple, TypeAlias
+
+from weaviate._core.definitions import expiry_filter, properties_by_name
+from weaviate._core.uuids import in_both_cases, uuid_number
+from weaviate._query.conditions import combined, condition, narrowed
+from weaviate._query.stages import QueryApi
+from weaviate._server.catalog import look_up_class
+from weaviate.data.range_scan import RangeScan
+from weaviate.data.uuid_ranges import END, UuidRange, boundary, prefixes
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Sequence
+
+    from weaviate._query.stages import RightFilter
+    from weaviate.connect.base_connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.types import JsonObject
+
+ReadObjects: TypeAlias = "Callable[[JsonObject, int], Flow[list[JsonObject] | None]]"
+"""Returns whole objects for a filter and a limit, or None if they can't be read that way."""
+
+_FILLING = 0.7
+"""How full a batch of matches should be. If a range has too many, its matches are read again."""
+
+_SAMPLE = 500
+
+_BEFORE_DIGITS = ("{", "urn:uuid:")
+"""Servers accept uuids that begin so, and a REST batch indexes them as they were written."""
+
+_MOST_LETTERS = 3
+"""A prefix with more letters is asked for in lower and upper case, but not in each mix of both."""
+
+
+class Matches(NamedTuple):
+    """The matches before `end`, and the size of the range that will probably hold the next ones.
+
+    `objects` has their uuids as keys. A value is None if the object was not read whole.
+    """
+
+    objects: dict[str, JsonObject | None]
+    end: int
+    step: int
+
+
+class MatchFinder:
+    """Finds the matches of a checked filter. With `writes`, they are about to be changed."""
+
+    def __init__(
+        self, connection: BaseConnection, name: str, tenant: str | None, where: JsonObject, *, writes: bool
+    ) -> None:
+        self._queries = QueryApi(connection)
+        self._name = name
+        self._tenant = tenant
+        self._where = where
+        self._writes = writes
+        self._may_scan = connection.repairs and not connection.apis.is_local_mode
+        self._right: RightFilter | None = None
+        self._definition: JsonObject | None = None
+        self._scan: RangeScan | None = None
+        self._beginnings: Sequence[str] | None = None
+
+    def next_matches(
+        self, part: UuidRange, limit: int, definition: JsonObject | None, read_objects: ReadObjects
+    ) -> Flow[Matches]:
+        """Return the first matches of a range of uuids, at most `limit`. Pass the class if it was just read."""
+        if (right := self._right) is None:
+            self._definition = definition or (yield from self._read_class())
+            find_filter = self._queries.write_filter if self._writes else self._queries.read_filter
+            right = self._right = yield from find_filter(self._name, self._tenant, self._where)
+        matches = yield from self._find(right.where, part, limit, read_objects)
+        if self._writes and right.is_provisional and matches.objects:
+            uuids = list(matches.objects)
+            checked = yield from self._queries.write_filter(self._name, self._tenant, self._where, uuids)
+            found = yield from self._queries.find(self._name, self._tenant, checked.where, len(uuids))
+            return matches._replace(objects=dict.fromkeys(found))
+        return matches
+
+    def _read_class(self) -> Flow[JsonObject | None]:
+        """Return the class, or None if it is unknown. It is empty if it does not exist, which the query will say."""
+        try:
+            found = yield from look_up_class(self._name)
+        except UnexpectedStatusCodeException:
+            return None
+        return found.definition if found.may_exist else {}
+
+    def _find(self, where: JsonObject, part: UuidRange, limit: int, read_objects: ReadObjects) -> Flow[Matches]:
+        end = _expected_end(part)
+        attempt = 0
+        while (scan := self._scan) is None:
+            objects, is_complete = yield from self._read_range(where, part.start, end, limit, read_objects)
+            if is_complete:
+                return Matches(objects, end, _step(len(objects), end - part.start, limit))
+            if self._may_scan:
+                self._may_scan = False
+                self._scan = yield from self._cheaper_scan(where, part, limit)
+            attempt += 1
+            end = _earlier_end(list(objects), part.start, end, attempt)
+        rows, end = yield from self._read_candidates(scan, part, limit)
+        matching = [uuid for uuid, row in rows.items() if scan.matches(row)]
+        return Matches(dict.fromkeys(matching), end, _step(len(rows), end - part.start, limit))
+
+    def _read_range(
+        self, where: JsonObject, start: int, end: int, limit: int, read_objects: ReadObjects
+    ) -> Flow[tuple[dict[str, JsonObject | None], bool]]:
+        """Return some matches of a range, and True if these are all and at most `limit`."""
+        within = (yield from self._within(where, start, end)) or where
+        if not self._may_expire and (objects := (yield from read_objects(within, limit + 1))) is not None:
+            return {item["id"]: item for item in objects}, len(objects) <= limit
+        rows, is_complete = yield from self._read_rows(within, limit, ())
+        return dict.fromkeys(rows), is_complete or end - start == 1
+
+    def _read_candidates(self, scan: RangeScan, part: UuidRange, limit: int) -> Flow[tuple[dict[str, JsonObject], int]]:
+        """Return the first objects that match the rest of a scan's filter, and the end of their range."""
+        end = _expected_end(part)
+        attempt = 0
+        while True:
+            within = yield from self._within(scan.rest, part.start, end)
+            rows, is_complete = yield from self._read_rows(within, limit, scan.properties)
+            if is_complete or end - part.start == 1:
+                return rows, end
+            attempt += 1
+            end = _earlier_end(list(rows), part.start, end, attempt)
+
+    def _read_rows(
+        self, where: JsonObject | None, limit: int, properties: Sequence[str]
+    ) -> Flow[tuple[dict[str, JsonObject], bool]]:
+        """Return some matches with some properties, and True if these are all and at most `limit`."""
+        number = 0
+        if self._may_expire:
+            # Queries drop the expired objects from a finished page, but counts include them.
+            number = yield from self._queries.count(self._name, self._tenant, where, as_written=True)
+            definition = self._definition or {}
+            if (date := expiry_filter(definition)) in properties_by_name(definition):
+                properties = [*properties, str(date)]  # for `EXPIRED_OBJECTS`
+        rows = yield from self._queries.find(self._name, self._tenant, where, limit + 1, properties)
+        return rows, max(number, len(rows)) <= limit
+
+    @property
+    def _may_expire(self) -> bool:
+        return self._definition is None or expiry_filter(self._definition) is not None
+
+    def _cheaper_scan(self, where: JsonObject, part: UuidRange, limit: int) -> Flow[RangeScan | None]:
+        """Return a scan if a sample shows that it takes less time than the filter."""
+        if (scan := RangeScan.of(where, self._definition or {})) is None:
+            return None
+        try:
+            rows, end = yield from self._read_candidates(scan, UuidRange(part.start), _SAMPLE)
+        except WeaviateGraphQLError:  # the server's QUERY_MAXIMUM_RESULTS may be lower
+            return None
+        share = (end - part.start) / (END - part.start)
+        return scan if scan.is_cheaper(list(rows.values()), share, limit) else None
+
+    def _within(self, where: JsonObject | None, start: int, end: int) -> Flow[JsonObject | None]:
+        """Return a filter for the matches in a range of uuids.
+
+        Servers find prefixes fast. For `GreaterThan`, they read all uuids that are greater. Ranges should have round
+        ends, because for each prefix, servers copy all uuids that were written in the last minute:
+        https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/cursor_memtable_collection.go#L25
+        """
+        if (start, end) == (0, END):
+            return where
+        if self._beginnings is None:
+            is_unusual = yield from self._queries.find(self._name, self._tenant, _starting_with(_BEFORE_DIGITS), 1)
+            self._beginnings = ("", *_BEFORE_DIGITS) if is_unusual else ("",)
+        spellings = [spelling for prefix in prefixes(start, end) for spelling in _spellings(prefix)]
+        return narrowed(where, _starting_with([*map("".join, product(self._beginnings, spellings))]))
+
+
+def _starting_with(starts: Sequence[str]) -> JsonObject:
+    return combined("Or", *(condition("id", "Like", valueText=f"{start}*") for start in starts))
+
+
+def _spellings(prefix: str) -> list[str]:
+    """Return the ways in which other programs may have written the start of a uuid. See `in_both_cases`.
+
+    >>> _spellings("5e"), _spellings("00000000-1")
+    (['5e', '5E'], ['00000000-1', '000000001'])
+    """
+    if sum(map(str.isalpha, prefix)) <= _MOST_LETTERS:
+        cases = [*map("".join, product(*(in_both_cases([digit]) for digit in prefix)))]
+    else:
+        cases = in_both_cases([prefix])
+    return [*dict.fromkeys([*cases, *(each.replace("-", "") for each in cases)])]
+
+
+def _expected_end(part: UuidRange) -> int:
+    """Return the end of the part of a range that probably holds one batch."""
+    if part.step >= part.end - part.start:
+        return part.end
+    return min(part.end, boundary(part.start + part.step * 2 // 3, part.start + part.step * 5 // 4))
+
+
+def _earlier_end(uuids: Sequence[str], start: int, end: int, attempt: int) -> int:
+    """Return the next end to try for a range that had too many matches.
+
+    The server chose which ones to return. They show where objects are, but the first ones may be missing.
+    """
+    if attempt % 2 and len(uuids) > 1:
+        numbers = sorted(map(uuid_number, uuids))
+        most = len(numbers) - 1
+        return boundary(numbers[most // 24], numbers[most // 12 + 1])
+    return boundary(start + (end - start) // 4, start + (end - start) // 2)
+
+
+def _step(found: int, size: int, limit: int) -> int:
+    """Return the size of a range that fills a batch, after a range of `size` had `found` objects."""
+    return int(size * min(8, _FILLING * limit / found)) if found else END
