@@ -288,3 +288,47 @@ def test_indexes_of_properties_change_in_place(server):
         assert list(client.data_object.iterate("InPlace")) == before
         assert not client.schema.diff(wanted)
         client.schema.delete_class("InPlace")
+
+
+def check_first_index(client, name, setting):
+    """Give a property its first index, and check that writes work and that filters find the older objects."""
+    note = {"name": "note", "dataType": ["text"], "indexFilterable": False, "indexSearchable": False}
+    client.schema.create_class({"class": name, "properties": [note], "invertedIndexConfig": {setting: True}})
+    client.data_object.create({"note": "sea"}, name, ONE)
+    filters = {
+        "indexNullState": {"path": ["note"], "operator": "IsNull", "valueBoolean": False},
+        "indexPropertyLength": {"path": ["len(note)"], "operator": "Equal", "valueInt": 3},
+    }
+
+    plan = client.schema.apply({"class": name, "properties": [note | {"indexFilterable": True}]}, alias=False)
+
+    client.data_object.create({"note": "bay"}, name, TWO)
+    query = client.query.get(name, ["note"]).with_where(filters[setting])
+    assert [change.takes for change in plan.classes[0].changes] == ["copy"]
+    assert len(client.with_options(repairs=False).query.raw(query.build())["data"]["Get"][name]) == 2
+
+
+@pytest.mark.parametrize("setting", ["indexNullState", "indexPropertyLength"])
+def test_a_first_index_comes_with_those_for_null_and_length(client, name, setting):
+    check_first_index(client, name, setting)
+
+
+@pytest.mark.parametrize("setting", ["indexNullState", "indexPropertyLength"])
+def test_a_first_index_takes_a_copy_where_the_server_would_build_it_in_place(server, setting):
+    with weaviate.Client(server(NEWEST, {"RUNTIME_REINDEX_ENABLED": "true"}).url) as client:
+        check_first_index(client, "FirstIndex", setting)
+        client.schema.delete_class("FirstIndex")
+
+
+def test_a_first_index_of_a_number_needs_no_index_for_length(server):
+    year = {"name": "year", "dataType": ["int"], "indexFilterable": False}
+    definition = {"class": "FirstNumber", "properties": [year], "invertedIndexConfig": {"indexPropertyLength": True}}
+    with weaviate.Client(server(NEWEST, {"RUNTIME_REINDEX_ENABLED": "true"}).url) as client:
+        client.schema.create_class(definition)
+
+        plan = client.schema.apply(definition | {"properties": [year | {"indexFilterable": True}]})
+
+        client.data_object.create({"year": 2020}, "FirstNumber")
+        client.data_object.create({}, "FirstNumber")
+        client.schema.delete_class("FirstNumber")
+    assert [change.takes for change in plan.classes[0].changes] == ["call"]

@@ -53,6 +53,7 @@ _FIXED_IN_INDEX = frozenset(
 )
 _COMPRESSIONS = frozenset({"bq", "pq", "rq", "sq"})
 _PROPERTY_INDEXES = frozenset({"indexFilterable", "indexRangeFilters", "indexSearchable", "tokenization"})
+_WITHOUT_LENGTH = frozenset({"boolean", "date", "int", "number"})
 
 
 class Mismatch(NamedTuple):
@@ -224,8 +225,7 @@ class _ClassComparer:
     def _property(self, path: str, old: JsonObject, new: JsonObject) -> JsonObject:
         given = omit(new, "dataType", "nestedProperties")
         if sorted(old["dataType"]) == sorted(new["dataType"]):
-            has_index = any(each.get(flag) for each in (old, new) for flag in _PROPERTY_INDEXES - {"tokenization"})
-            in_place = self._in_place and has_index and "." not in path
+            in_place = self._in_place and "." not in path and self._can_index_in_place(old, new)
             result = self._settings(path, old, given, partial(self._property_cost, in_place=in_place))
         else:
             before, after = _type_text(old), _type_text(new)
@@ -237,6 +237,16 @@ class _ClassComparer:
             nested = {"nestedProperties": list(omit(properties_by_name(new), *dropped).values())}
             result["nestedProperties"] = self._properties(old, nested, f"{path}.")
         return result
+
+    def _can_index_in_place(self, old: JsonObject, new: JsonObject) -> bool:
+        """Return False if a property has no index to change, or if its first one would break the class."""
+        if _has_index(old):
+            return True
+        # Servers don't create the indexes for null and length with the first index: see `server_faults.FIRST_INDEX`.
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_init_properties.go#L103-L105
+        settings = section(self._stored, "invertedIndexConfig")
+        needs_length = settings.get("indexPropertyLength") and old["dataType"][0] not in _WITHOUT_LENGTH
+        return _has_index(new) and not settings.get("indexNullState") and not needs_length
 
     def _property_cost(self, path: _Path, _old: Any, _new: Any, *, in_place: bool) -> Cost:
         if in_place and path[0] in _PROPERTY_INDEXES:
@@ -327,6 +337,10 @@ class _ClassComparer:
             )
             settings = {key: value for key, value in before.items() if key == "distance"} | given
         return {"vectorIndexType": new_kind, "vectorIndexConfig": settings}
+
+
+def _has_index(item: JsonObject) -> bool:
+    return any(item.get(flag) for flag in _PROPERTY_INDEXES - {"tokenization"})
 
 
 def _index_cost(kind: str | None, path: _Path, _old: Any, new: Any) -> Cost:
