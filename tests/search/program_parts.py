@@ -43,6 +43,21 @@ def add_index(client, name, changed):
     client.schema.apply({"classes": [definition]}, alias=False, accept=["ttl"])
 
 
+def build_index(client, name, changed):
+    """Add an index in place, also where `schema.apply` would copy the class."""
+    (setting,) = changed.keys() - {"name"}
+    index = "filterable" if setting == "indexFilterable" else "rangeFilters"
+    client.rest.schema.objects_index_upsert(name, changed["name"], index, body={})
+    for _ in range(300):
+        (item,) = (each for each in client.schema.get(name)["properties"] if each["name"] == changed["name"])
+        report = client.rest.schema.objects_indexes_get(name).to_dict()
+        statuses = {each["status"] for prop in report["properties"] for each in prop.get("indexes") or ()}
+        if item[setting] and statuses == {"ready"}:
+            return
+        time.sleep(0.2)
+    raise AssertionError(f"the index is not ready: {report}")
+
+
 def reload_tenant(client, name, tenant):
     for status in ("COLD", "HOT"):
         client.rest.schema.tenants_update(name, body=[{"name": tenant, "activityStatus": status}])

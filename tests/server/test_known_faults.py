@@ -16,6 +16,7 @@ import weaviate
 from tests import servers
 from tests.docs.test_examples import ROOT
 from tests.local.conftest import prop, uid
+from tests.search.program_parts import build_index
 from tests.servers import NEWEST
 from tests.unit.support import client_of
 from weaviate._core import server_faults as faults
@@ -407,3 +408,94 @@ def test_the_guide_has_a_row_for_each_fault():
     rows = [line for line in table.splitlines() if line.startswith("| ")]
 
     assert len(rows[1:]) == sum(isinstance(each, faults.Fault) for each in vars(faults).values())
+
+
+WITH_NULL_AND_LENGTH = {"indexNullState": True, "indexPropertyLength": True}
+
+
+def of_length(name, length):
+    return {"path": [f"len({name})"], "operator": "Equal", "valueInt": length}
+
+
+def matches(client, name, where):
+    """Return `n` of the objects that a filter matches as it is written."""
+    query = client.with_options(repairs=False).query.get(name, ["n"]).with_where(where)
+    return sorted(numbers(query.do()))
+
+
+def test_the_length_of_a_name_with_an_underscore(client, make_class, check):
+    name = make_class(prop("n", "int"), prop("_source", "text"), invertedIndexConfig=WITH_NULL_AND_LENGTH)
+    client.data_object.create({"n": 1, "_source": "web"}, name)
+    client.data_object.create({"n": 2}, name)
+
+    check(faults.UNDERSCORE_NAME, lambda: matches(client, name, of_length("_source", 3)), right=[1])
+    assert matches(client, name, of_length("_source", 0)) == [2]
+
+
+def test_the_length_of_a_late_property_after_an_update_of_another(client, make_class, check):
+    name = make_class(prop("n", "int"), invertedIndexConfig=WITH_NULL_AND_LENGTH)
+    client.data_object.create({"n": 1}, name, uid(1))
+    client.schema.property.create(name, prop("late", "text"))
+    client.data_object.update({"n": 2}, name, uid(1))
+
+    check(faults.LATE_PROPERTY, lambda: matches(client, name, of_length("late", 0)), right=[2])
+
+
+@pytest.mark.parametrize(
+    ("texts", "where", "right"),
+    [
+        (["sea", "Sea!"], of_length("reply", 4), [1]),
+        (["sea", "Sea!", "tides"], of_length("reply", 3), []),
+        (["", "?"], {"path": ["reply"], "operator": "IsNull", "valueBoolean": False}, [1]),
+    ],
+)
+def test_an_update_that_keeps_the_words(client, make_class, check, texts, where, right):
+    name = make_class(prop("n", "int"), prop("reply", "text"), invertedIndexConfig=WITH_NULL_AND_LENGTH)
+    client.data_object.create({"n": 1, "reply": texts[0]}, name, uid(1))
+    client.data_object.create({"n": 2, "reply": "sea"}, name, uid(2))
+    for text in texts[1:]:
+        client.data_object.update({"reply": text}, name, uid(1))
+    client.data_object.update({"reply": "reefs and bays"}, name, uid(2))
+    first = {"operator": "And", "operands": [where, ALL | {"operator": "Equal", "valueInt": 1}]}
+
+    check(faults.STALE_STATE, lambda: matches(client, name, first), right=right)
+    assert matches(client, name, of_length("reply", 14)) == [2]
+
+
+def test_a_uuid_that_a_batch_wrote_in_upper_case(client, make_class, check):
+    name, uuid = make_class(prop("n", "int")), "abcdefab-1111-4111-8111-000000000001"
+    client.rest.batch.objects_create(body={"objects": [{"class": name, "id": uuid.upper(), "properties": {"n": 1}}]})
+    lower, upper = ({"path": ["id"], "operator": "Equal", "valueText": each} for each in (uuid, uuid.upper()))
+
+    check(faults.UUID_SPELLING, lambda: matches(client, name, lower), right=[1])
+    assert matches(client, name, {"operator": "Or", "operands": [lower, upper]}) == [1]
+
+
+@pytest.mark.since("1.30")
+def test_not_equal_with_only_a_range_index(client, make_class):
+    """Local mode has this fault too."""
+    name = make_class(prop("n", "int"), prop("year", "int", indexFilterable=False, indexRangeFilters=True))
+    for values in {"n": 1, "year": 2020}, {"n": 2, "year": 2021}, {"n": 3}:
+        client.data_object.create(values, name)
+    has_fault = faults.RANGE_INDEX_ALONE.is_in(release_numbers(client.get_meta()["version"]))
+
+    found = matches(client, name, {"path": ["year"], "operator": "NotEqual", "valueInt": 2020})
+
+    assert found == ([2] if has_fault else [2, 3])
+
+
+@pytest.mark.parametrize("version", ["1.39", NEWEST])
+def test_a_first_index_in_place(server, version):
+    year = prop("year", "int", indexFilterable=False)
+    with weaviate.Client(server(version, {"RUNTIME_REINDEX_ENABLED": "true"}).url) as client:
+        client.schema.create_class(
+            {"class": "First", "properties": [year], "invertedIndexConfig": WITH_NULL_AND_LENGTH}
+        )
+        client.data_object.create({"year": 2020}, "First")
+        has_fault = faults.FIRST_INDEX.is_in(release_numbers(client.get_meta()["version"]))
+
+        build_index(client, "First", {"name": "year", "indexFilterable": True})
+
+        with pytest.raises(weaviate.WeaviateBaseError, match="no bucket for prop") if has_fault else nullcontext():
+            client.data_object.create({"year": 2021}, "First")
+        client.schema.delete_class("First")

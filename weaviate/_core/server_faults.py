@@ -94,6 +94,19 @@ UUID_SPELLING = Fault(
     "indexes the uuid {} as it was written in a REST batch, so filters by _id in lower case don't find it. Write uuids"
     " in lower case, with hyphens."
 )
+UNDERSCORE_NAME = Fault(
+    "misses objects: it keeps no value of '{}' in its indexes for null and length, because that name begins with an"
+    " underscore. Rename the property. weaviate-typed repairs IsNull."
+)
+FIRST_INDEX = Fault(
+    "builds the first index of '{}' in place without those for null and length. Writes then fail until the shard is"
+    " loaded again, and these indexes lack the older objects. Use schema.apply, which copies the class.",
+    first=((1, 39),),
+)
+RANGE_INDEX_ALONE = Fault(
+    "leaves out the objects without a value for NotEqual on '{}', which has only a range index. Set indexFilterable.",
+    first=((1, 26),),
+)
 OLD_VERSIONS = Fault(
     "lets NotEqual, ContainsNone and Not on {} match the old versions of changed objects, also in a batch delete. Add a"
     " filter that objects must match, such as _id Like *.",

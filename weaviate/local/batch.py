@@ -78,7 +78,11 @@ def store_objects(server: ServerState, bodies: list[Body]) -> list[BatchEntry]:
             draft, tenant = item.draft, item.body.get("tenant") or ""
             try:
                 id = check_id(item.id)
-                store.put(draft.collection, tenant, id, draft.properties, draft.vectors, new_creation_time=True)
+                stored = store.put(
+                    draft.collection, tenant, id, draft.properties, draft.vectors, new_creation_time=True
+                )
+                if id != item.id:
+                    draft.collection.partition(tenant).note_spelling(stored, item.id)
             except Refusal as refusal:
                 item.error = refusal.message
     return items

@@ -6,6 +6,7 @@ import re
 from copy import copy
 from dataclasses import dataclass
 from functools import reduce
+from operator import eq, ge, gt, le, lt
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
@@ -162,7 +163,13 @@ def _check_kind(clause: WhereClause, definition: Mapping[str, Any]) -> None:
 # Find the documents that match a filter, and note where a real server finds others.
 
 
-RANGES = frozenset({"GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual"})
+_ORDERS: Mapping[str, Callable[[Any, Any], bool]] = {
+    "GreaterThan": gt,
+    "GreaterThanEqual": ge,
+    "LessThan": lt,
+    "LessThanEqual": le,
+}
+RANGES = frozenset(_ORDERS)
 
 
 class OnlyStopwords(Refusal):
@@ -181,6 +188,7 @@ class Evaluation:
     def __init__(self, collection: Collection, tenant: str, store: Store, *, has_geo_index: bool = True) -> None:
         self.has_geo_index = has_geo_index
         self._enough: int | None = None
+        self._ids_as_written = False
         self.collection = collection
         self.tenant = tenant
         self.store = store
@@ -198,15 +206,23 @@ class Evaluation:
             return None
         limited = copy(self)
         limited._enough = limit
-        return clause.path[0], limited.found(clause)
+        return clause.path[0], limited._found(clause)
 
     def found(self, clause: WhereClause) -> set[int]:
         """Return the documents that match."""
+        found = self._found(clause)
+        if self.partition.spellings and _has_id(clause):
+            self.note_spellings(clause, found)
+        return found
+
+    def _found(self, clause: WhereClause) -> set[int]:
         if clause.operands:
-            return self.combined(clause.operator, [self.found(operand) for operand in clause.operands])
+            return self.combined(clause.operator, [self._found(operand) for operand in clause.operands])
         if clause.operator in CONTAINS:
             return self.contained(clause)
         name = clause.path[0]
+        if name in IDS and self._ids_as_written:
+            return self.compared(clause, self.partition.written_ids(), [_single(clause)])
         if name in IDS and clause.operator == "Equal":  # needs no index
             stored = self.partition.objects.get(_single(clause))
             return set() if stored is None else {stored.document}
@@ -219,13 +235,17 @@ class Evaluation:
         if measured is not None:
             index = self.length_index(definition)
             found = self.compared(clause, index, [clause.value])
-            self.note_late_objects(measured, index.having(clause.value) if clause.operator == "NotEqual" else found)
+            from_index = index.having(clause.value) if clause.operator == "NotEqual" else found
+            self.note_late_objects(measured, from_index)
+            self.note_underscore(measured, from_index)
+            self.note_stale_lengths(measured, clause, from_index)
             return found
         if is_reference(definition) and len(clause.path) > 1:
             return self.referring(clause)
         if clause.operator == "IsNull":
             found = self.null_index(definition).having(_single(clause))
             self.note_late_objects(name, found)
+            self.note_stale_nulls(name, clause, found)
             return found
         if is_reference(definition):
             index = self.partition.index(f"count {name}", lambda stored: (len(stored.properties.get(name, ())),))
@@ -233,13 +253,44 @@ class Evaluation:
         return self.matching(clause, definition)
 
     def note_late_objects(self, name: str, documents: set[int]) -> None:
-        """Note the fault if one of the documents was last written before a property was added."""
+        """Note the fault if one of the documents is older than a property. An update without it does not help."""
         tenant = self.tenant if self.collection.multi_tenant else ""
         if added := self.collection.history.late_properties.get(name, {}).get(tenant):
-            first_document, time = added
+            first_document, _ = added
             older = (self.partition.documents[each] for each in documents if each < first_document)
-            if any(each.updated <= time and name not in each.properties for each in older):
+            if any(name not in each.properties for each in older):
                 self.store.faults.append(server_faults.LATE_PROPERTY.about(name))
+
+    def note_underscore(self, name: str, documents: set[int]) -> None:
+        """Note the fault if one of the documents has a value of a property that a server takes for an internal one."""
+        if name.startswith("_") and any(name in self.partition.documents[each].properties for each in documents):
+            self.store.faults.append(server_faults.UNDERSCORE_NAME.about(name))
+
+    def note_stale_lengths(self, name: str, clause: WhereClause, documents: set[int]) -> None:
+        """Note the fault if a server reads other documents from its index of lengths."""
+        compare = _ORDERS.get(clause.operator, eq)
+        for document, lengths in self.partition.stale_states.get(("indexPropertyLength", name), {}).items():
+            if any(compare(length, clause.value) for length in lengths) != (document in documents):
+                self.store.faults.append(server_faults.STALE_STATE.about(name))
+                return
+
+    def note_stale_nulls(self, name: str, clause: WhereClause, documents: set[int]) -> None:
+        """Note the fault if a server's null index has a wrong entry, or lacks one of the documents.
+
+        The client repairs the latter, and shows that by asking only for `IsNull false`.
+        """
+        stale = self.partition.stale_states.get(("indexNullState", name), {})
+        if any(stale.values()) or (clause.value and not documents.isdisjoint(stale)):
+            self.store.faults.append(server_faults.STALE_STATE.about(name))
+        if clause.value:
+            self.note_underscore(name, documents)
+
+    def note_spellings(self, clause: WhereClause, found: set[int]) -> None:
+        """Note the fault if a filter has other matches with the uuids as they were written."""
+        as_written = copy(self)
+        as_written._ids_as_written = True
+        if different := as_written._found(clause) ^ found:
+            self.store.faults.append(server_faults.UUID_SPELLING.about(self.partition.spellings[min(different)]))
 
     def note_far_dates(self, clause: WhereClause, index: TermIndex, term: int, found: set[int]) -> None:
         """Note the fault if a comparison has another result with dates that overflow."""
@@ -266,7 +317,7 @@ class Evaluation:
         results: list[set[int]] = []
         for value in clause.value:
             try:
-                results.append(self.found(WhereClause("Equal", (), clause.path, clause.kind, value)))
+                results.append(self._found(WhereClause("Equal", (), clause.path, clause.kind, value)))
             except OnlyStopwords:
                 if clause.operator != "ContainsAny":
                     raise
@@ -421,6 +472,11 @@ class Evaluation:
         if name == "_creationTimeUnix":
             return self.partition.index(name, lambda stored: (str(stored.created),))
         return self.partition.index(name, lambda stored: (str(stored.updated),))
+
+
+def _has_id(clause: WhereClause) -> bool:
+    """Return True if a filter has a condition on the uuid of the objects themselves."""
+    return any(map(_has_id, clause.operands)) if clause.operands else clause.path[0] in IDS
 
 
 def _like_pattern(text: str) -> re.Pattern[str]:

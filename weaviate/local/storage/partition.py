@@ -27,6 +27,8 @@ OPEN, CLOSED = "READY", "READONLY"
 """The statuses of a shard."""
 READ_ONLY = "the shard is read-only: set its status to READY to write"
 
+_WRITTEN_IDS = "written _id"
+
 MAX_ORDERS = 16
 MAX_UNREAD_WRITES = 1000
 """After so many writes without a query, a sorted order is dropped: it would slow down an import."""
@@ -65,6 +67,10 @@ class Partition:
         self._orders: dict[tuple[SortKey, ...], SortOrder] = {}
         self.left: dict[str, tuple[int, int]] = {}
         """By property: how many texts were replaced or removed, and how many tokens they had."""
+        self.stale_states: dict[tuple[str, str], dict[int, set[int]]] = {}
+        """By index, property and document: the wrong entries that a server has for null or length."""
+        self.spellings: dict[int, str] = {}
+        """By document: the uuid as a REST batch wrote it, if that is not the usual way. A server indexes it so."""
         self.next_document = 0
         self._ids = SortedValues()
 
@@ -132,6 +138,11 @@ class Partition:
         self._ids.remove(id)
         self._remove_from_indexes(self.objects.pop(id))
 
+    def note_spelling(self, stored: StoredObject, id: str) -> None:
+        """Note that the uuid of an object was written in an unusual way."""
+        self.spellings[stored.document] = id
+        self.indexes.pop(_WRITTEN_IDS, None)
+
     def _every_index(self) -> list[TermIndex | TextIndex | SortOrder]:
         if self._orders:
             self._orders = {keys: each for keys, each in self._orders.items() if each.unread_writes < MAX_UNREAD_WRITES}
@@ -181,6 +192,10 @@ class Partition:
     def inserted(self, documents: Iterable[int]) -> Iterator[StoredObject]:
         """Iterate over some objects in the order of their insertion."""
         return (self.documents[document] for document in sorted(documents))
+
+    def written_ids(self) -> TermIndex:
+        """Return the index of the uuids as they were written."""
+        return self.index(_WRITTEN_IDS, lambda stored: (self.spellings.get(stored.document, stored.id),))
 
     def index(self, name: str, terms_of: Callable[[StoredObject], Iterable[Term]]) -> TermIndex:
         """Return the inverted index with a name. The first call creates it."""

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate.local.exchange import Refusal, ServerError
 from weaviate.local.storage.collection import ONLY, Collection, History
 from weaviate.local.storage.partition import Partition, StoredObject
+from weaviate.local.storage.stale_states import follow_write
 
 if TYPE_CHECKING:
     from array import array
@@ -247,6 +248,7 @@ class Store:
         self, collection: Collection, tenant: str, partition: Partition, old: StoredObject, new: StoredObject | None
     ) -> None:
         """Record that an object is replaced, or deleted."""
+        follow_write(collection, partition, old, new)
         if new is None or new.document != old.document:
             self.journal.drop_object(collection.name, tenant, old.document)
         if collection.count_lost_texts(partition, old, new):
