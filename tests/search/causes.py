@@ -5,13 +5,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from tests.search.calls import Count, Delete, Get, KeyWalk, OffsetWalk, Page
+from tests.search.calls import Count, Delete, Get, Import, KeyWalk, OffsetWalk, Page
 from tests.search.plain_answers import conditions, name_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from tests.search.calls import Call
+    from tests.search.calls import Call, Write
     from tests.search.drawn_classes import Abilities
     from tests.search.plain_answers import Contents, Row
 
@@ -23,7 +23,7 @@ class Circumstances:
     call: Call
     contents: Contents
     facts: set[str]
-    """Those of `Step.facts`, and "same tokens NAME" after an update that changed a value, but not its tokens."""
+    """Those of `Step.facts`, "deleted", and "same tokens NAME" after an update that kept the tokens of a new value."""
 
     def names(self, *operators: str) -> set[str]:
         """Return the properties that the filter uses with one of these operators, or with any."""
@@ -44,6 +44,19 @@ class Circumstances:
         items = [self.contents.properties.get(name, {}) for name in names]
         return any(item.get("indexRangeFilters") and not item.get("indexFilterable") for item in items)
 
+    def range_index_lacks_objects(self) -> bool:
+        """Return True if NotEqual reads a range index, and an object has no value for it."""
+        names = {name for name in self.names("NotEqual") if self.has_only_range_index({name})}
+        return any(row.get(name) is None for name in names for row in self.contents.rows.values())
+
+    def null_index_lacks_objects(self) -> bool:
+        names = self.names("IsNull")
+        return self.any_is("late", names) or any(name.startswith("_") for name in names)
+
+    def has_expired_objects_in_area(self) -> bool:
+        areas = [each for each in conditions(self.call.where) if each["operator"] == "WithinGeoRange"]
+        return any(self.contents.expired & self.contents.matches(area).keys() for area in areas)
+
     def has_shards(self) -> bool:
         return (self.contents.definition.get("shardingConfig") or {}).get("actualCount", 1) > 1
 
@@ -56,25 +69,74 @@ class KnownFault:
     outcomes: tuple[str, ...] = ("wrong, as plain is",)
     symptom: str = ""
     """A part of the finding's text."""
+    is_noted_locally: bool = True
+    """True if local mode must warn where it is right and the server is not."""
+
+
+def _is_on_read_only_shard(given: Circumstances, kind: type[Write]) -> bool:
+    return isinstance(given.call, kind) and given.call.may_fail
 
 
 KNOWN_FAULTS = [
     KnownFault(
+        "length of a name with _",
+        "UNDERSCORE_NAME: the index lacks all values, and only IsNull has a workaround",
+        lambda given, _: any(name.startswith("_") for name in given.measured()),
+    ),
+    KnownFault(
         "length of a late property",
-        "server-faults.md: the index lacks the older objects, and only IsNull has a workaround",
+        "LATE_PROPERTY: the index lacks the older objects, and only IsNull has a workaround",
         lambda given, _: given.any_is("late", given.measured()),
     ),
     KnownFault(
-        "IsNull of a late property",
-        "server-faults.md: the workaround needs Not, which came with 1.33",
-        lambda given, server: given.any_is("late", given.names("IsNull")) and not server.since("1.33"),
+        "length after a first index in place",
+        "FIRST_INDEX: the same. Local mode refuses to build an index in place",
+        lambda given, _: given.any_is("first index", given.measured()),
+        is_noted_locally=False,
+    ),
+    KnownFault(
+        "stale length or null state",
+        "STALE_STATE: an update that keeps the tokens leaves both indexes as they were",
+        lambda given, _: given.any_is("same tokens", given.measured() | given.names("IsNull")),
+    ),
+    KnownFault(
+        "IsNull before 1.33",
+        "LATE_PROPERTY, UNDERSCORE_NAME: the workaround needs Not",
+        lambda given, server: not server.since("1.33") and given.null_index_lacks_objects(),
+    ),
+    KnownFault(
+        "NotEqual with only a range index",
+        "RANGE_INDEX_ALONE: that index has no objects without a value. Local mode does the same",
+        lambda given, _: given.range_index_lacks_objects(),
+    ),
+    KnownFault(
+        "a filter by uuids in upper case",
+        "UUID_SPELLING: the index has a uuid as a REST batch wrote it",
+        lambda given, _: "upper case" in given.facts and "_id" in given.names(),
+    ),
+    KnownFault(
+        "a geo count with expired objects",
+        "the workaround searches the area, and a search hides the expired objects, which a plain count includes",
+        lambda given, _: isinstance(given.call, Count) and given.has_expired_objects_in_area(),
+        outcomes=("wrong, as plain is", "worse than plain"),
+        symptom="the call has other figures",
+        is_noted_locally=False,
     ),
     KnownFault(
         "failures of a delete in a read-only shard",
         "the server counts each read-only shard as one failed object, and the client returns that count",
-        lambda given, _: isinstance(given.call, Delete) and given.call.may_fail,
+        lambda given, _: _is_on_read_only_shard(given, Delete),
         outcomes=("wrong count", "wrong, as plain is"),
         symptom="failed, but",
+        is_noted_locally=False,
+    ),
+    KnownFault(
+        "count of an import into a read-only shard",
+        "the server reports one failure for the whole shard, and the client counts its other objects as stored",
+        lambda given, _: _is_on_read_only_shard(given, Import),
+        outcomes=("wrong count",),
+        symptom="done, but it changed",
+        is_noted_locally=False,
     ),
 ]
 """Wrong answers that the client neither repairs nor warns of. Keep each as narrow as its reason."""
@@ -96,6 +158,7 @@ def suspect(given: Circumstances) -> str:
     suspects = {
         "a read-only shard": getattr(call, "may_fail", False),
         "sorted pages in several shards": is_walk and given.has_shards() and bool(given.sorted_by()),
+        "a first index that was added in place": given.any_is("first index", given.names() | given.sorted_by()),
         "an index that was added in place": given.any_is("indexed", given.names() | given.sorted_by()),
         "IsNull of a name with _": any(name.startswith("_") for name in nulls),
         "length of a name with _": any(name.startswith("_") for name in lengths),

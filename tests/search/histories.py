@@ -181,17 +181,24 @@ class History:
         if not choices:
             return
         item, setting = self.draw.choice(choices)
+        indexes = self.definition["invertedIndexConfig"]
+        needs_reload = not has_index(item) and (indexes["indexNullState"] or indexes["indexPropertyLength"])
         item[setting] = True
         self.changed = item["name"]
-        facts = (f"indexed {self.changed}", "redefined")
-        self.steps.append(Step("add_index(other, NAME, DATA)", {"name": self.changed, setting: True}, facts))
+        changed = {"name": self.changed, setting: True}
+        if needs_reload:  # `schema.apply` would copy the class, but other programs don't
+            facts = (f"first index {self.changed}", "redefined")
+            self.steps.append(Step("build_index(other, NAME, DATA)", changed, facts))
+            self.steps.append(_RELOAD_STEP if "multiTenancyConfig" in self.definition else _RESTART_STEP)
+            return
+        self.steps.append(Step("add_index(other, NAME, DATA)", changed, (f"indexed {self.changed}", "redefined")))
         if self.draw.random() < 0.7:
             self._read(3)
             self._reload()
 
     def _reload(self) -> None:
         if "multiTenancyConfig" in self.definition and self.draw.random() < 0.8:
-            self.steps.append(Step("reload_tenant(other, NAME, TENANT)", facts=("reloaded",)))
+            self.steps.append(_RELOAD_STEP)
         elif self.server.has_own_process and not any(step == _RESTART_STEP for step in self.steps):
             self.steps.append(_RESTART_STEP)
 
@@ -202,4 +209,5 @@ class History:
         self.steps.append(Step("set_shard(other, NAME, TENANT, 'READY')"))
 
 
+_RELOAD_STEP = Step("reload_tenant(other, NAME, TENANT)", facts=("reloaded",))
 _RESTART_STEP = Step(RESTART, facts=("reloaded",))

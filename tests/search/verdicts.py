@@ -92,6 +92,8 @@ class Stage:
         self.client = self.connect()
         self.other = weaviate.Client(url) if url else self.client
         self.variables = vars(program_parts) | {"weaviate": weaviate, "NAME": self.name, "other": self.other}
+        if url is None:  # local mode builds no index in place
+            self.variables["build_index"] = program_parts.add_index
         self._contents: Contents | None = None
 
     def connect(self) -> weaviate.Client:
@@ -200,6 +202,8 @@ class Run:
         contents = self._stage.contents()
         if self._seen is not None and self._seen is not contents:
             self._facts.update(f"same tokens {name}" for name in changed_with_same_tokens(self._seen, contents))
+            if self._seen.rows.keys() - contents.rows.keys():
+                self._facts.add("deleted")
         self._seen = contents
         return contents
 
@@ -211,7 +215,7 @@ class Run:
                 outcome = FAILED_STEP if stage is self._stage else LOCAL
                 case = self.case.with_steps(self.case.steps[: index + 1])
                 text = f"{type(error).__name__}: {error!s:.300}"
-                has_new_index = any(fact.startswith("indexed") for fact in self._facts)
+                has_new_index = any(fact.startswith(("indexed", "first index")) for fact in self._facts)
                 cause = "an index that was added in place" if has_new_index else f"{step.template:.40}"
                 self.verdicts.append(Verdict(outcome, cause, text, case, list(self._codes)))
                 self._twin = None
@@ -235,7 +239,7 @@ class Run:
             shown, text = self._simplest(call, outcome, text)
         given = Circumstances(shown, before, self._facts)
         if fault := known_fault(given, self.server, outcome, text):
-            is_local_kinder = text.endswith("in local mode, it is right") and not getattr(call, "may_fail", False)
+            is_local_kinder = fault.is_noted_locally and text.endswith("in local mode, it is right")
             outcome = LOCAL if is_local_kinder else f"known: {fault.name}"
         if outcome in FINDINGS:
             case = self.case.with_steps([*self.case.steps[:index], shown])
@@ -261,7 +265,7 @@ class Run:
         is_excused = local.warned or ours.warned or getattr(call, "may_fail", False)
         if not is_same and not is_excused and outcome in ("right", "refused"):
             return LOCAL, f"on the server, the call {ours}; in local mode, it {local}"
-        if outcome == WRONG:
+        if outcome in (WRONG, WRONG_WRITE_OF_SERVER):
             text += f"; in local mode, it {local}"
         return outcome, text
 
