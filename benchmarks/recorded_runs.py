@@ -1,7 +1,8 @@
 """Recorded runs: `scripts/bench --record` writes the tables of a benchmark to a JSON file, `--plot` draws them.
 
 A file has the date, the machine and the versions of the run. Only tables with a row for each client are drawn. `--plot`
-also writes the ratios of the server benchmark into the tables of `docs/performance.md`.
+also writes the ratios of the server benchmark into the tables of `docs/performance.md`, and the costs of workarounds
+into `docs/guides/server-faults.md`.
 """
 
 from __future__ import annotations
@@ -98,10 +99,28 @@ def with_figures(page: str, run: dict[str, Any]) -> str:
     return re.sub(r"(?P<head><!-- recorded: (?P<title>.*) -->\n\n.*\n.*\n)(?:\|.*\n)*", table, page)
 
 
+def with_costs(page: str, run: dict[str, Any]) -> str:
+    """Return a page with the costs of workarounds at each size, in the table after `<!-- recorded: costs -->`."""
+    cells: dict[str, list[str]] = {}
+    requests: dict[str, str] = {}
+    for table in run["tables"]:
+        for name, plain, _, plain_answer, repaired, count, answer in table["rows"] if "CPU" in table["title"] else ():
+            cells.setdefault(name, []).extend([_starred(plain, plain_answer), _starred(repaired, answer)])
+            requests[name] = count
+    rows = "".join(f"| {name} | {' | '.join(costs)} | {requests[name]} |\n" for name, costs in cells.items())
+    return re.sub(r"(<!-- recorded: costs -->\n\n.*\n.*\n)(?:\|.*\n)*", lambda match: match[1] + rows, page)
+
+
+def _starred(cost: str, answer: str) -> str:
+    return cost if answer == "right" else f"{cost} \\*"
+
+
 def main() -> None:
     """Draw all recorded runs, and write the figures of the documentation."""
     page, server = ROOT / "docs" / "performance.md", ROOT / "benchmarks" / "results" / "server.json"
     page.write_text(with_figures(page.read_text("utf-8"), json.loads(server.read_text())), "utf-8")
+    page, repairs = ROOT / "docs" / "guides" / "server-faults.md", ROOT / "benchmarks" / "results" / "repairs.json"
+    page.write_text(with_costs(page.read_text("utf-8"), json.loads(repairs.read_text())), "utf-8")
     for path in sorted(ROOT.glob("benchmarks/results/*.json")):
         draw(json.loads(path.read_text()), ROOT / "docs" / "images" / f"benchmark-{path.stem}.svg")
 

@@ -118,11 +118,6 @@ class Warnings:
         "More objects may be within the distance than the server returns: {} at most, its setting "
         "QUERY_MAXIMUM_RESULTS. Lower the distance, or divide the objects by a filter.",
     )
-    workaround_skipped = _Warning(
-        UserWarning,
-        "The workaround for {} was left out of a request for {}, so Weaviate may find other objects than you mean. "
-        "Cause: {}. Config(repairs=False) turns workarounds and this warning off.",
-    )
     slow_workaround = _Warning(
         UserWarning,
         "Slow query: the workaround for {0} makes the server read about {2:,} objects of {1} each time. {3} "

@@ -185,6 +185,21 @@ def test_a_text_that_the_null_index_takes_for_empty_is_not_deleted(client, make_
     assert numbers(client.query.get(name, ["n"]).do()) == [1]
 
 
+@pytest.mark.since("1.39")
+@pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
+def test_a_delete_by_a_negated_length_spares_the_objects_that_its_index_lacks(client, make_class):
+    name = make_class(prop("n", "int"), invertedIndexConfig={"indexPropertyLength": True, "indexNullState": True})
+    client.data_object.create({"n": 0}, name)
+    client.schema.property.create(name, prop("_note", "text"))
+    client.data_object.create({"n": 1, "_note": "a"}, name)
+    client.data_object.create({"n": 2, "_note": "long"}, name)
+    short = {"path": ["len(_note)"], "operator": "LessThan", "valueInt": 2}
+
+    client.batch.delete_objects(name, {"operator": "Not", "operands": [short]})
+
+    assert sorted(numbers(client.query.get(name, ["n"]).do())) == [0, 1]
+
+
 @pytest.mark.filterwarnings("ignore::weaviate.local.ProductionWarning")
 def test_a_delete_spares_a_uuid_that_was_imported_in_upper_case(client, make_class):
     name, kept = make_class(prop("n", "int")), "abcdefab-1111-4111-8111-000000000001"
@@ -403,7 +418,8 @@ def test_references_from_a_tenant_to_a_class_without_tenants(client, connect, ba
 
 
 def test_the_guide_has_a_row_for_each_fault():
-    table = (ROOT / "docs/guides/server-faults.md").read_text("utf-8").partition("\n## ")[0]
+    table = (ROOT / "docs/guides/server-faults.md").read_text("utf-8").split("\n## The faults")[1]
+    table = table.partition("\n## ")[0]
     rows = [line for line in table.splitlines() if line.startswith("| ")]
 
     assert len(rows[1:]) == sum(isinstance(each, faults.Fault) for each in vars(faults).values())

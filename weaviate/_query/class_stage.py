@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import closing
 from dataclasses import replace
-from functools import cache
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
 from graphql import EnumValueNode, FieldNode, ListValueNode, ObjectValueNode
@@ -21,7 +21,7 @@ from weaviate.gql.document import field_node, fields_of, key_of, query_document
 from weaviate.search.argument_types import check_arguments
 from weaviate.search.fields import entries
 from weaviate.types import is_list, is_object
-from weaviate.warnings import Warnings
+from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Sequence
@@ -43,7 +43,7 @@ class _Active(NamedTuple):
     triggers: frozenset[str]
 
 
-@cache
+@lru_cache(maxsize=64)
 def _active(workarounds: tuple[type[Workaround], ...], kind: str, release: Release, *, repairs: bool) -> _Active:
     chosen = tuple(
         each
@@ -80,17 +80,16 @@ class ForEachClass:
         """Return False if no workaround is triggered by the filter of an iteration, export, delete or update."""
         return not self._active(kind, connection).triggers.isdisjoint(operators_in(where))
 
-    def right_filter(self, query: StagedQuery, request: ClassRequest) -> StageFlow[ClassRequest]:
-        """Return a "Read" or "Write" as the workarounds change it. The caller sends it."""
+    def right_filter(self, query: StagedQuery, request: ClassRequest) -> StageFlow[tuple[ClassRequest, str]]:
+        """Return a "Read" or "Write" as the workarounds change it, and a warning. The caller sends it."""
         connection = query.context.connection
         part = _ClassPart(query, request, self._active(request.kind, connection).workarounds, request.kind)
         with closing(part.flow()) as flow:
             right = cast("ClassRequest", (yield from _until_request(flow)))
-        part.warn_of_skipped()
         if right.reasons:
             document = query_document(field_node(request.kind, [right.node()]))
             log_workaround(document, " and ".join(right.reasons), connection)
-        return right
+        return right, part.warning()
 
     def _active(self, kind: str, connection: BaseConnection) -> _Active:
         return _active(self.workarounds, kind, connection.apis.release, repairs=connection.repairs)
@@ -159,34 +158,48 @@ class _ClassPart:
         self.request = request
         self.path = [root_key, key_of(request.given)]
         tenant = request.arguments.get("tenant")
-        self.server = LookUps(query, request.class_name, tenant, writes=request.kind == "Write")
+        self.server = LookUps(query, request.kind, request.class_name, tenant)
         self._workarounds = workarounds
-        self._skipped: dict[type[Workaround], str] = {}
+        self._left_out: set[type[Workaround]] = set()
+        self._last: tuple[ClassRequest, Rows] | None = None
 
     def flow(self) -> WorkaroundFlow:
         """Run the workarounds, and yield the requests that the last one wants answered.
 
         If a look-up fails, start again: with the current class if an older one was used, else without that workaround.
         """
+        self._last = None
         while True:
             try:
-                usable = [each for each in self._workarounds if each not in self._skipped]
+                usable = [each for each in self._workarounds if each not in self._left_out]
                 return (yield from self._run(usable, self.request))
             except _SkippedError as error:
                 if not (yield from self.server.read_class_again()):
-                    self._skipped[error.workaround] = str(error)
+                    self._left_out.add(error.workaround)
+                    self.server.skipped[error.workaround.name] = str(error)
 
-    def warn_of_skipped(self) -> None:
-        """Warn if the request was sent without a workaround."""
-        if self._skipped:
-            names = " and ".join(each.name for each in self._skipped)
-            Warnings.workaround_skipped(names, self.request.class_name, next(iter(self._skipped.values())))
+    def warning(self) -> str:
+        """Return the warning for the workarounds that were left out, or "". It is given if the request works."""
+        if not (skipped := self.server.skipped):
+            return ""
+        return (
+            f"The workaround for {' and '.join(skipped)} was left out of a request for {self.request.class_name}, so "
+            f"Weaviate may find other objects than you mean. Cause: {next(iter(skipped.values()))}. "
+            "Config(repairs=False) turns workarounds and this warning off."
+        )
 
     def _run(self, workarounds: Sequence[type[Workaround]], request: ClassRequest) -> WorkaroundFlow:
         for position, kind in enumerate(workarounds, 1):
             if (workaround := kind(self.server)).applies(request):
                 return self._run_one(workaround, request, workarounds[position:])
-        return rows_of(request)
+        return self._send(request)
+
+    def _send(self, request: ClassRequest) -> WorkaroundFlow:
+        """Yield a request, unless it was answered just before a look-up failed."""
+        last = self._last
+        if last is None or (last[0].arguments, last[0].hidden) != (request.arguments, request.hidden):
+            last = self._last = request, (yield from rows_of(request))
+        return last[1]
 
     def _run_one(
         self, workaround: Workaround, request: ClassRequest, later: Sequence[type[Workaround]]
@@ -251,8 +264,8 @@ def _attempt(query: StagedQuery, parts: Sequence[_ClassPart]) -> StageFlow[JsonO
         root[key], errors = yield from _finish(query, part, flow, root[key])
         if errors:
             answer["errors"] = [*listed(answer.get("errors")), *errors]
-        else:
-            part.warn_of_skipped()
+        elif warning := part.warning():
+            warn_caller(warning, UserWarning)
     return answer
 
 
@@ -278,7 +291,8 @@ def _finish(
         if answer.get("errors"):
             return None, listed(answer["errors"])
         rows = listed(section(answer.get("data"), root_key).get(key))
-    for row in following:
-        for name in [name for name in row if name.startswith(HIDDEN)]:
-            del row[name]
+    objects = [row for row in following if is_object(row)]
+    for name in {name for row in objects[:1] for name in row if name.startswith(HIDDEN)}:
+        for row in objects:
+            row.pop(name, None)
     return following, []

@@ -6,7 +6,7 @@ Look-ups are free and have no effect. They are sent as they are written here, wi
 from __future__ import annotations
 
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from weaviate._core.definitions import properties_by_name, section
 from weaviate._query.conditions import METADATA, listed, sort_key
@@ -14,6 +14,7 @@ from weaviate._query.query_nodes import with_arguments
 from weaviate._query.staged_query import answer_to
 from weaviate._server.catalog import find_class
 from weaviate._server.error_texts import lower_limit
+from weaviate._server.patience import may_pass
 from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError, WeaviateGraphQLError
 from weaviate.gql.document import field_node
 from weaviate.gql.selection import parse_selection
@@ -27,8 +28,6 @@ if TYPE_CHECKING:
     from weaviate._core.server_faults import Fault
     from weaviate._query.staged_query import StagedQuery, StageFlow
     from weaviate.types import JsonObject
-
-T = TypeVar("T")
 
 UUID = "_additional{id}"
 
@@ -48,15 +47,18 @@ class LookUpError(Exception):
 class LookUps:
     """Asks about the class of one request. The methods raise `LookUpError`, unless they say otherwise."""
 
-    def __init__(self, query: StagedQuery, class_name: str, tenant: Any, *, writes: bool = False) -> None:
+    def __init__(self, query: StagedQuery, kind: str, class_name: str, tenant: Any) -> None:
         self.connection = query.context.connection
         self.reason = ""
         """The name of the workaround that asks, for the log."""
+        self.skipped: dict[str, str] = {}
+        """The names of the workarounds that could not do their work, each with the cause."""
         self._query = query
         self._catalog = query.context.catalog
         self._class_name = class_name
         self._tenant = tenant
-        self._may_remember = not writes
+        self._may_remember = kind != "Write"
+        self._is_job = kind in {"Read", "Write"}
         self._definition: JsonObject | LookUpError | None = None
         self._is_remembered = False
         self._has_guessed = False
@@ -121,9 +123,11 @@ class LookUps:
         self._is_remembered = False
         look_up = self._catalog.learn(self._class_name, find_class(self._class_name, from_leader=False))
         try:
-            found = yield from _as_look_up(look_up)
-        except LookUpError as error:
-            self._definition = error.with_traceback(None)
+            found = yield from look_up
+        except WeaviateBaseError as error:
+            if _is_unreachable(error):
+                raise
+            self._definition = LookUpError(str(error))
             return
         is_class = found is not None and "class" in found
         self._definition = found if is_class else LookUpError(f"the class {self._class_name} was not found")
@@ -191,9 +195,15 @@ class LookUps:
         node = field_node(self._class_name, parse_selection(selection))
         node = with_arguments(node, {**arguments, "tenant": self._tenant})
         query = self._query.with_roots([field_node(root, [node])], f"{self.reason} (look-up)")
-        answer = yield from _as_look_up(answer_to(query))
-        if answer.get("errors"):
-            raise LookUpError(str(WeaviateGraphQLError(listed(answer["errors"]))))
+        try:
+            answer = yield from answer_to(query)
+            if answer.get("errors"):
+                raise WeaviateGraphQLError(listed(answer["errors"]))
+        except WeaviateBaseError as error:
+            # A job waits for a restart. It must not go on with the plain filter afterwards.
+            if _is_unreachable(error) or (self._is_job and may_pass(error)):
+                raise
+            raise LookUpError(str(error)) from None
         rows = section(answer.get("data"), root).get(self._class_name)
         if not is_list(rows):
             raise LookUpError("the answer has no rows")
@@ -230,11 +240,6 @@ def uuids_of(rows: Iterable[JsonObject]) -> list[str]:
     return [row["_additional"]["id"] for row in rows]
 
 
-def _as_look_up(flow: StageFlow[T]) -> StageFlow[T]:
-    """Run a flow, and raise its errors as `LookUpError`. Without a connection, the plain request would fail too."""
-    try:
-        return (yield from flow)
-    except WeaviateBaseError as error:
-        if isinstance(error, WeaviateConnectionError) and not error.sent:
-            raise
-        raise LookUpError(str(error)) from None
+def _is_unreachable(error: WeaviateBaseError) -> bool:
+    """Return True if there is no connection, so that the plain request would fail too."""
+    return isinstance(error, WeaviateConnectionError) and not error.sent

@@ -21,7 +21,7 @@ from weaviate._query.workarounds.null_filters import NullFilter
 from weaviate._query.workarounds.pages import PageOfShards, RangePage
 from weaviate._query.workarounds.sorts import AscendingSort, DescendingSort, SortOfShards, TiesOfShards
 from weaviate._query.workarounds.vector_searches import BoostThreshold, HybridAggregate, OpenDistance
-from weaviate._query.workarounds.writes import SparedUuids, StaleNullState
+from weaviate._query.workarounds.writes import SparedUuids, StaleNullState, UnindexedLength
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
 from weaviate.exceptions import WeaviateGraphQLError
@@ -49,6 +49,7 @@ FOR_EACH_CLASS = ForEachClass(
     KeywordAggregate,
     SparedUuids,
     StaleNullState,
+    UnindexedLength,
     NullFilter,
     GeoFilter,
     OldVersions,
@@ -82,10 +83,13 @@ class RightFilter(NamedTuple):
 
     A filter that `is_provisional` may also match an object that is written later. A delete or update must find its
     matches first, and then use `QueryApi.write_filter` with their uuids.
+
+    `warning` says that a workaround was left out. The caller gives it once the server has accepted the filter.
     """
 
     where: JsonObject
     is_provisional: bool = False
+    warning: str = ""
 
 
 class QueryApi:
@@ -134,8 +138,8 @@ class QueryApi:
             return RightFilter(request.where)
         no_query = StagedQuery(QueryText(""), None, self._context)  # look-ups take their context from a query
         flow = FOR_EACH_CLASS.right_filter(no_query, request.changed(where=with_enum_names(request.where)))
-        right = yield from answered_by(self._stages[1:], flow)
-        return RightFilter(right.where if right.reasons else request.where, right.is_provisional)
+        right, warning = yield from answered_by(self._stages[1:], flow)
+        return RightFilter(right.where if right.reasons else request.where, right.is_provisional, warning)
 
     # The queries of jobs. They raise `WeaviateGraphQLError` if a query fails. With `as_written`, the caller knows that
     # the filter is right.

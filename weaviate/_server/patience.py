@@ -230,6 +230,11 @@ def outage_of(error: BaseException) -> Outcome | None:
     return response if isinstance(response, Response) and (will_pass(response) or _waits_for(error)) else None
 
 
+def may_pass(error: BaseException) -> bool:
+    """Return True for an error that a job waits out."""
+    return outage_of(error) is not None or bool(_waits_for(error))
+
+
 def may_be_restart(error: WeaviateBaseError) -> bool:
     """Return True for the errors of a server that is down or starting, and of a proxy in front of it."""
     if isinstance(error, WeaviateTimeoutError):

@@ -24,6 +24,7 @@ from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WeaviateConnectionError,
 )
+from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Collection, Sequence
@@ -97,6 +98,9 @@ class Deletion:
             yield from self.by_rest(dry_run=True)  # raises the usual error for an unknown class or a wrong filter
             raise
         deletion = self if right.where is where else replace(self, where=rest_where(right.where))
+        if right.warning:
+            yield from deletion.by_rest(dry_run=True)  # a wrong filter gets its error in place of the warning
+            warn_caller(right.warning, UserWarning)
         return deletion, right.is_provisional
 
     def _as_given(self, answer: JsonObject, sent: Deletion) -> JsonObject:

@@ -13,6 +13,7 @@ from weaviate._server.catalog import look_up_class
 from weaviate.data.range_scan import RangeScan
 from weaviate.data.uuid_ranges import END, UuidRange, boundary, prefixes
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
+from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -74,9 +75,14 @@ class MatchFinder:
             find_filter = self._queries.write_filter if self._writes else self._queries.read_filter
             right = self._right = yield from find_filter(self._name, self._tenant, self._where)
         matches = yield from self._find(right.where, part, limit, read_objects)
+        if right.warning:
+            self._right = right._replace(warning="")
+            warn_caller(right.warning, UserWarning)
         if self._writes and right.is_provisional and matches.objects:
             uuids = list(matches.objects)
             checked = yield from self._queries.write_filter(self._name, self._tenant, self._where, uuids)
+            if checked.warning:
+                warn_caller(checked.warning, UserWarning)
             found = yield from self._queries.find(self._name, self._tenant, checked.where, len(uuids))
             return matches._replace(objects=dict.fromkeys(found))
         return matches

@@ -6,24 +6,16 @@ pages, it is faster to read the other objects too.
 
 from __future__ import annotations
 
-import operator
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.definitions import properties_by_name
-from weaviate._query.conditions import VALUE_KEYS, combined, comparable, order_value, property_of
+from weaviate._query.conditions import COMPARISONS, RANGES, VALUE_KEYS, combined, comparable, order_value, property_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
 
     from weaviate.types import JsonObject
-
-_COMPARISONS: dict[str, Callable[[float, float], bool]] = {
-    "GreaterThan": operator.gt,
-    "GreaterThanEqual": operator.ge,
-    "LessThan": operator.lt,
-    "LessThanEqual": operator.le,
-}
 
 # Costs, in the time that a server takes for one value of a range.
 _OBJECT_COST = 5
@@ -90,8 +82,8 @@ def _required(where: JsonObject) -> Iterator[JsonObject]:
 def _slow_range(clause: JsonObject, definition: JsonObject) -> _Range | None:
     name = property_of(clause) or ""
     item = properties_by_name(definition).get(name)
-    if item is None or item.get("indexRangeFilters") or clause["operator"] not in _COMPARISONS:
+    if item is None or item.get("indexRangeFilters") or clause["operator"] not in RANGES:
         return None
     data_type = item["dataType"][0]
     bound = comparable(clause.get(VALUE_KEYS.get(data_type, "")), data_type)
-    return None if bound is None else _Range(name, data_type, _COMPARISONS[clause["operator"]], bound)
+    return None if bound is None else _Range(name, data_type, COMPARISONS[clause["operator"]], bound)

@@ -169,12 +169,28 @@ def test_the_class_is_read_without_the_leader(server):
 
 
 def test_a_failed_look_up_keeps_a_negated_delete_from_the_objects_that_the_index_lacks(server):
-    server.answers["Aggregate"] = answer(500)
+    server.answers["Aggregate"] = answer(403)
 
     with pytest.warns(UserWarning, match="The workaround for IsNull was left out"):
         server.client().batch.delete_objects("Offer", {"operator": "Not", "operands": [IS_NULL]})
 
     assert server.bodies()[-1]["match"]["where"]["operands"][0]["operator"] == "Or"
+
+
+def test_a_delete_by_a_wrong_filter_has_its_own_error_and_no_warning(server):
+    create(server.client())
+
+    with pytest.raises(weaviate.UnexpectedStatusCodeException, match="indexNullState"):
+        server.client().batch.delete_objects("Offer", IS_NULL)
+
+
+def test_a_delete_does_not_go_on_without_its_workaround_while_the_server_restarts(server):
+    server.answers["Aggregate"] = answer(503)
+
+    with pytest.raises(weaviate.UnexpectedStatusCodeException, match="503"):
+        server.client(retry=None).batch.delete_objects("Offer", IS_NULL)
+
+    assert "DELETE" not in {request.method for request in server.requests}
 
 
 def test_an_old_client_notices_a_class_that_lost_its_null_index(server):

@@ -111,13 +111,14 @@ class NegatedCount(Workaround):
         server = self.server
         if counted <= MOST_RESULTS and (yield from server.has_more_than(counted - 1, where, sort=sort_key("_id"))):
             return counted
-        if not _is_negative(where, (yield from self._negated_by_list(where))):
-            return counted
         others = yield from server.count(combined("Not", where))
         if others > 10 * counted:
             yield from server.warn_if_slow("A filter without a negation avoids that.", number=others)
-        # The two counts are of different moments, but the plain count is never too low.
-        return max(0, min(counted, (yield from server.count()) - others))
+        # The counts are of different moments, but the plain one is never too low.
+        living = max(0, (yield from server.count()) - others)
+        if living >= counted or not _is_negative(where, (yield from self._negated_by_list(where))):
+            return counted
+        return living
 
     def _negated_by_list(self, where: JsonObject) -> StageFlow[set[str]]:
         """Return the paths on which NotEqual and ContainsNone use the list of all objects.

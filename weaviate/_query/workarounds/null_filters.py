@@ -10,6 +10,7 @@ from weaviate._core import server_faults
 from weaviate._core.definitions import expiry_filter, properties_by_name
 from weaviate._query.class_request import ALL_KINDS, Workaround, rows_of
 from weaviate._query.conditions import (
+    FIRST_WITH_NOT,
     by_uuids,
     combined,
     condition,
@@ -21,7 +22,6 @@ from weaviate._query.conditions import (
 )
 from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
 from weaviate.search.thresholds import MOST_RESULTS
-from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, WorkaroundFlow
@@ -29,7 +29,6 @@ if TYPE_CHECKING:
     from weaviate._query.staged_query import StageFlow
     from weaviate.types import JsonObject
 
-_FIRST_WITH_NOT = (1, 33)
 _WITH_NULL_INDEX = frozenset({"boolean", "date", "int", "number", "text", "uuid"})
 
 
@@ -60,7 +59,7 @@ class NullFilter(Workaround):
     triggers = frozenset({"IsNull"})
 
     def applies(self, request: ClassRequest) -> bool:
-        return self.server.connection.apis.release >= _FIRST_WITH_NOT and bool(null_conditions(request))
+        return self.server.connection.apis.release >= FIRST_WITH_NOT and bool(null_conditions(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         replacements: list[tuple[JsonObject, JsonObject]] = []
@@ -117,10 +116,10 @@ class _Unindexed:
         try:
             wanted = yield from self._wanted(data_type)
         except LookUpError as error:
-            if not (self._is_negated and self._request.kind == "Write"):
+            if self._request.kind != "Write":
                 raise
-            # The plain request would write to all of these objects. Leave them all out.
-            Warnings.workaround_skipped(NullFilter.name, self._request.class_name, error)
+            # Below Not, the plain request would write to all of these objects. Leave them all out.
+            self._server.skipped[NullFilter.name] = str(error)
             wanted = _Share.NONE
         if wanted is None:
             return self._clause

@@ -9,6 +9,8 @@ from weaviate._core.definitions import properties_by_name
 from weaviate._core.uuids import in_both_cases
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import (
+    COMPARISONS,
+    FIRST_WITH_NOT,
     NEGATIONS,
     by_uuids,
     combined,
@@ -18,6 +20,7 @@ from weaviate._query.conditions import (
     replaced,
     signed_conditions,
 )
+from weaviate._query.look_ups import UUID, LookUpError, uuids_of
 from weaviate._query.workarounds.null_filters import find_exceptions, null_conditions
 
 if TYPE_CHECKING:
@@ -117,3 +120,66 @@ def _without(clause: JsonObject, uuids: list[str], *, is_negated: bool) -> JsonO
     if is_negated:
         return combined("Or", clause, by_uuids(uuids))
     return combined("And", clause, *(condition("_id", "NotEqual", valueText=uuid) for uuid in in_both_cases(uuids)))
+
+
+class UnindexedLength(Workaround):
+    """Spare the objects that match a negated length only because the index of lengths lacks them.
+
+    Symptom: objects that are older than a property, and all values of a name that begins with "_", match no length.
+    So they match every negated one.
+    Remedy: read these objects, and exclude those whose length the filter does not mean. If the server can't list them
+    all, exclude them all, with a warning.
+    Cost: one count, and one search if there are such objects.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_inverted_lsm.go#L38
+    """
+
+    name = "a negated length"
+    fault = server_faults.LATE_PROPERTY
+    kinds = frozenset({"Write"})
+    triggers = NEGATIONS
+
+    def applies(self, request: ClassRequest) -> bool:
+        apis = self.server.connection.apis
+        return apis.release >= FIRST_WITH_NOT and not apis.is_local_mode and bool(_negated_lengths(request))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        replacements: list[tuple[JsonObject, JsonObject]] = []
+        for clause, is_negated in _negated_lengths(request):
+            unindexed = combined("Not", condition(property_of(clause) or "", "GreaterThanEqual", valueInt=0))
+            try:
+                meant = yield from self._meant(clause, unindexed, is_negated=is_negated)
+            except LookUpError as error:
+                self.server.skipped[self.name] = str(error)
+                meant = []
+            if meant is not None:
+                spared = combined("And", unindexed, combined("Not", by_uuids(meant)))
+                kept = (
+                    combined("Or", clause, spared) if is_negated else combined("And", clause, combined("Not", spared))
+                )
+                replacements.append((clause, kept))
+        return (yield from rows_of(request.changed(where=replaced(request.where, replacements))))
+
+    def _meant(self, clause: JsonObject, unindexed: JsonObject, *, is_negated: bool) -> StageFlow[list[str] | None]:
+        """Return the uuids of the unindexed objects whose length the filter means. None if it means them all."""
+        number = yield from self.server.count_negated(unindexed, None)
+        if not number:
+            return None
+        name = (property_of(clause) or "").removeprefix("len(").removesuffix(")")
+        rows = yield from self.server.all_rows(f"{name} {UUID}", unindexed, number)
+        if rows is None:
+            raise LookUpError(f"the server does not list the {number:,} objects that the index of lengths lacks")
+        compare = COMPARISONS[clause["operator"]]
+        meant = [row for row in rows if compare(len(row[name] or ()), clause["valueInt"]) != is_negated]
+        return None if len(meant) == len(rows) else uuids_of(meant)
+
+
+def _negated_lengths(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
+    """Return the conditions on a length that help an unindexed object to match, and if they stand below Not."""
+    return [
+        (clause, is_negated)
+        for clause, is_negated in signed_conditions(request.where)
+        if (property_of(clause) or "").startswith("len(")
+        and clause["operator"] in COMPARISONS
+        and type(clause.get("valueInt")) is int
+        and is_negated != (clause["operator"] == "NotEqual")
+    ]
