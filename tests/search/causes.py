@@ -49,6 +49,9 @@ class Circumstances:
         names = {name for name in self.names("NotEqual") if self.has_only_range_index({name})}
         return any(row.get(name) is None for name in names for row in self.contents.rows.values())
 
+    def negates(self) -> bool:
+        return not _operators(self.call.where).isdisjoint({"ContainsNone", "Not", "NotEqual"})
+
     def null_index_lacks_objects(self) -> bool:
         names = self.names("IsNull")
         return self.any_is("late", names) or any(name.startswith("_") for name in names)
@@ -113,6 +116,13 @@ KNOWN_FAULTS = [
         "a filter by uuids in upper case",
         "UUID_SPELLING: the index has a uuid as a REST batch wrote it",
         lambda given, _: "upper case" in given.facts and "_id" in given.names(),
+    ),
+    KnownFault(
+        "old versions with uuids in upper case",
+        "OLD_VERSIONS: its workaround asks the index of uuids, which keeps a deleted object if UUID_SPELLING applies",
+        lambda given, server: not server.since("1.37") and {"upper case", "deleted"} <= given.facts and given.negates(),
+        outcomes=("wrong, as plain is", "wrong write, as plain is"),
+        symptom="objects that don't match",
     ),
     KnownFault(
         "a geo count with expired objects",
