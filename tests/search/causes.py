@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from tests.search.calls import Count, Delete, Get, Import, KeyWalk, OffsetWalk, Page
+from tests.search.drawn_classes import DATA_TYPES, NUMERIC
 from tests.search.plain_answers import conditions, name_of
 
 if TYPE_CHECKING:
@@ -23,7 +24,9 @@ class Circumstances:
     call: Call
     contents: Contents
     facts: set[str]
-    """Those of `Step.facts`, "deleted", and "same tokens NAME" after an update that kept the tokens of a new value."""
+    """Those of `Step.facts`, and two more for a property: "same tokens NAME" after an update that changed a value but
+    not its tokens, and "deleted NAME" after an object with a value was deleted.
+    """
 
     def names(self, *operators: str) -> set[str]:
         """Return the properties that the filter uses with one of these operators, or with any."""
@@ -51,6 +54,17 @@ class Circumstances:
 
     def negates(self) -> bool:
         return not _operators(self.call.where).isdisjoint({"ContainsNone", "Not", "NotEqual"})
+
+    def has_deleted_places(self) -> bool:
+        return self.any_is("deleted", self.names("WithinGeoRange"))
+
+    def is_descending_walk(self) -> bool:
+        """Return True for pages by offset without a filter, by one number or date in descending order."""
+        call = self.call
+        if not isinstance(call, OffsetWalk) or call.where or len(call.sort) != 1:
+            return False
+        ((name, order),) = call.sort
+        return order == "desc" and DATA_TYPES.get(name) in NUMERIC
 
     def null_index_lacks_objects(self) -> bool:
         names = self.names("IsNull")
@@ -120,9 +134,30 @@ KNOWN_FAULTS = [
     KnownFault(
         "old versions with uuids in upper case",
         "OLD_VERSIONS: its workaround asks the index of uuids, which keeps a deleted object if UUID_SPELLING applies",
-        lambda given, server: not server.since("1.37") and {"upper case", "deleted"} <= given.facts and given.negates(),
+        lambda given, server: (
+            not server.since("1.37") and {"upper case", "deleted _id"} <= given.facts and given.negates()
+        ),
         outcomes=("wrong, as plain is", "wrong write, as plain is"),
         symptom="objects that don't match",
+    ),
+    KnownFault(
+        "old versions in a geo index",
+        "OLD_VERSIONS: the index keeps a deleted object, and the server returns the new one with that uuid",
+        lambda given, server: not server.since("1.37") and not given.call.writes and given.has_deleted_places(),
+        symptom="objects that don't match",
+    ),
+    KnownFault(
+        "a geo count after a batch delete",
+        "GEO_COUNT: the index keeps the deleted objects, and a count does not look for them",
+        lambda given, server: server.since("1.40") and isinstance(given.call, Count) and given.has_deleted_places(),
+        is_noted_locally=False,  # it follows 1.39
+    ),
+    KnownFault(
+        "ties in a descending sort without a filter",
+        "TIES_WITHOUT_FILTER: their order depends on how many objects are in files, which local mode can't know",
+        lambda given, server: server.since("1.30") and given.is_descending_walk() and not given.has_shards(),
+        symptom="the call repeats objects",
+        is_noted_locally=False,
     ),
     KnownFault(
         "a geo count with expired objects",

@@ -202,8 +202,8 @@ class Run:
         contents = self._stage.contents()
         if self._seen is not None and self._seen is not contents:
             self._facts.update(f"same tokens {name}" for name in changed_with_same_tokens(self._seen, contents))
-            if self._seen.rows.keys() - contents.rows.keys():
-                self._facts.add("deleted")
+            for key in self._seen.rows.keys() - contents.rows.keys():
+                self._facts.update(f"deleted {name}" for name in self._seen.rows[key])
         self._seen = contents
         return contents
 

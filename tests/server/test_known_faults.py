@@ -16,7 +16,7 @@ import weaviate
 from tests import servers
 from tests.docs.test_examples import ROOT
 from tests.local.conftest import prop, uid
-from tests.search.program_parts import build_index
+from tests.search.program_parts import build_index, reload_tenant
 from tests.servers import NEWEST
 from tests.unit.support import client_of
 from weaviate._core import server_faults as faults
@@ -515,3 +515,31 @@ def test_a_first_index_in_place(server, version):
         with pytest.raises(weaviate.WeaviateBaseError, match="no bucket for prop") if has_fault else nullcontext():
             client.data_object.create({"year": 2021}, "First")
         client.schema.delete_class("First")
+
+
+@pytest.mark.since("1.39")
+@pytest.mark.not_for("memory", "http", reason="local mode follows 1.39, which counts nothing in an area")
+def test_a_geo_count_after_a_batch_delete(client, name):
+    client.batch.delete_objects(name, ALL | {"valueInt": 3})
+    query = client.with_options(repairs=False).query.aggregate(name).with_where(HERE)
+    has_fault = faults.GEO_COUNT.is_in(release_numbers(client.get_meta()["version"]))
+
+    (row,) = query.with_meta_count().with_fields("n { count }").do()["data"]["Aggregate"][name]
+
+    assert (row["meta"]["count"], row["n"]["count"]) == ((3, 2) if has_fault else (0, 0))
+
+
+def test_ties_in_a_sort_while_few_objects_are_in_files(client, make_class, check):
+    types = {"n": "int", "stars": "int", "text": "text"}
+    name = make_class(*map(prop, types, types.values()), multiTenancyConfig={"enabled": True})
+    client.schema.add_class_tenants(name, ["anna"])
+    for n in range(20):
+        client.data_object.create({"n": n, "stars": 1, "text": "sea " * 1000}, name, uid(30 - n), tenant="anna")
+        if n == 3:
+            reload_tenant(client, name, "anna")
+    query = client.with_options(repairs=False).query.get(name, ["n"]).with_tenant("anna").with_sort(by("stars", "desc"))
+
+    def walk():
+        return sorted(n for offset in range(0, 20, 5) for n in numbers(query.with_limit(5).with_offset(offset).do()))
+
+    check(faults.TIES_WITHOUT_FILTER, walk, right=[*range(20)], is_noted=False)

@@ -79,6 +79,11 @@ TIES_OF_SHARDS = Fault(
     "repeats and skips objects with equal values in the sorted pages of {}, because that class has several shards."
     " Add _id as the last sort key."
 )
+TIES_WITHOUT_FILTER = Fault(
+    "repeats and skips objects with equal values in the pages of a sort by '{}' without a filter, while most objects are"
+    " not yet in its files. Add _id as the last sort key.",
+    first=((1, 30, 7), (1, 31, 1)),
+)
 PAGE_OF_SHARDS = Fault(
     "repeats and skips objects in the pages of a filter on {}, because that class has several shards. Sort by _id."
 )
@@ -116,6 +121,11 @@ GEO_FILTER = Fault(
     "finds nothing with a geo filter on '{}' in an aggregate or a batch delete. Search first, and use the ids.",
     # The branch of 1.39 has the fix too. No release of it was seen, and without the fix Not would delete everything.
     fixed=((1, 38, 10), (1, 40)),
+)
+GEO_COUNT = Fault(
+    "counts the objects that a batch delete has removed, for a geo filter on '{}'. Count a property that all objects"
+    " have in place of meta.",
+    first=GEO_FILTER.fixed,
 )
 GEO_LIMIT = Fault(
     f"finds at most the {GEO_MATCHES} nearest objects of each shard with a geo filter on '{{}}', so some may be"
