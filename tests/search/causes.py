@@ -107,9 +107,8 @@ KNOWN_FAULTS = [
     ),
     KnownFault(
         "length after a first index in place",
-        "FIRST_INDEX: the same. Local mode refuses to build an index in place",
+        "FIRST_INDEX: the index lacks the older objects, and only IsNull has a workaround",
         lambda given, _: given.any_is("first index", given.measured()),
-        is_noted_locally=False,
     ),
     KnownFault(
         "stale length or null state",

@@ -207,6 +207,9 @@ class Run:
         self._seen = contents
         return contents
 
+    def _has_new_index(self) -> bool:
+        return any(fact.startswith(("indexed", "first index")) for fact in self._facts)
+
     def _change(self, step: Step, index: int) -> bool:
         for stage in filter(None, [self._stage, self._twin]):
             try:
@@ -215,8 +218,7 @@ class Run:
                 outcome = FAILED_STEP if stage is self._stage else LOCAL
                 case = self.case.with_steps(self.case.steps[: index + 1])
                 text = f"{type(error).__name__}: {error!s:.300}"
-                has_new_index = any(fact.startswith(("indexed", "first index")) for fact in self._facts)
-                cause = "an index that was added in place" if has_new_index else f"{step.template:.40}"
+                cause = "an index that was added in place" if self._has_new_index() else f"{step.template:.40}"
                 self.verdicts.append(Verdict(outcome, cause, text, case, list(self._codes)))
                 self._twin = None
                 return stage is not self._stage
@@ -240,7 +242,8 @@ class Run:
         given = Circumstances(shown, before, self._facts)
         if fault := known_fault(given, self.server, outcome, text):
             is_local_kinder = fault.is_noted_locally and text.endswith("in local mode, it is right")
-            outcome = LOCAL if is_local_kinder else f"known: {fault.name}"
+            # Local mode copies a class for a new index, which also leaves the faults of its history behind.
+            outcome = LOCAL if is_local_kinder and not self._has_new_index() else f"known: {fault.name}"
         if outcome in FINDINGS:
             case = self.case.with_steps([*self.case.steps[:index], shown])
             self.verdicts.append(Verdict(outcome, suspect(given), text, case, [*self._codes, shown.code(before)]))

@@ -80,8 +80,8 @@ TIES_OF_SHARDS = Fault(
     " Add _id as the last sort key."
 )
 TIES_WITHOUT_FILTER = Fault(
-    "repeats and skips objects with equal values in the pages of a sort by '{}' without a filter, while most objects are"
-    " not yet in its files. Add _id as the last sort key.",
+    "repeats and skips objects with equal values in the pages of a sort by '{}' without a filter, while most objects"
+    " are not yet in its files. Add _id as the last sort key.",
     first=((1, 30, 7), (1, 31, 1)),
 )
 PAGE_OF_SHARDS = Fault(

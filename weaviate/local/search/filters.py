@@ -221,13 +221,8 @@ class Evaluation:
         if clause.operator in CONTAINS:
             return self.contained(clause)
         name = clause.path[0]
-        if name in IDS and self._ids_as_written:
-            return self.compared(clause, self.partition.written_ids(), [_single(clause)])
-        if name in IDS and clause.operator == "Equal":  # needs no index
-            stored = self.partition.objects.get(_single(clause))
-            return set() if stored is None else {stored.document}
         if name in IDS:
-            return self.compared(clause, self.partition.index("_id", lambda stored: (stored.id,)), [_single(clause)])
+            return self.by_id(clause)
         if name in TIMES:
             return self.compared(clause, self.time_index(name), [_time_term(clause)])
         measured = measured_property(name)
@@ -251,6 +246,16 @@ class Evaluation:
             index = self.partition.index(f"count {name}", lambda stored: (len(stored.properties.get(name, ())),))
             return self.compared(clause, index, [clause.value])
         return self.matching(clause, definition)
+
+    def by_id(self, clause: WhereClause) -> set[int]:
+        """Compare the uuids of the objects."""
+        id = _single(clause)
+        if self._ids_as_written:
+            return self.compared(clause, self.partition.written_ids(), [id])
+        if clause.operator == "Equal":  # needs no index
+            stored = self.partition.objects.get(id)
+            return set() if stored is None else {stored.document}
+        return self.compared(clause, self.partition.index("_id", lambda stored: (stored.id,)), [id])
 
     def note_late_objects(self, name: str, documents: set[int]) -> None:
         """Note the fault if one of the documents is older than a property. An update without it does not help."""
