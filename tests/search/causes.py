@@ -24,8 +24,11 @@ class Circumstances:
     call: Call
     contents: Contents
     facts: set[str]
-    """Those of `Step.facts`, and two more for a property: "same tokens NAME" after an update that changed a value but
-    not its tokens, and "deleted NAME" after an object with a value was deleted.
+    """Those of `Step.facts`, and these:
+
+    * "same tokens NAME" after an update that changed a value, but not its tokens
+    * "deleted NAME" after an object with a value was deleted
+    * "old versions" after an object was deleted or moved to another place, which gives it a new document id
     """
 
     def names(self, *operators: str) -> set[str]:
@@ -134,7 +137,7 @@ KNOWN_FAULTS = [
         "old versions with uuids in upper case",
         "OLD_VERSIONS: its workaround asks the index of uuids, which keeps a deleted object if UUID_SPELLING applies",
         lambda given, server: (
-            not server.since("1.37") and {"upper case", "deleted _id"} <= given.facts and given.negates()
+            not server.since("1.37") and {"upper case", "old versions"} <= given.facts and given.negates()
         ),
         outcomes=("wrong, as plain is", "wrong write, as plain is"),
         symptom="objects that don't match",

@@ -202,8 +202,11 @@ class Run:
         contents = self._stage.contents()
         if self._seen is not None and self._seen is not contents:
             self._facts.update(f"same tokens {name}" for name in changed_with_same_tokens(self._seen, contents))
-            for key in self._seen.rows.keys() - contents.rows.keys():
-                self._facts.update(f"deleted {name}" for name in self._seen.rows[key])
+            for key, row in self._seen.rows.items():
+                if key not in contents.rows:
+                    self._facts.update(f"deleted {name}" for name in row)
+                if key not in contents.rows or row.get("place") != contents.rows[key].get("place"):
+                    self._facts.add("old versions")
         self._seen = contents
         return contents
 
