@@ -26,7 +26,11 @@ def test_responses_look_as_if_they_had_come_over_http() -> None:
     response = transport.send(Request("GET", "/v1/meta"), Deadline())
 
     assert isinstance(transport, Transport)
-    assert response.headers == {"content-type": "application/json", "content-length": str(len(response.content))}
+    assert response.headers == {
+        "content-type": "application/json",
+        "content-length": str(len(response.content)),
+        "x-weaviate-local-mode": "true",
+    }
     assert response.json()["version"] == "1.39.0"
     assert transport.send(Request("GET", "/"), Deadline()).headers["location"] == "/v1"
 

@@ -98,6 +98,8 @@ def test_a_sort_with_missing_values(client, name, repaired, back_end):
     query = client.query.get(name, ["n"]).with_where({"operator": "And", "operands": [ALL, ALL]})
 
     repaired(faults.SORT_WITHOUT_VALUE, query.copy().with_sort(by("odd")).with_limit(4), right=[2, 0, 1, 3])
+    in_area = client.query.get(name, ["n"]).with_where(HERE).with_sort(by("odd")).with_limit(3)
+    assert numbers(in_area.do()) == [2, 1, 3]
     if back_end.name != "http":  # it can't know that the client will ask for the rest of the page
         assert numbers(query.with_sort(by("odd", "desc")).with_offset(1).with_limit(2).do()) == [1, 2]
 
@@ -244,6 +246,17 @@ def test_a_geo_filter_in_an_aggregate_and_a_delete(client, name, repaired, back_
 
     assert response["match"]["where"]["operands"][0]["operator"] == "WithinGeoRange"
     assert sorted(numbers(client.query.get(name, ["n"]).do())) == [0, 1]
+
+
+@pytest.mark.filterwarnings("ignore:.* old versions")
+def test_a_geo_filter_after_deletions(client, name):
+    client.batch.delete_objects(name, ALL | {"valueInt": 3})
+    client.data_object.delete(uid(2), name)
+    client.data_object.create({"n": 2, "place": {"latitude": 0, "longitude": 0}}, name, uid(2))
+
+    assert numbers(client.query.aggregate(name).with_where(HERE).with_meta_count().do()) == [1]
+    client.batch.delete_objects(name, HERE)
+    assert sorted(numbers(client.query.get(name, ["n"]).do())) == [0, 2]
 
 
 @pytest.mark.only(NEWEST)

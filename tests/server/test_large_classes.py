@@ -145,8 +145,21 @@ def test_an_iteration_finds_uuids_in_any_spelling(client, make_class, spell):
 
 
 @pytest.mark.since("1.39")
+def test_a_page_of_is_null_is_full_although_an_old_object_got_a_text_without_words(client, make_class):
+    name = make_class(prop("n", "int"), invertedIndexConfig={"indexNullState": True})
+    write(client, name, [{"n": n} for n in range(1200)])
+    client.schema.property.create(name, prop("note", "text"))
+    write(client, name, [{"n": 1190, "note": "?"}])
+    last_ones = {"operator": "And", "operands": [where("note", "IsNull", True), where("n", "GreaterThan", 1188)]}
+    query = client.query.get(name, ["n"]).with_where(last_ones).with_sort({"path": ["n"]}).with_limit(3)
+
+    assert numbers(query) == [1189, 1191, 1192]
+
+
+@pytest.mark.since("1.39")
 @pytest.mark.parametrize(
-    ("late", "value"), [(prop("note", "text"), "?"), (prop("_note", "text"), "seen"), (prop("_rank", "int"), 0)]
+    ("late", "value"),
+    [(prop("note", "text"), "?"), (prop("_note", "text"), "seen"), (prop("_rank", "int"), 0), (prop("rank", "int"), 0)],
 )
 @pytest.mark.parametrize("with_value", [3, 1150], ids=["few with a value", "most with a value"])
 def test_is_null_on_many_objects_that_its_index_lacks(client, make_class, late, value, with_value):
@@ -158,7 +171,8 @@ def test_is_null_on_many_objects_that_its_index_lacks(client, make_class, late, 
     has_value = {"operator": "Not", "operands": [is_null]}
     last_ones = {"operator": "And", "operands": [is_null, where("n", "LessThan", with_value + 2)]}
 
-    assert numbers(client.query.get(name, ["n"]).with_where(is_null).with_limit(2)) == [with_value, with_value + 1]
+    page = numbers(client.query.get(name, ["n"]).with_where(is_null).with_limit(50))
+    assert len({n for n in page if n >= with_value}) == 50
     assert numbers(client.query.aggregate(name).with_where(has_value).with_meta_count()) == [with_value]
     assert client.batch.update_objects(name, {"mark": 1}, where=last_ones).updated == 2
     results = client.batch.delete_objects(name, is_null)["results"]

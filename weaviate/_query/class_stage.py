@@ -110,14 +110,18 @@ def _request_of(root: FieldNode, node: FieldNode) -> ClassRequest:
 
 
 def _has_trigger(node: FieldNode, triggers: frozenset[str]) -> bool:
-    for argument in node.arguments or ():
-        name, value = argument.name.value, argument.value
-        if name in triggers or (name == "where" and _has_operator(value, triggers)):
-            return True
-        options = value.fields if name.startswith("near") and isinstance(value, ObjectValueNode) else ()
-        if options and any(each.name.value in triggers for each in options):
-            return True
-    return False
+    """Return True if the query for a class has one of some words. An offset counts only together with a filter."""
+    if not node.arguments:
+        return False
+    arguments = {each.name.value: each.value for each in node.arguments}
+    if "where" not in arguments:
+        arguments.pop("offset", None)
+    elif _has_operator(arguments["where"], triggers):
+        return True
+    if not triggers.isdisjoint(arguments):
+        return True
+    searches = [value for name, value in arguments.items() if name.startswith("near")]
+    return any(each.name.value in triggers for near in searches for each in getattr(near, "fields", ()))
 
 
 def _has_operator(where: ValueNode, operators: frozenset[str]) -> bool:
@@ -182,9 +186,10 @@ class _ClassPart:
         """Return the warning for the workarounds that were left out, or "". It is given if the request works."""
         if not (skipped := self.server.skipped):
             return ""
+        cause = next(iter(skipped.values())).rstrip(".")
         return (
             f"The workaround for {' and '.join(skipped)} was left out of a request for {self.request.class_name}, so "
-            f"Weaviate may find other objects than you mean. Cause: {next(iter(skipped.values()))}. "
+            f"Weaviate may find other objects than you mean. Cause: {cause}. "
             "Config(repairs=False) turns workarounds and this warning off."
         )
 

@@ -126,6 +126,11 @@ def property_of(clause: Any) -> str | None:
     return path[0] if len(path) == 1 and isinstance(path[0], str) else None
 
 
+def is_name(path: str | None) -> bool:
+    """Return True if a path is the name of a property, which can be selected. A length or a nested path is not."""
+    return path is not None and path.isidentifier() and path.isascii()
+
+
 def is_descending(key: JsonObject) -> bool:
     """Return True for a sort key with the order `desc`."""
     return key.get("order") == "desc"
@@ -145,6 +150,16 @@ def signed_conditions(where: Any, *, is_negated: bool = False) -> Iterator[tuple
         return
     for operand in listed(where["operands"]):
         yield from signed_conditions(operand, is_negated=is_negated != (where.get("operator") == "Not"))
+
+
+def required_filters(where: JsonObject) -> Iterator[JsonObject]:
+    """Yield the parts of a filter that every match fulfills: those that are joined by And."""
+    operands = listed(where.get("operands"))
+    if where.get("operator") == "And" or (where.get("operator") == "Or" and len(operands) == 1):
+        for operand in filter(is_object, operands):
+            yield from required_filters(operand)
+    else:
+        yield where
 
 
 def operators_in(where: Any) -> set[str]:

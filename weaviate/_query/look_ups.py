@@ -8,8 +8,8 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import properties_by_name, section
-from weaviate._query.conditions import METADATA, listed, sort_key
+from weaviate._core.definitions import expiry_filter, properties_by_name, section
+from weaviate._query.conditions import METADATA, is_name, listed, sort_key
 from weaviate._query.query_nodes import with_arguments
 from weaviate._query.staged_query import answer_to
 from weaviate._server.catalog import find_class
@@ -93,7 +93,7 @@ class LookUps:
 
         At first this guesses that all can, which saves a request. The server refuses a wrong guess before it searches.
         """
-        names = [name for name in names if name.isidentifier() and name.isascii() and name not in METADATA]
+        names = [name for name in names if is_name(name) and name not in METADATA]
         if self._may_guess or not names:
             self._has_guessed = self._has_guessed or bool(names)
             return names
@@ -171,7 +171,7 @@ class LookUps:
         a way that is right for any number.
         """
         key = "many", self._class_name, self._tenant, subject
-        if subject is not None and (known := self._catalog.recall(key)).is_current:
+        if subject is not None and self._may_remember and (known := self._catalog.recall(key)).is_current:
             return int(known.value)
         number = yield from self.count(where)
         # After a restart, negated filters also count deleted objects, until a query without a sort has passed them.
@@ -184,6 +184,18 @@ class LookUps:
         if subject is not None and number > FEW:
             self._catalog.keep(key, number)
         return number
+
+    def stays_empty(self, where: JsonObject, subject: str) -> StageFlow[bool]:
+        """Return True if a filter has no match. That is remembered, so no later write must be able to change it."""
+        key = "empty", self._class_name, self._tenant, subject
+        if self._may_remember and self._catalog.recall(key).is_current:
+            return True
+        if (yield from self.rows(UUID, where=where, limit=1)):
+            return False
+        if expiry_filter((yield from self.definition())) and (yield from self.count(where)):
+            return False
+        self._catalog.keep(key, value=True)
+        return True
 
     def all_rows(self, selection: str, where: JsonObject, number: int) -> StageFlow[list[JsonObject] | None]:
         """Return all matches of a filter that has at most `number`. None if the server does not return that many."""
@@ -218,7 +230,8 @@ class LookUps:
 
         `number` saves counting them. Otherwise they are counted once a minute, until the warning is given.
         """
-        warning = self._class_name, self.reason
+        stored_name = self._definition["class"] if isinstance(self._definition, dict) else self._class_name
+        warning = stored_name, self.reason
         if warning in self._catalog.warned or self.connection.apis.is_local_mode:
             return
         if number is None:

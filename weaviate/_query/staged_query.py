@@ -21,7 +21,7 @@ from weaviate.connect.flow import Concurrent, intercept
 from weaviate.connect.operations import Operation
 from weaviate.connect.repeatable import is_paid, may_have_run
 from weaviate.exceptions import WeaviateQueryError
-from weaviate.gql.document import print_node, print_short, query_document, selections
+from weaviate.gql.document import fields_of, print_node, print_short, query_document
 from weaviate.gql.execute import QueryDocument, QueryText
 
 if TYPE_CHECKING:
@@ -86,6 +86,7 @@ class StagedQuery:
         self._source = source
         self._text = self.written_text
         self._document: DocumentNode | None = None
+        self._classes: list[tuple[FieldNode, FieldNode]] | None = None
         self._roots: Sequence[FieldNode] | None = None
 
     def ast(self) -> DocumentNode:
@@ -108,7 +109,9 @@ class StagedQuery:
 
     def classes(self) -> list[tuple[FieldNode, FieldNode]]:
         """Return the query for each class, after its root. Raises one of `INVALID_QUERY`."""
-        return [(root, node) for root in self.roots() for node in selections(root) if isinstance(node, FieldNode)]
+        if self._classes is None:
+            self._classes = [(root, node) for root in self.roots() for node in fields_of(root)]
+        return self._classes
 
     def is_paid(self) -> bool:
         """Return True if a module may call a model for the query: to embed a search, to rerank or to generate."""

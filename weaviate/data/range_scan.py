@@ -10,10 +10,19 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, NamedTuple
 
 from weaviate._core.definitions import properties_by_name
-from weaviate._query.conditions import COMPARISONS, RANGES, VALUE_KEYS, combined, comparable, order_value, property_of
+from weaviate._query.conditions import (
+    COMPARISONS,
+    RANGES,
+    VALUE_KEYS,
+    combined,
+    comparable,
+    order_value,
+    property_of,
+    required_filters,
+)
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator, Sequence
+    from collections.abc import Callable, Sequence
 
     from weaviate.types import JsonObject
 
@@ -45,7 +54,7 @@ class RangeScan:
         """Divide a checked filter. Return None if it has no slow range that all matches must be in."""
         ranges: list[_Range] = []
         others: list[JsonObject] = []
-        for clause in _required(where):
+        for clause in required_filters(where):
             if (slow := _slow_range(clause, definition)) is None:
                 others.append(clause)
             else:
@@ -68,15 +77,6 @@ class RangeScan:
         pages = sum(map(self.matches, sample)) / share / batch_size
         values = sum(len({row[each.name] for row in sample if each.matches(row)}) for each in self.ranges)
         return pages * values > len(sample) * (_OBJECT_COST + _REQUEST_COST / batch_size)
-
-
-def _required(where: JsonObject) -> Iterator[JsonObject]:
-    """Yield the filters that are joined by And."""
-    if where["operator"] == "And" or (where["operator"] == "Or" and len(where["operands"]) == 1):
-        for operand in where["operands"]:
-            yield from _required(operand)
-    else:
-        yield where
 
 
 def _slow_range(clause: JsonObject, definition: JsonObject) -> _Range | None:

@@ -20,6 +20,10 @@ QUERIES = {
     "ascending": lambda query: query.get("Offer", ["n", "price"]).with_sort({"path": ["price"], "order": "asc"}),
     "descending": lambda query: query.get("Offer", ["n"]).with_sort({"path": ["price"], "order": "desc"}),
     "page of a range": lambda query: query.get("Offer", ["n"]).with_where(CHEAP).with_offset(1),
+    "page by key": lambda query: query.get("Offer", ["n", "price"]).with_where(CHEAP).with_sort({"path": ["price"]}),
+    "filtered page": lambda query: (
+        query.get("Offer", ["n"]).with_where(CHEAP | {"operator": "NotEqual"}).with_offset(1)
+    ),
     "null": lambda query: query.get("Offer", ["n", "price"]).with_where(IS_NULL),
     "negated count": lambda query: (
         query.aggregate("Offer").with_meta_count().with_where(CHEAP | {"operator": "NotEqual"})
@@ -135,7 +139,7 @@ def test_the_debug_log_has_values_if_queries_are_traced(server, caplog):
 
 
 @pytest.mark.parametrize("status", [403, 404, 500])
-@pytest.mark.parametrize("name", ["ascending", "page of a range"])
+@pytest.mark.parametrize("name", ["page by key", "filtered page"])
 def test_without_the_class_the_plain_query_is_sent_with_one_warning(server, name, status):
     server.answers["/schema/"] = answer(status, {"error": [{"message": "no"}]})
     query = QUERIES[name](server.client().query)
@@ -147,7 +151,7 @@ def test_without_the_class_the_plain_query_is_sent_with_one_warning(server, name
     assert [each.category for each in caught].count(UserWarning) == 1
 
 
-@pytest.mark.parametrize("name", ["descending", "null", "negated count", "distance"])
+@pytest.mark.parametrize("name", ["ascending", "descending", "null", "negated count", "distance"])
 def test_other_workarounds_do_without_the_class(server, name):
     expected = QUERIES[name](server.client().query).do()
     server.answers["/schema/"] = answer(403)
@@ -200,6 +204,18 @@ def test_an_old_client_notices_a_class_that_lost_its_null_index(server):
     create(server.client())
 
     assert numbers(QUERIES["ascending"](old.query).do()) == [1, 2, 0]
+
+
+def test_an_old_client_sorts_rightly_after_a_text_has_become_a_number(server):
+    other, old = server.client(), server.client()
+    other.schema.delete_class("Offer")
+    other.schema.create_class({"class": "Offer", "properties": [prop("n", "int"), prop("price", "text")]})
+    QUERIES["ascending"](old.query).do()
+    create(other)
+
+    QUERIES["ascending"](old.query).do()
+
+    assert server.bodies()[-1]["query"].count("order:asc") == 2
 
 
 def test_a_write_reads_the_class_anew(server):

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from weaviate._core import server_faults
 from weaviate._core.objects import meters_between
 from weaviate._query.class_request import Workaround, rows_of
-from weaviate._query.conditions import by_uuids, property_of, replaced, signed_conditions, sort_key
+from weaviate._query.conditions import by_uuids, is_name, property_of, replaced, signed_conditions, sort_key
 from weaviate._query.look_ups import UUID, LookUpError, uuids_of
 from weaviate.exceptions import QueryValueError
 
@@ -20,8 +20,9 @@ if TYPE_CHECKING:
 class GeoFilter(Workaround):
     """Find the objects of an area for an aggregate, a delete, an update or an export.
 
-    Symptoms: up to 1.39, a geo filter matches nothing in aggregates and deletes, so Not of it matches everything. In
-    all versions, it finds only the 800 nearest objects of each shard.
+    Symptoms: up to 1.39, a geo filter matches nothing in aggregates and deletes, so Not of it matches everything. Later
+    versions count the objects that a batch has deleted. With `OLD_VERSIONS`, it matches the former place of an object.
+    In all versions, it finds only the 800 nearest objects of each shard.
     Remedy: search the area first. Send the uuids in place of the area where the server needs that. Warn from 800
     objects on, and refuse a write by Not that would reach an object inside the area.
     Cost: one search for each area.
@@ -53,43 +54,61 @@ class GeoFilter(Workaround):
         replacements: list[tuple[JsonObject, JsonObject]] = []
         unsafe_areas: list[JsonObject] = []
         for area, is_negated in _areas(request):
-            rows, limit = yield from self.server.first_rows(UUID, where=area)
-            if len(rows) == limit and self.server.connection.is_in_process:
-                continue  # local mode answers the filter itself
-            if self.server.has(server_faults.GEO_FILTER):
-                if len(rows) == limit:
-                    raise _too_many_uuids(area, limit)
-                inside = by_uuids(uuids_of(rows))
+            is_excluded = is_negated and request.kind == "Write"
+            rows, limit = yield from self.server.first_rows(f"{_place(area)} {UUID}", where=area)
+            if len(rows) == limit and self.server.has(server_faults.GEO_FILTER):
+                if self.server.connection.is_in_process:
+                    continue  # local mode answers the filter itself
+                raise _too_many_uuids(area, limit)
+            is_complete = len(rows) < min(limit, server_faults.GEO_MATCHES)
+            if len(rows) < limit and (yield from self._needs_uuids(request, area, len(rows))):
+                uuids = {*uuids_of(row for row in rows if _is_inside(row, area, roughly=True))}
+                inside = by_uuids(sorted(uuids))
                 replacements.append((area, inside))
                 # The filter misses a uuid that another program wrote in an unusual way.
-                if is_negated and request.kind == "Write" and (yield from self.server.count(inside)) < len(rows):
-                    unsafe_areas.append(area)
-            if len(rows) < min(limit, server_faults.GEO_MATCHES):
-                continue
-            if is_negated and request.kind == "Write":
+                if is_complete and is_excluded:
+                    is_complete = (yield from self.server.count(inside)) >= len(uuids)
+            if not is_complete and is_excluded:
                 unsafe_areas.append(area)
-            else:
+            elif not is_complete:
                 server_faults.GEO_LIMIT.warn(property_of(area))
         where: JsonObject = replaced(request.where, replacements)
         for area in unsafe_areas:
             yield from self._refuse_matches_inside(where, area)
         return where
 
+    def _needs_uuids(self, request: ClassRequest, area: JsonObject, found: int) -> StageFlow[bool]:
+        """Return True if the server would answer the area wrongly in this request."""
+        if self.server.has(server_faults.GEO_FILTER):
+            return True
+        return request.kind == "Aggregate" and (yield from self.server.count(area)) != found
+
     def _refuse_matches_inside(self, where: JsonObject, area: JsonObject) -> StageFlow[None]:
         """Raise unless all matches are outside the area. Its own search does not tell which shard was cut off."""
-        name = property_of(area) or ""
-        selection = f"{name}{{latitude longitude}}"
-        rows, limit = yield from self.server.first_rows(selection, where=where, sort=[sort_key("_id")])
-        center, radius = area["valueGeoRange"]["geoCoordinates"], area["valueGeoRange"]["distance"]["max"]
-        if len(rows) == limit or any(row[name] and meters_between(center, row[name]) <= radius for row in rows):
-            problem = server_faults.GEO_LIMIT.about(name)
+        rows, limit = yield from self.server.first_rows(_place(area), where=where, sort=[sort_key("_id")])
+        if len(rows) == limit or any(_is_inside(row, area) for row in rows):
+            problem = server_faults.GEO_LIMIT.about(property_of(area))
             raise QueryValueError(f"Not would delete objects inside the area, or change them: Weaviate {problem}")
 
 
 def _areas(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
     """Return the geo conditions on the class itself, and if they are negated. Those behind a reference work."""
     signed = signed_conditions(request.where)
-    return [(each, sign) for each, sign in signed if each.get("operator") == "WithinGeoRange" and property_of(each)]
+    areas = [(each, is_negated) for each, is_negated in signed if each.get("operator") == "WithinGeoRange"]
+    return [(area, is_negated) for area, is_negated in areas if is_name(property_of(area))]
+
+
+def _place(area: JsonObject) -> str:
+    """Return the selection for the coordinates that an area is about."""
+    return f"{property_of(area)}{{latitude longitude}}"
+
+
+def _is_inside(row: JsonObject, area: JsonObject, *, roughly: bool = False) -> bool:
+    """Return True if an object is in an area. `roughly` allows for the server's distances, which have 32 bits."""
+    place = row.get(property_of(area) or "")
+    radius: float = area["valueGeoRange"]["distance"]["max"]
+    furthest = radius * 1.001 + 5 if roughly else radius
+    return place is not None and meters_between(area["valueGeoRange"]["geoCoordinates"], place) <= furthest
 
 
 def _too_many_uuids(area: JsonObject, limit: int) -> QueryValueError:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import properties_by_name
+from weaviate._core.definitions import expiry_filter, properties_by_name
 from weaviate._query.class_request import ALL_KINDS, Workaround, rows_of
 from weaviate._query.conditions import (
     METADATA,
@@ -22,6 +22,7 @@ from weaviate._query.conditions import (
     property_of,
     sort_key,
 )
+from weaviate._query.look_ups import UUID, uuids_of
 from weaviate.gql.document import fields_of, key_of
 from weaviate.search.thresholds import MOST_RESULTS
 from weaviate.types import is_object
@@ -82,7 +83,8 @@ class CountByUuids(Workaround):
 class NegatedCount(Workaround):
     """Keep deleted objects out of the count of a negated filter.
 
-    Symptom: after a restart, `meta { count }` includes deleted objects and old versions.
+    Symptom: after a restart, `meta { count }` includes deleted objects and old versions. So does the count of the uuids
+    that another workaround has listed, if they were written in upper case: their index never drops those.
     Remedy: send the plain request, and check that the server can list that many objects. If it can't, or if there are
     too many to list, subtract the objects that don't match from the size of the class.
     Cost: the check reads the matches again, and the subtraction reads the other objects.
@@ -96,20 +98,27 @@ class NegatedCount(Workaround):
 
     def applies(self, request: ClassRequest) -> bool:
         is_real = not self.server.connection.apis.is_local_mode
-        return is_real and _may_be_negative(request.where) and bool(_count_keys(request))
+        is_suspect = _may_be_negative(request.where) or _has_added_uuids(request)
+        return is_real and is_suspect and bool(_count_keys(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         rows = yield from rows_of(request)
         places = [(row[meta], key) for row in rows for meta, key in _count_keys(request) if row.get(meta)]
         if counted := max((owner.get(key) or 0 for owner, key in places), default=0):
-            living = yield from self._count_living(request.where, counted)
+            living = yield from self._count_living(request, counted)
             for owner, key in places:
                 owner[key] = living
         return rows
 
-    def _count_living(self, where: JsonObject, counted: int) -> StageFlow[int]:
-        server = self.server
+    def _count_living(self, request: ClassRequest, counted: int) -> StageFlow[int]:
+        server, where = self.server, request.where
         if counted <= MOST_RESULTS and (yield from server.has_more_than(counted - 1, where, sort=sort_key("_id"))):
+            return counted
+        if _has_added_uuids(request) and counted <= MOST_RESULTS:
+            rows = yield from server.all_rows(UUID, where, counted)
+            if rows is not None and not expiry_filter((yield from server.definition())):
+                return len({*uuids_of(rows)})
+        if not _may_be_negative(where):
             return counted
         others = yield from server.count(combined("Not", where))
         if others > 10 * counted:
@@ -136,6 +145,12 @@ class NegatedCount(Workaround):
             if item.get("indexRangeFilters") and item.get("indexFilterable") is False
         }
         return names - by_range_index
+
+
+def _has_added_uuids(request: ClassRequest) -> bool:
+    """Return True if the filter of a workaround has a list of uuids."""
+    lists = (each for each in conditions(request.where) if each.get("operator") == "ContainsAny")
+    return bool(request.reasons) and any(property_of(each) == "_id" for each in lists)
 
 
 def _count_keys(request: ClassRequest) -> list[tuple[str, str]]:

@@ -15,20 +15,26 @@ from weaviate._query.conditions import (
     combined,
     condition,
     has_any_value,
+    is_name,
     property_of,
     replaced,
+    required_filters,
     signed_conditions,
     sort_key,
 )
 from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
+from weaviate._query.query_nodes import calls_models
 from weaviate.search.thresholds import MOST_RESULTS
 
 if TYPE_CHECKING:
-    from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from collections.abc import Sequence
+
+    from weaviate._query.class_request import ClassRequest, Rows, WorkaroundFlow
     from weaviate._query.look_ups import LookUps
     from weaviate._query.staged_query import StageFlow
     from weaviate.types import JsonObject
 
+_SAMPLE = 100
 _WITH_NULL_INDEX = frozenset({"boolean", "date", "int", "number", "text", "uuid"})
 
 
@@ -46,9 +52,8 @@ class NullFilter(Workaround):
     are older than the property have no value. Others have one: if the name of the property begins with "_", if its
     index was added in place, or if an update has set a text without words.
     Remedy: count these objects. Usually there are none, and the filter stays as it is. Otherwise read their values, and
-    add the right ones by their uuids. If there are many, tell them apart by the index of the values, or for a text by
-    a sort.
-    Cost: one count. With many such objects, a text property makes the server read them all.
+    add the right ones by their uuids. `_Unindexed` has the ways for more than a thousand.
+    Cost: one count. With many such objects, the server may have to read them all. The client says so once.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_init_properties.go#L103-L105
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_inverted_lsm.go#L38
     """
@@ -62,15 +67,47 @@ class NullFilter(Workaround):
         return self.server.connection.apis.release >= FIRST_WITH_NOT and bool(null_conditions(request))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
+        checked = _checkable(request)
+        repaired = yield from self._repaired(request, checked)
+        if not (repaired.is_provisional and checked):
+            return (yield from rows_of(repaired))
+        repaired = repaired.selecting(property_of(clause) or "" for clause in checked)
+        rows = yield from rows_of(repaired)
+        right = _matching(rows, repaired, checked)
+        # With an offset, the page stays short. Another filter would shift it against the other pages.
+        if len(right) == len(rows) or not request.is_repeatable or "offset" in request.arguments:
+            return right
+        exact = replace((yield from self._repaired(request, [])), hidden=repaired.hidden)
+        return _matching((yield from rows_of(exact)), exact, checked)
+
+    def _repaired(self, request: ClassRequest, checked: Sequence[JsonObject]) -> StageFlow[ClassRequest]:
+        """Return the request with the right filter. The conditions in `checked` may match too much."""
         replacements: list[tuple[JsonObject, JsonObject]] = []
         is_provisional = False
         for clause, is_negated in null_conditions(request):
-            unindexed = _Unindexed(self.server, request, clause, is_negated=is_negated)
+            is_checked = any(clause is each for each in checked)
+            unindexed = _Unindexed(self.server, request, clause, is_negated=is_negated, is_checked=is_checked)
             if (right := (yield from unindexed.right_condition())) is not clause:
                 replacements.append((clause, right))
             is_provisional |= unindexed.is_provisional
-        changed = request.changed(where=replaced(request.where, replacements))
-        return (yield from rows_of(replace(changed, is_provisional=True) if is_provisional else changed))
+        if not replacements:
+            return request
+        return replace(request.changed(where=replaced(request.where, replacements)), is_provisional=is_provisional)
+
+
+def _checkable(request: ClassRequest) -> list[JsonObject]:
+    """Return the IsNull conditions that each row of the answer must fulfill. A module would see a further property."""
+    has_groups = not request.arguments.keys().isdisjoint({"group", "groupBy"})
+    if request.kind != "Get" or has_groups or calls_models(request.given):
+        return []
+    required = [*required_filters(request.where)]
+    return [clause for clause, _ in null_conditions(request) if any(clause is each for each in required)]
+
+
+def _matching(rows: Rows, request: ClassRequest, checked: Sequence[JsonObject]) -> Rows:
+    """Return the rows that fulfill some conditions."""
+    wanted = [(request.key_of(property_of(clause) or "") or "", clause["valueBoolean"]) for clause in checked]
+    return [row for row in rows if all(_is_null(row.get(key)) == is_null for key, is_null in wanted)]
 
 
 def null_conditions(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
@@ -80,7 +117,7 @@ def null_conditions(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
         for clause, is_negated in signed_conditions(request.where)
         if clause.get("operator") == "IsNull"
         and isinstance(clause.get("valueBoolean"), bool)
-        and (property_of(clause) or "").isidentifier()
+        and is_name(property_of(clause))
     ]
 
 
@@ -90,13 +127,19 @@ def _is_null(value: Any) -> bool:
 
 
 class _Unindexed:
-    """The objects that the null index does not know, for one condition."""
+    """The objects that the null index does not know, for one condition.
 
-    def __init__(self, server: LookUps, request: ClassRequest, clause: JsonObject, *, is_negated: bool) -> None:
+    `is_checked` is True if the caller drops the rows that don't fulfill the condition.
+    """
+
+    def __init__(
+        self, server: LookUps, request: ClassRequest, clause: JsonObject, *, is_negated: bool, is_checked: bool
+    ) -> None:
         self._server = server
         self._request = request
         self._clause = clause
         self._is_negated = is_negated
+        self._is_checked = is_checked
         self._name = property_of(clause) or ""
         self._wants_null: bool = clause["valueBoolean"] != is_negated
         """True if objects without a value help the whole filter to match, False if those with a value do."""
@@ -121,14 +164,20 @@ class _Unindexed:
             # Below Not, the plain request would write to all of these objects. Leave them all out.
             self._server.skipped[NullFilter.name] = str(error)
             wanted = _Share.NONE
-        if wanted is None:
+        if wanted is None and self._request.kind != "Write":
             return self._clause
+        wanted = wanted or _Share.NONE  # a write also spares the objects that are being written, and not yet indexed
         # Below Not, the condition has to match the objects that the user does not mean.
         if isinstance(wanted, _Share):
             adds_all = wanted is (_Share.NONE if self._is_negated else _Share.ALL)
-            return combined("Or", self._clause, self._filter) if adds_all else self._clause
+            return self._with_unindexed() if adds_all else self._clause
         added = combined("Not", wanted) if self._is_negated else wanted
-        return combined("Or", self._clause, combined("And", self._filter, added))
+        return self._with_unindexed(added)
+
+    def _with_unindexed(self, *filters: JsonObject) -> JsonObject:
+        """Return a condition that also matches those of these objects that some filters match."""
+        opposite = self._clause | {"valueBoolean": not self._clause["valueBoolean"]}
+        return combined("Or", self._clause, combined("And", combined("Not", opposite), *filters))
 
     def _for_local_mode(self) -> JsonObject:
         """Local mode knows all objects. It warns of `IsNull true`, unless the client shows that it works around it."""
@@ -158,40 +207,48 @@ class _Unindexed:
         self.is_provisional = True
         if data_type == "text":
             return (yield from self._wanted_texts(number))
-        with_value = has_any_value(self._name, data_type)
+        return (yield from self._wanted_values(data_type, number))
+
+    def _wanted_values(self, data_type: str, number: int) -> StageFlow[JsonObject | _Share]:
+        """`_wanted` for many objects. The index of the values tells which have one, but the server reads it whole."""
+        server, with_value = self._server, has_any_value(self._name, data_type)
+        if not self._name.startswith("_"):
+            # Every write adds such a value to the null index. So if these objects have none now, that stays so.
+            unindexed_values = combined("And", self._filter, with_value)
+            if (yield from server.stays_empty(unindexed_values, f"unindexed values of {self._name}")):
+                return _Share.ALL if self._wants_null else _Share.NONE
+        item = properties_by_name((yield from server.definition()))[self._name]
+        if data_type != "boolean" and not item.get("indexRangeFilters"):
+            yield from server.warn_if_slow(self._remedy(), number=number)
         return combined("Not", with_value) if self._wants_null else with_value
 
     def _wanted_texts(self, number: int) -> StageFlow[JsonObject | _Share]:
-        """`_wanted` for many objects. No index has the texts without words, so the server has to read them."""
-        if (yield from self._page_has_only_wanted()):
-            return _Share.ALL
-        remedy = f"They are not in the null index of {self._name}. A filter on its values avoids that."
-        yield from self._server.warn_if_slow(remedy, number=number)
-        sample, _ = yield from self._server.first_rows(self._name, 100, where=self._filter)
-        most_are_null = 2 * sum(_is_null(row[self._name]) for row in sample) >= len(sample)
+        """`_wanted` for many objects. No index has the texts without words, so the server has to read the objects."""
+        sample, _ = yield from self._server.first_rows(self._name, _SAMPLE, where=self._filter)
+        nulls = sum(_is_null(row[self._name]) for row in sample)
+        # These are the objects from before the property, and a few may have a text without words by now.
+        if nulls == len(sample) and not self._name.startswith("_"):
+            if self._wants_null and self._is_checked:
+                return _Share.ALL
+            if not self._wants_null and not self._is_negated:
+                return _Share.NONE  # as in the plain request, which is worth more than reading all for those few
+        yield from self._server.warn_if_slow(self._remedy(), number=number)
+        most_are_null = 2 * nulls >= len(sample)
         exceptions = yield from find_exceptions(self._name, self._filter, self._server, most_are_null=most_are_null)
         are_most_wanted = most_are_null == self._wants_null
         if not exceptions:
             return _Share.ALL if are_most_wanted else _Share.NONE
         return combined("Not", by_uuids(exceptions)) if are_most_wanted else by_uuids(exceptions)
 
-    def _page_has_only_wanted(self) -> StageFlow[bool]:
-        """Return True if the user's page stays right when all of these objects match. A backfill job takes this way."""
-        request = self._request
-        is_first_page = request.kind == "Get" and request.is_page and not request.keys and not request.offset
-        if not is_first_page or self._is_negated or len(null_conditions(request)) > 1:
-            return False
-        where = replaced(request.where, [(self._clause, combined("Or", self._clause, self._filter))])
-        page = {name: request.arguments.get(name) for name in ("limit", "offset")}
-        rows = yield from self._server.rows(self._name, where=where, **page)
-        return all(_is_null(row[self._name]) == self._wants_null for row in rows)
+    def _remedy(self) -> str:
+        return f"They are not in the null index of {self._name}. A filter on its values avoids that."
 
 
 def find_exceptions(name: str, where: JsonObject, server: LookUps, *, most_are_null: bool) -> StageFlow[list[str]]:
     """Return the uuids of the matches that have a text while most have none, or the reverse. A sort puts them first."""
     key = sort_key(name, "desc" if most_are_null else "asc")
     may_expire = bool(expiry_filter((yield from server.definition())))
-    for most in (100, MOST_RESULTS):
+    for most in (_SAMPLE, MOST_RESULTS):
         rows, limit = yield from server.first_rows(f"{name} {UUID}", most, where=where, sort=[key])
         exceptions = [row for row in rows if _is_null(row[name]) != most_are_null]
         if len(exceptions) < len(rows):

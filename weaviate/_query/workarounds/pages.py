@@ -69,6 +69,10 @@ class RangePage(Workaround):
             return (yield from rows_of(request))
         ranged = None
         if lone["operator"] in RANGES and not lone.keys().isdisjoint(VALUE_KEYS.values()):
+            # Pages by key are right as they are, unless the property is a list. Others are wrong for any class.
+            if not begins_with_lowest and not (yield from self.server.definition_if_known()):
+                yield from self.server.warn_if_slow("The permission read_collections can make it fast.", lone)
+                return (yield from rows_of(request.changed(where=read_whole(lone))))
             ranged = yield from IndexedProperty.of(lone, self.server)
         if ranged is not None and begins_with_lowest:
             return (yield from rows_of(request))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
@@ -11,14 +12,17 @@ from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import (
     METADATA,
     combined,
+    condition,
     is_descending,
     lone_range,
     narrowed,
     needs_value,
     no_object,
+    operators_in,
     property_of,
     sort_key,
 )
+from weaviate._query.look_ups import LookUpError
 from weaviate._query.query_nodes import calls_models
 from weaviate._query.workarounds.sort_bounds import IndexedProperty, up_to_end_of_page, value_behind
 
@@ -61,10 +65,9 @@ class TiesOfShards(Workaround):
             sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
             if sorted_by is not None and sorted_by.is_filterable:
                 request = yield from up_to_end_of_page(request, sorted_by, self.server)
-                remedy = (
-                    f"It is fast if few objects have the same {sorted_by.name}. An ascending sort also needs"
-                    " indexNullState on the class, or indexRangeFilters on the property."
-                )
+                remedy = f"It is fast if few objects have the same {sorted_by.name}, or none at all."
+                if not is_descending(request.keys[0]) and sorted_by.with_value(self.server) is None:
+                    remedy += " An ascending sort also needs indexNullState on the class, or indexRangeFilters."
                 yield from self.server.warn_if_slow(remedy, request.where)
         return (yield from rows_of(request.changed(sort=[*request.keys, sort_key("_id")])))
 
@@ -91,10 +94,11 @@ class AscendingSort(Workaround):
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         if self.server.connection.is_in_process:
             return (yield from rows_of(_by_objects(request)))
+        if not (yield from self.server.definition_if_known()):
+            return (yield from rows_of((yield from self._without_class(request))))
         sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
-        if sorted_by is None:
-            return (yield from rows_of(request))
-        if not sorted_by.is_filterable:  # the second key costs nothing, and helps if the index was just added
+        # Without an index to sort by, the second key costs nothing. It keeps the answer right if the class has changed.
+        if sorted_by is None or not sorted_by.is_filterable:
             return (yield from rows_of(_by_objects(request)))
         with_value = sorted_by.with_value(self.server)
         if with_value is None:
@@ -106,9 +110,7 @@ class AscendingSort(Workaround):
         self, request: ClassRequest, sorted_by: IndexedProperty, with_value: JsonObject
     ) -> StageFlow[ClassRequest]:
         """Return the request to send. It always has a filter, so that ties come in the same order on every way."""
-        without_value = narrowed(request.where, combined("Not", with_value))
-        subject = f"without {sorted_by.name}" if request.where is None else None
-        missing = yield from self.server.count_negated(without_value, subject)
+        missing = yield from self._count_missing(request, with_value)
         if not missing:
             return request if request.where is not None else sorted_by.filtered(request, with_value)
         remedy = f"They have no {sorted_by.name}. A filter that leaves them out avoids that, such as IsNull false."
@@ -117,6 +119,24 @@ class AscendingSort(Workaround):
         if bounded.where is None:
             bounded = sorted_by.filtered(request, combined("Not", no_object()))
         return _by_objects(bounded)
+
+    def _without_class(self, request: ClassRequest) -> StageFlow[ClassRequest]:
+        """Return the request to send if the class can't be read. The count fails if there is no null index."""
+        name = property_of(request.keys[0]) or ""
+        if not name.startswith("_") and not self.server.has(server_faults.OLD_VERSIONS):
+            with suppress(LookUpError):
+                if not (yield from self._count_missing(request, condition(name, "IsNull", valueBoolean=False))):
+                    return request
+        remedy = "Setting indexNullState on the class and the permission read_collections make it fast."
+        yield from self.server.warn_if_slow(remedy, request.where)
+        return _by_objects(request)
+
+    def _count_missing(self, request: ClassRequest, with_value: JsonObject) -> StageFlow[int]:
+        """Return the number of matches that may have no value."""
+        if "WithinGeoRange" in operators_in(request.where):
+            return 1  # a count can't tell: see `GeoFilter`. An area has few objects, so sorting them all is cheap
+        subject = f"without {property_of(request.keys[0])}" if request.where is None else None
+        return (yield from self.server.count_negated(narrowed(request.where, combined("Not", with_value)), subject))
 
     def _remedy(self, sorted_by: IndexedProperty) -> str:
         name = sorted_by.name
@@ -157,7 +177,7 @@ class DescendingSort(Workaround):
         key = request.key_of(name)
         if key is None or (yield from self._is_complete(request, rows, key)):
             return rows
-        remedy = f"They have no {name}. A filter that leaves them out avoids that."
+        remedy = f"It looks for those without {name}. A filter that leaves them out avoids that."
         yield from self.server.warn_if_slow(remedy, request.where)
         # Both answers have the same positions, whatever has expired. Their ties may have different orders, so the
         # values come from the first one, as on the other pages.
@@ -172,19 +192,23 @@ class DescendingSort(Workaround):
         if values and not _may_be_from_index(values[-1]):
             return True
         # A value behind the page shows that the page was full, or that only expired objects are missing from it.
-        if request.limit is not None:
-            if not expiry_filter((yield from self.server.definition_if_known())):
-                return False
-        elif len(values) < _SMALLEST_DEFAULT_LIMIT or expiry_filter((yield from self.server.definition())):
+        if request.limit is None and len(values) < _SMALLEST_DEFAULT_LIMIT:
+            return False
+        has_expiry = bool(expiry_filter((yield from self.server.definition_if_known())))
+        if request.limit is None and has_expiry:  # the size of the page is unknown
+            return False
+        if request.limit is not None and not has_expiry:  # the values have run out
             return False
         end = request.offset + (request.limit or len(rows))
         return (yield from value_behind(end, request.keys[0], request.where, self.server)) is not None
 
     def _in_one_request(self, request: ClassRequest) -> StageFlow[ClassRequest]:
         """Return a request that is right at once, for a query that calls a model or merges its objects."""
-        sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
+        sorted_by = None
+        if (yield from self.server.definition_if_known()):
+            sorted_by = yield from IndexedProperty.of(request.keys[0], self.server)
         if sorted_by is None:
-            return request
+            return _by_objects(request)
         bounded = yield from up_to_end_of_page(request, sorted_by, self.server)
         return bounded.changed(sort=[*request.keys, sort_key("_id")])
 
