@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
+from weaviate._core.definitions import expiry_filter
 from weaviate._core.objects import meters_between
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import by_uuids, is_name, property_of, replaced, signed_conditions, sort_key
@@ -81,7 +82,9 @@ class GeoFilter(Workaround):
         """Return True if the server would answer the area wrongly in this request."""
         if self.server.has(server_faults.GEO_FILTER):
             return True
-        return request.kind == "Aggregate" and (yield from self.server.count(area)) != found
+        if request.kind != "Aggregate" or (yield from self.server.count(area)) == found:
+            return False
+        return not expiry_filter((yield from self.server.definition()))  # a search hides what a count includes
 
     def _refuse_matches_inside(self, where: JsonObject, area: JsonObject) -> StageFlow[None]:
         """Raise unless all matches are outside the area. Its own search does not tell which shard was cut off."""
