@@ -55,8 +55,18 @@ class Circumstances:
         names = {name for name in self.names("NotEqual") if self.has_only_range_index({name})}
         return any(row.get(name) is None for name in names for row in self.contents.rows.values())
 
-    def negates(self) -> bool:
-        return not _operators(self.call.where).isdisjoint({"ContainsNone", "Not", "NotEqual"})
+    def negates_with_old_spellings(self) -> bool:
+        """Return True for a negated filter on a class whose index of uuids may have old versions."""
+        negates = not _operators(self.call.where).isdisjoint({"ContainsNone", "Not", "NotEqual"})
+        return negates and {"upper case", "old versions"} <= self.facts
+
+    def has_area(self) -> bool:
+        return bool(self.names("WithinGeoRange"))
+
+    def is_sorted_by_index(self) -> bool:
+        """Return True for a sort by one number or date."""
+        names = self.sorted_by()
+        return len(names) == 1 and all(name == "n" or DATA_TYPES.get(name) in NUMERIC for name in names)
 
     def has_deleted_places(self) -> bool:
         return self.any_is("deleted", self.names("WithinGeoRange"))
@@ -73,7 +83,11 @@ class Circumstances:
         names = self.names("IsNull")
         return self.any_is("late", names) or any(name.startswith("_") for name in names)
 
-    def has_expired_objects_in_area(self) -> bool:
+    def counts_with_expiry(self) -> bool:
+        settings = self.contents.definition.get("objectTtlConfig") or {}
+        return isinstance(self.call, Count) and bool(settings.get("filterExpiredObjects"))
+
+    def has_expired_in_area(self) -> bool:
         areas = [each for each in conditions(self.call.where) if each["operator"] == "WithinGeoRange"]
         return any(self.contents.expired & self.contents.matches(area).keys() for area in areas)
 
@@ -135,12 +149,22 @@ KNOWN_FAULTS = [
     ),
     KnownFault(
         "old versions with uuids in upper case",
-        "OLD_VERSIONS: its workaround asks the index of uuids, which keeps a deleted object if UUID_SPELLING applies",
-        lambda given, server: (
-            not server.since("1.37") and {"upper case", "old versions"} <= given.facts and given.negates()
-        ),
+        "OLD_VERSIONS: its workaround asks the index of uuids, which keeps an old version if UUID_SPELLING applies",
+        lambda given, server: not server.since("1.37") and given.negates_with_old_spellings(),
         outcomes=("wrong, as plain is", "wrong write, as plain is"),
-        symptom="objects that don't match",
+    ),
+    KnownFault(
+        "old versions with uuids in upper case, in a sort",
+        "the same. A plain sort by the index of one number or date skips them, and the workarounds sort the objects",
+        lambda given, server: (
+            not server.since("1.37") and given.negates_with_old_spellings() and given.is_sorted_by_index()
+        ),
+        outcomes=("worse than plain",),
+    ),
+    KnownFault(
+        "a geo filter after a shard was loaded again",
+        "GEO_AFTER_LOAD: the index loses objects",
+        lambda given, server: not server.since("1.39") and "reloaded" in given.facts and given.has_area(),
     ),
     KnownFault(
         "old versions in a geo index",
@@ -149,9 +173,9 @@ KNOWN_FAULTS = [
         symptom="objects that don't match",
     ),
     KnownFault(
-        "a geo count after a batch delete",
-        "GEO_COUNT: the index keeps the deleted objects, and a count does not look for them",
-        lambda given, server: server.since("1.40") and isinstance(given.call, Count) and given.has_deleted_places(),
+        "a geo count after a batch delete, with expiry",
+        "GEO_COUNT: the index keeps the deleted objects, and the workaround can't tell them from hidden ones",
+        lambda given, server: server.since("1.40") and given.counts_with_expiry() and given.has_deleted_places(),
         is_noted_locally=False,  # it follows 1.39
     ),
     KnownFault(
@@ -164,7 +188,7 @@ KNOWN_FAULTS = [
     KnownFault(
         "a geo count with expired objects",
         "the workaround searches the area, and a search hides the expired objects, which a plain count includes",
-        lambda given, _: isinstance(given.call, Count) and given.has_expired_objects_in_area(),
+        lambda given, server: not server.since("1.40") and given.counts_with_expiry() and given.has_expired_in_area(),
         outcomes=("wrong, as plain is", "worse than plain"),
         symptom="the call has other figures",
         is_noted_locally=False,

@@ -16,7 +16,7 @@ import weaviate
 from tests import servers
 from tests.docs.test_examples import ROOT
 from tests.local.conftest import prop, uid
-from tests.search.program_parts import build_index, reload_tenant
+from tests.search.program_parts import build_index, reload_tenant, write
 from tests.servers import NEWEST
 from tests.unit.support import client_of
 from weaviate._core import server_faults as faults
@@ -556,3 +556,14 @@ def test_ties_in_a_sort_while_few_objects_are_in_files(client, make_class, check
         return sorted(n for offset in range(0, 20, 5) for n in numbers(query.with_limit(5).with_offset(offset).do()))
 
     check(faults.TIES_WITHOUT_FILTER, walk, right=[*range(20)], is_noted=False)
+
+
+def test_a_geo_filter_after_a_shard_was_loaded_again(client, make_class, check):
+    name = make_class(prop("n", "int"), prop("place", "geoCoordinates"), multiTenancyConfig={"enabled": True})
+    client.schema.add_class_tenants(name, ["anna"])
+    write(client, name, "anna", [{"n": 1, "place": PLACE}])
+    reload_tenant(client, name, "anna")
+    write(client, name, "anna", [{"n": 2, "place": PLACE | {"latitude": 52.0001}}])
+    query = client.query.get(name, ["n"]).with_where(HERE).with_tenant("anna")
+
+    check(faults.GEO_AFTER_LOAD, lambda: sorted(numbers(query.do())), right=[1, 2], is_noted=False)

@@ -273,7 +273,7 @@ class Evaluation:
 
     def note_stale_lengths(self, name: str, clause: WhereClause, documents: set[int]) -> None:
         """Note the fault if a server reads other documents from its index of lengths."""
-        compare = _ORDERS.get(clause.operator, eq)
+        compare: Callable[[int, int], bool] = _ORDERS.get(clause.operator, eq)
         for document, lengths in self.partition.stale_states.get(("indexPropertyLength", name), {}).items():
             if any(compare(length, clause.value) for length in lengths) != (document in documents):
                 self.store.faults.append(server_faults.STALE_STATE.about(name))
