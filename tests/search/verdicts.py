@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 
 import weaviate
 from tests.search import program_parts
-from tests.search.calls import Call, touched, uuids_of, values_of
+from tests.search.calls import Call, Count, Page, touched, uuids_of, values_of
 from tests.search.causes import Circumstances, known_fault, suspect
 from tests.search.drawn_classes import LOCAL_VERSION
 from tests.search.histories import CREATE, FLUSH, RESTART, Step
@@ -290,6 +290,10 @@ class Run:
         if ours.is_right:
             return ours, "right", ""
         plain = self._plain(call)
+        if isinstance(call, Count) and plain and plain.is_right and not ours.error:
+            # An object too many and a missing one give the right count by chance.
+            matches = stage.answer(Page(where=call.where, limit=self.server.maximum_results, way="plain"), stage.other)
+            plain = matches if matches.problem else plain
         outcome = _outcome(ours, plain)
         if outcome in FINDINGS and all(stage.answer(call).is_right for _ in range(4)):
             outcome = "wrong for a moment"  # as while a server writes its files
