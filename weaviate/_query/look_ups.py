@@ -8,7 +8,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import expiry_filter, properties_by_name, section
+from weaviate._core.definitions import expiry_filter, has_tenants, properties_by_name, section
 from weaviate._query.conditions import METADATA, is_name, listed, sort_key
 from weaviate._query.query_nodes import with_arguments
 from weaviate._query.staged_query import answer_to
@@ -71,12 +71,12 @@ class LookUps:
     # The class
 
     def definition(self, *needed: str, fresh: bool = False) -> StageFlow[JsonObject]:
-        """Return the class. It may be a minute old, except if `fresh`, for a write, or if it lacks a property."""
+        """Return the class. It may be a minute old, except if `fresh`, for a write, or if it seems outdated."""
         if self._definition is None and self._may_remember:
             known = self._catalog.recall(self._class_name)
             if known.is_current:
                 self._definition, self._is_remembered = known.value, True
-        if self._definition is None or (self._is_remembered and (fresh or self._lacks(needed))):
+        if self._definition is None or (self._is_remembered and (fresh or self._seems_outdated(needed))):
             yield from self._read_definition()
         if not isinstance(self._definition, dict):
             raise LookUpError(str(self._definition))
@@ -115,9 +115,12 @@ class LookUps:
         has_changed = yield from self.read_class_again()
         return has_changed or self._has_guessed
 
-    def _lacks(self, names: Iterable[str]) -> bool:
-        known = properties_by_name(self._definition) if isinstance(self._definition, dict) else {}
-        return any(name not in known and name not in METADATA for name in names)
+    def _seems_outdated(self, names: Iterable[str]) -> bool:
+        """Return True if the request does not fit the class: by the properties that it names, or by its tenant."""
+        definition = self._definition if isinstance(self._definition, dict) else {}
+        known = properties_by_name(definition)
+        lacks_property = any(name not in known and name not in METADATA for name in names)
+        return lacks_property or has_tenants(definition) != bool(self._tenant)
 
     def _read_definition(self) -> StageFlow[None]:
         self._is_remembered = False

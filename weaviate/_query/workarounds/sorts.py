@@ -57,7 +57,7 @@ class TiesOfShards(Workaround):
         return bool(request.keys) and all(property_of(key) not in {"_id", "id"} for key in request.keys)
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        if not has_several_shards((yield from self.server.definition())):
+        if not has_several_shards((yield from self.server.definition(*_key_names(request)))):
             return (yield from rows_of(request))
         # The server reads all matches for other keys anyway, and only the lowest values of a single range.
         is_by_index = len(request.keys) == 1 and self.server.has(server_faults.SORT_WITHOUT_VALUE)
@@ -242,9 +242,12 @@ def may_have_shards(workaround: Workaround, request: ClassRequest) -> bool:
     return "tenant" not in request.arguments and not workaround.server.connection.is_in_process
 
 
+def _key_names(request: ClassRequest) -> list[str]:
+    return [name for name in map(property_of, request.keys) if name and name not in METADATA]
+
+
 def _unselected_keys(request: ClassRequest) -> list[str]:
-    names = [name for name in map(property_of, request.keys) if name and name not in METADATA]
-    return [name for name in names if request.key_of(name) is None]
+    return [name for name in _key_names(request) if request.key_of(name) is None]
 
 
 def _may_lose_objects(request: ClassRequest) -> bool:
