@@ -300,8 +300,10 @@ class Run:
         return ours, outcome, f"the call {ours}; the plain request {plain or 'does not exist'}"
 
     def _is_steady(self, call: Call, first: Answer) -> bool:
-        """Return True if new clients always get the same. Some faults of the server come and go."""
+        """Return True if new clients always get the same, and the old one never. Some faults come and go."""
         for _ in range(4):
+            if self._stage.answer(call).is_right == first.is_right:
+                return False
             with self._stage.connect() as client:
                 if self._stage.answer(call, client).is_right != first.is_right:
                     return False
