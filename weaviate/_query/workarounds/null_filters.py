@@ -39,7 +39,7 @@ _WITH_NULL_INDEX = frozenset({"boolean", "date", "int", "number", "text", "uuid"
 
 
 class _Share(Enum):
-    """How many of the objects that the null index lacks the user means, if no filter has to choose among them."""
+    """The user means all of the objects that the null index lacks, or none of them."""
 
     ALL = auto()
     NONE = auto()
