@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, fields
 from typing import Literal
 
 from weaviate._core.arguments import check_minimum, check_type
 from weaviate._core.imports import optional_package
+from weaviate.types import is_object
 
 _VALIDATION_LEVELS = ("static", "schema", "off")
 _VECTOR_TYPES = ("list", "numpy")
@@ -104,6 +105,11 @@ class Config:
     repairs: bool = field(default=True, kw_only=True)
 
     def __post_init__(self) -> None:
+        # `dataclasses.asdict` turns nested settings into dicts, and programs pass them back.
+        for name, kind in ("connection_config", ConnectionConfig), ("retry", Retry):
+            given = getattr(self, name)
+            if is_object(given) and given.keys() == {each.name for each in fields(kind)}:
+                object.__setattr__(self, name, kind(**given))
         check_type(self.grpc_port_experimental, int | None, "grpc_port_experimental")
         check_type(self.connection_config, ConnectionConfig, "connection_config")
         check_type(self.retry, Retry | None, "retry")

@@ -97,3 +97,9 @@ def test_refused_settings_are_named(kind, arguments, error):
 )
 def test_extremes_that_are_allowed(make):
     make()
+
+
+def test_a_config_takes_back_its_own_dict():
+    config = Config(connection_config=ConnectionConfig(5, 7), retry=Retry(attempts=4))
+
+    assert Config(**dataclasses.asdict(config)) == config
