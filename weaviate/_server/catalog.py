@@ -47,6 +47,11 @@ def find_class(name: str, *, from_leader: bool = True) -> Flow[JsonObject | None
     return None if response.status_code == 404 else decode_object(response, f"Get class {name}")
 
 
+def class_exists(name: str) -> Flow[bool]:
+    """Return True if a class or an alias exists. The status tells that, so a mock needs no body."""
+    return expect((yield operations.schema_objects_get.build(name)), f"Get class {name}", 200, 404).status_code == 200
+
+
 def read_class(name: str, *, suggest: bool = True) -> Flow[JsonObject]:
     """`find_class`, but a missing class is an error. With `suggest`, it names the most similar class."""
     response = yield operations.schema_objects_get.build(name)

@@ -22,7 +22,7 @@ from weaviate._core.definitions import (
 from weaviate._core.marks import marks_of, with_marks
 from weaviate._server import schema_calls
 from weaviate._server.aliases import delete_class, delete_own_alias, delete_tenants, through_alias, update_class
-from weaviate._server.catalog import FIRST_WITH_ALIASES, find_class, read_class, read_schema, with_aliases
+from weaviate._server.catalog import FIRST_WITH_ALIASES, class_exists, read_class, read_schema, with_aliases
 from weaviate._server.schema_calls import add_property
 from weaviate.connect.json_source import json_object_async
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
@@ -120,7 +120,7 @@ class AsyncSchema:
 
     async def exists(self, class_name: ClassName) -> bool:
         """Return True if the class exists."""
-        return await self._connection.run(find_class(class_name_of(class_name))) is not None
+        return await self._connection.run(class_exists(class_name_of(class_name)))
 
     async def contains(self, schema: Mapping[str, Any] | str | PathLike[str] | None = None) -> bool:
         """Return True if the server has these classes with at least these properties, or without an argument any class.

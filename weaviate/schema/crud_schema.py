@@ -21,7 +21,14 @@ from weaviate._core.definitions import (
 from weaviate._core.marks import marks_of, with_marks
 from weaviate._server import schema_calls
 from weaviate._server.aliases import delete_class, delete_own_alias, delete_tenants, through_alias, update_class
-from weaviate._server.catalog import FIRST_WITH_ALIASES, find_class, read_class, read_schema, resolve, with_aliases
+from weaviate._server.catalog import (
+    FIRST_WITH_ALIASES,
+    class_exists,
+    read_class,
+    read_schema,
+    resolve,
+    with_aliases,
+)
 from weaviate._server.error_texts import is_unknown_class
 from weaviate._server.schema_calls import add_property
 from weaviate.connect import operations
@@ -139,7 +146,7 @@ class Schema:
 
     def exists(self, class_name: ClassName) -> bool:
         """Return True if the class exists."""
-        return self._connection.run(find_class(class_name_of(class_name))) is not None
+        return self._connection.run(class_exists(class_name_of(class_name)))
 
     def contains(self, schema: Mapping[str, Any] | str | PathLike[str] | None = None) -> bool:
         """Return True if the server has these classes with at least these properties, or without an argument any class.

@@ -281,6 +281,10 @@ def test_exists(status, there):
     assert client.schema.exists("Article") is there
 
 
+def test_exists_needs_no_body():
+    assert client_of(httpx.Response(200))[0].schema.exists("Article")
+
+
 @pytest.mark.parametrize("status", [201, 204, 301, 400, 401, 403, 422, 500, 503])
 @pytest.mark.parametrize(
     "call",
