@@ -382,6 +382,13 @@ def test_a_right_program_has_no_findings(command, code):
     assert "0 whole, 0 in part, 0 not at all" not in finished.out
 
 
+def test_a_format_string_reads_no_attribute(command):
+    code = """client.query.get("Article", ["{0.link_on}".format(weaviate.LinkTo("secret", "B", ["c"]))]).do()"""
+    write({"app.py": PRELUDE + code})
+
+    assert "secret" not in command("check", "app.py", "--schema", "schema.json").out
+
+
 def test_the_summary_says_how_much_was_checked(command):
     code = """
     client.query.get("Article", "title").with_bm25(ask()).with_limit(count()).do()

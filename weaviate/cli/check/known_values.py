@@ -9,13 +9,14 @@ import re
 import textwrap
 from contextlib import suppress
 from dataclasses import dataclass, field
+from string import Formatter
 from typing import TYPE_CHECKING, Any, TypeAlias
 
 from weaviate.gql.selection import AdditionalProperties, LinkTo
 from weaviate.types import is_list, is_list_or_tuple, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterator
+    from collections.abc import Callable, Iterator, Mapping, Sequence
 
     from weaviate.cli.check.project_files import Scope, Source
 
@@ -196,7 +197,8 @@ def call_method(receiver: Any, name: str, args: list[Any], keywords: dict[str, A
     if isinstance(receiver, str) and not is_unknown(receiver) and name in _TEXT_METHODS:
         if name == "format":
             args, keywords = [*map(as_text, args)], {key: as_text(value) for key, value in keywords.items()}
-        elif name != "join" and not is_known(args[:1]):
+            return attempt(_format_without_attributes, receiver, *args, **keywords)
+        if name != "join" and not is_known(args[:1]):
             return NotImplemented
         return attempt(getattr(str, name), receiver, *args, **keywords)
     if name in {"extend", "update"} and args and is_unknown(args[0]):
@@ -209,6 +211,19 @@ def call_method(receiver: Any, name: str, args: list[Any], keywords: dict[str, A
     if is_object(receiver) and name in {"get", "setdefault"} and is_known([*receiver, *args[:1]]):
         return attempt(getattr(receiver, name), *args)
     return NotImplemented
+
+
+class _FormatterWithoutAttributes(Formatter):
+    """Reads no attributes. Through them, a checked file could reach the environment of this process."""
+
+    def get_field(self, field_name: str, args: Sequence[Any], kwargs: Mapping[str, Any]) -> Any:
+        if "." in re.sub(r"\[[^]]*\]", "", field_name):
+            raise AttributeError(field_name)
+        return super().get_field(field_name, args, kwargs)
+
+
+def _format_without_attributes(template: str, /, *args: Any, **keywords: Any) -> str:
+    return _FormatterWithoutAttributes().vformat(template, args, keywords)
 
 
 def call_function(name: str, args: list[Any], keywords: dict[str, Any]) -> Any:
