@@ -13,6 +13,7 @@ a thread, `drive_async` in an asyncio task, so that every rule exists once for b
 from __future__ import annotations
 
 import os
+import queue as queues
 import threading
 import time
 from contextlib import suppress
@@ -257,12 +258,17 @@ def take_from(queue: Queue[T] | SimpleQueue[T], seconds: float | None = None) ->
     raise Empty
 
 
+def _new_queue() -> SimpleQueue[Any]:
+    """Return a queue. Its class is looked up now, because gevent may have replaced it since the import."""
+    return queues.SimpleQueue()
+
+
 class BackgroundThreads(Generic[K]):
     """Runs each flow in a daemon thread, so that the program can end while a server does not answer."""
 
     def __init__(self, run: Callable[[Work], object]) -> None:
         self._run = run
-        self._finished: SimpleQueue[Outcome[K]] = SimpleQueue()
+        self._finished: SimpleQueue[Outcome[K]] = _new_queue()
         self._running: set[K] = set()
         self._process = os.getpid()
 
@@ -294,12 +300,12 @@ class BackgroundThreads(Generic[K]):
             return set()
         self._process = os.getpid()
         lost, self._running = self._running, set()
-        self._finished = SimpleQueue()
+        self._finished = _new_queue()
         return lost
 
     def cancel(self) -> None:
         """Forget the flows that run. Their threads end with the response."""
-        self._finished = SimpleQueue()
+        self._finished = _new_queue()
         self._running.clear()
 
 

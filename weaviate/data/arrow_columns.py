@@ -35,12 +35,13 @@ class ArrowColumns:
     With `has_twin`, the vector `default` is also in the column `vector`.
     """
 
+    has_twin = False  # pickles of 0.4.0 lack it
+
     def __init__(
         self, properties: Sequence[JsonObject], vectors: Sequence[str], definition: JsonObject | None = None
     ) -> None:
         self.properties = properties
         self.vectors = vectors
-        self.has_twin = False
         self._dimensions: dict[str, int] = {}
         self._multi = multi_vector_names(definition)
         self._is_fixed = False
