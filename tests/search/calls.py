@@ -433,4 +433,7 @@ class Import(Write):
         failed = len(result.failed)
         if result.read != len(self.rows) or result.read != result.stored + failed + result.skipped:
             return f"reports another count: {result!r:.200} for {len(self.rows)} rows"
-        return self._matches_problem(result.stored + failed, result.stored, failed, before, after)
+        # A server can fail after it has stored an object. The client then says that it does not know.
+        maybe_stored = sum(item.stored is None and item.uuid in reached for item in result.failed)
+        done = result.stored + maybe_stored
+        return self._matches_problem(result.stored + failed, done, failed - maybe_stored, before, after)

@@ -167,6 +167,12 @@ KNOWN_FAULTS = [
         lambda given, server: not server.since("1.39") and "reloaded" in given.facts and given.has_area(),
     ),
     KnownFault(
+        "a geo filter after deletions",
+        "GEO_AFTER_DELETES: the index is a graph, which loses objects with their neighbors. Local mode can't know which",
+        lambda given, _: "old versions" in given.facts and given.has_area(),
+        is_noted_locally=False,
+    ),
+    KnownFault(
         "old versions in a geo index",
         "OLD_VERSIONS: the index keeps a deleted object, and the server returns the new one with that uuid",
         lambda given, server: not server.since("1.37") and not given.call.writes and given.has_deleted_places(),

@@ -256,6 +256,7 @@ def test_a_geo_filter_after_deletions(client, name):
     client.data_object.create({"n": 2, "place": {"latitude": 0, "longitude": 0}}, name, uid(2))
 
     assert numbers(client.query.aggregate(name).with_where(HERE).with_meta_count().do()) == [1]
+    assert numbers(client.query.get(name, ["n"]).with_where(HERE).with_sort(by("n")).do()) == [1]
     client.batch.delete_objects(name, HERE)
     assert sorted(numbers(client.query.get(name, ["n"]).do())) == [0, 2]
 

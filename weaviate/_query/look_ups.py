@@ -8,7 +8,7 @@ from __future__ import annotations
 from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import expiry_filter, has_tenants, properties_by_name, section
+from weaviate._core.definitions import expiry_filter, has_several_shards, has_tenants, properties_by_name, section
 from weaviate._query.conditions import METADATA, is_name, listed, sort_key
 from weaviate._query.query_nodes import with_arguments
 from weaviate._query.staged_query import answer_to
@@ -87,6 +87,16 @@ class LookUps:
         with suppress(LookUpError):
             return (yield from self.definition(*needed, fresh=fresh))
         return {}
+
+    def has_several_shards(self) -> StageFlow[bool]:
+        """Return True if the class has several shards.
+
+        A workaround for several shards is right for one too, so only "several" is taken from memory. Nothing in an
+        answer would show that another program has replaced a class with one shard.
+        """
+        if has_several_shards((yield from self.definition())):
+            return True
+        return has_several_shards((yield from self.definition(fresh=True)))
 
     def selectable(self, names: Iterable[str]) -> StageFlow[list[str]]:
         """Return the properties that can be selected without subfields. Raises nothing.

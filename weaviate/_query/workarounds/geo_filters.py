@@ -8,7 +8,7 @@ from weaviate._core import server_faults
 from weaviate._core.definitions import expiry_filter
 from weaviate._core.objects import meters_between
 from weaviate._query.class_request import Workaround, rows_of
-from weaviate._query.conditions import by_uuids, is_name, property_of, replaced, signed_conditions, sort_key
+from weaviate._query.conditions import by_uuids, combined, is_name, property_of, replaced, signed_conditions, sort_key
 from weaviate._query.look_ups import UUID, LookUpError, uuids_of
 from weaviate.exceptions import QueryValueError
 
@@ -53,29 +53,25 @@ class GeoFilter(Workaround):
 
     def _right_filter(self, request: ClassRequest) -> StageFlow[JsonObject]:
         replacements: list[tuple[JsonObject, JsonObject]] = []
-        unsafe_areas: list[JsonObject] = []
+        excluded: list[tuple[JsonObject, bool]] = []
         for area, is_negated in _areas(request):
-            is_excluded = is_negated and request.kind == "Write"
             rows, limit = yield from self.server.first_rows(f"{_place(area)} {UUID}", where=area)
             if len(rows) == limit and self.server.has(server_faults.GEO_FILTER):
                 if self.server.connection.is_in_process:
                     continue  # local mode answers the filter itself
                 raise _too_many_uuids(area, limit)
-            is_complete = len(rows) < min(limit, server_faults.GEO_MATCHES)
             if len(rows) < limit and (yield from self._needs_uuids(request, area, len(rows))):
                 uuids = {*uuids_of(row for row in rows if _is_inside(row, area, roughly=True))}
-                inside = by_uuids(sorted(uuids))
-                replacements.append((area, inside))
-                # The filter misses a uuid that another program wrote in an unusual way.
-                if is_complete and is_excluded:
-                    is_complete = (yield from self.server.count(inside)) >= len(uuids)
-            if not is_complete and is_excluded:
-                unsafe_areas.append(area)
-            elif not is_complete:
+                replacements.append((area, by_uuids(sorted(uuids))))
+            may_be_cut_off = len(rows) >= min(limit, server_faults.GEO_MATCHES)
+            if is_negated and request.kind == "Write":
+                excluded.append((area, may_be_cut_off))
+            elif may_be_cut_off:
                 server_faults.GEO_LIMIT.warn(property_of(area))
         where: JsonObject = replaced(request.where, replacements)
-        for area in unsafe_areas:
-            yield from self._refuse_matches_inside(where, area)
+        for area, may_be_cut_off in excluded:
+            outside = combined("And", where, combined("Not", replaced(area, replacements)))
+            yield from self._refuse_matches_inside(outside, area, may_be_cut_off=may_be_cut_off)
         return where
 
     def _needs_uuids(self, request: ClassRequest, area: JsonObject, found: int) -> StageFlow[bool]:
@@ -86,12 +82,18 @@ class GeoFilter(Workaround):
             return False
         return not expiry_filter((yield from self.server.definition()))  # a search hides what a count includes
 
-    def _refuse_matches_inside(self, where: JsonObject, area: JsonObject) -> StageFlow[None]:
-        """Raise unless all matches are outside the area. Its own search does not tell which shard was cut off."""
-        rows, limit = yield from self.server.first_rows(_place(area), where=where, sort=[sort_key("_id")])
-        if len(rows) == limit or any(_is_inside(row, area) for row in rows):
-            problem = server_faults.GEO_LIMIT.about(property_of(area))
-            raise QueryValueError(f"Not would delete objects inside the area, or change them: Weaviate {problem}")
+    def _refuse_matches_inside(self, outside: JsonObject, area: JsonObject, *, may_be_cut_off: bool) -> StageFlow[None]:
+        """Raise if an object that the server takes to be outside the area is inside.
+
+        The search of the area does not tell if a shard was cut off, or if its index has lost objects.
+        """
+        rows, limit = yield from self.server.first_rows(_place(area), where=outside, sort=[sort_key("_id")])
+        is_unchecked = may_be_cut_off and len(rows) == limit
+        if not is_unchecked and not any(_is_inside(row, area) for row in rows):
+            return
+        fault = server_faults.GEO_LIMIT if may_be_cut_off else server_faults.GEO_AFTER_DELETES
+        problem = fault.about(property_of(area))
+        raise QueryValueError(f"Not would delete objects inside the area, or change them: Weaviate {problem}")
 
 
 def _areas(request: ClassRequest) -> list[tuple[JsonObject, bool]]:

@@ -36,7 +36,7 @@ if TYPE_CHECKING:
 
 
 class OldVersions(Workaround):
-    """Keep the old versions of changed objects out of a negated filter.
+    """Keep the old versions of changed objects out of a negated filter, and out of a sorted geo filter.
 
     Symptom: the filter matches an old version, and the server returns or deletes the current one.
     Remedy: also ask for `_id Like *`, which only current versions match. Searches don't need that.
@@ -44,13 +44,15 @@ class OldVersions(Workaround):
     https://github.com/weaviate/weaviate/blob/v1.30.23/adapters/repos/db/lsmkv/bucket.go#L638-L651
     """
 
-    name = "a negated filter"
+    name = "old versions of objects"
     fault = server_faults.OLD_VERSIONS
     kinds = ALL_KINDS
-    triggers = NEGATIONS
+    triggers = NEGATIONS | {"WithinGeoRange"}
 
     def applies(self, request: ClassRequest) -> bool:
-        return not request.searches and _may_be_negative(request.where)
+        # A geo index keeps old versions too. A plain sort by an index drops them, but the workarounds for sorts don't.
+        is_sorted_area = bool(request.keys) and "WithinGeoRange" in operators_in(request.where)
+        return not request.searches and (is_sorted_area or _may_be_negative(request.where))
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         if request.kind == "Get":

@@ -5,7 +5,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import has_several_shards
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import (
     METADATA,
@@ -123,7 +122,7 @@ class PageOfShards(Workaround):
 
     Symptom: each shard returns its oldest matches, and the server merges them by uuid. Pages repeat and skip objects.
     Remedy: sort by `_id`. With many matches, try only the lowest uuids first: a full page of them is right.
-    Cost: one or two look-ups. The server reads all matches if the lowest uuids don't fill the page.
+    Cost: a read of the class, or a count. The server reads all matches if the lowest uuids don't fill the page.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index.go#L2280-L2283
     """
 
@@ -137,7 +136,7 @@ class PageOfShards(Workaround):
         return is_filtered_page and not request.keys and not request.searches and may_have_shards(self, request)
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        if not has_several_shards((yield from self.server.definition())):
+        if not (yield from self.server.has_several_shards()):
             return (yield from rows_of(request))
         by_uuid = request.changed(sort=[sort_key("_id")])
         if request.limit is not None and request.is_repeatable and not self.server.connection.apis.is_local_mode:

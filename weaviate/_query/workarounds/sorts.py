@@ -6,7 +6,7 @@ from contextlib import suppress
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import expiry_filter, has_several_shards
+from weaviate._core.definitions import expiry_filter
 from weaviate._core.objects import stored_date
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import (
@@ -42,7 +42,8 @@ class TiesOfShards(Workaround):
 
     Symptom: the server merges the shards by the sort keys alone, so pages repeat and skip objects that tie.
     Remedy: add `_id` as the last key of a query that has an offset.
-    Cost: for one number or date, a look-up for the end of the page, and the server reads the ties there.
+    Cost: one shard costs a read of the class. In several, a sort by one number or date costs a look-up for the end of
+    the page, and the server reads the ties there.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/index.go#L2273
     """
 
@@ -57,7 +58,7 @@ class TiesOfShards(Workaround):
         return bool(request.keys) and all(property_of(key) not in {"_id", "id"} for key in request.keys)
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
-        if not has_several_shards((yield from self.server.definition(*_key_names(request)))):
+        if not (yield from self.server.has_several_shards()):
             return (yield from rows_of(request))
         # The server reads all matches for other keys anyway, and only the lowest values of a single range.
         is_by_index = len(request.keys) == 1 and self.server.has(server_faults.SORT_WITHOUT_VALUE)
@@ -232,7 +233,7 @@ class SortOfShards(Workaround):
 
     def run(self, request: ClassRequest) -> WorkaroundFlow:
         # A grouped task reads what is selected, so it gets a further property only where that is needed.
-        if not calls_models(request.given) or has_several_shards((yield from self.server.definition())):
+        if not calls_models(request.given) or (yield from self.server.has_several_shards()):
             request = request.selecting((yield from self.server.selectable(_unselected_keys(request))))
         return (yield from rows_of(request))
 
@@ -242,12 +243,9 @@ def may_have_shards(workaround: Workaround, request: ClassRequest) -> bool:
     return "tenant" not in request.arguments and not workaround.server.connection.is_in_process
 
 
-def _key_names(request: ClassRequest) -> list[str]:
-    return [name for name in map(property_of, request.keys) if name and name not in METADATA]
-
-
 def _unselected_keys(request: ClassRequest) -> list[str]:
-    return [name for name in _key_names(request) if request.key_of(name) is None]
+    names = [name for name in map(property_of, request.keys) if name and name not in METADATA]
+    return [name for name in names if request.key_of(name) is None]
 
 
 def _may_lose_objects(request: ClassRequest) -> bool:
