@@ -34,6 +34,13 @@ def test_the_plots_are_those_of_the_recorded_runs(path, tmp_path):
     assert (tmp_path / "run.svg").read_text() == path.read_text()
 
 
+def test_the_costs_of_workarounds_are_those_of_the_recorded_run():
+    run = json.loads((recorded_runs.ROOT / "benchmarks/results/repairs.json").read_text())
+    page = (recorded_runs.ROOT / "docs/guides/server-faults.md").read_text("utf-8")
+
+    assert recorded_runs.with_costs(page.replace("| count of IsNull |", "| outdated |"), run) == page
+
+
 def test_the_tables_are_those_of_the_recorded_run():
     run = json.loads((recorded_runs.ROOT / "benchmarks/results/server.json").read_text())
     page = (recorded_runs.ROOT / "docs/performance.md").read_text("utf-8")

@@ -168,7 +168,7 @@ KNOWN_FAULTS = [
     ),
     KnownFault(
         "a geo filter after deletions",
-        "GEO_AFTER_DELETES: the index is a graph, which loses objects with their neighbors. Local mode can't know which",
+        "GEO_AFTER_DELETES: the index now and then loses another object. Local mode can't know which",
         lambda given, _: "old versions" in given.facts and given.has_area(),
         is_noted_locally=False,
     ),

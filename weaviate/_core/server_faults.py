@@ -136,8 +136,8 @@ GEO_LIMIT = Fault(
     " missing. Use smaller areas, or filter by latitude and longitude as two numbers."
 )
 GEO_AFTER_DELETES = Fault(
-    "can lose objects from the geo index of '{}' after others were deleted or moved. Filter by latitude and longitude"
-    " as two numbers."
+    "can lose objects from the geo index of '{}' after others were deleted. Filter by latitude and longitude as two"
+    " numbers."
 )
 FAR_DATE = Fault(
     "finds other objects: dates before 1678 or after 2261 overflow in filters and sorts on '{}'. Use dates in between."
