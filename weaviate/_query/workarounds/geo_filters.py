@@ -26,7 +26,7 @@ class GeoFilter(Workaround):
     In all versions, it finds only the 800 nearest objects of each shard.
     Remedy: search the area first. Send the uuids in place of the area where the server needs that. Warn from 800
     objects on, and refuse a write by Not that would reach an object inside the area.
-    Cost: one search for each area.
+    Cost: one or two searches for each area.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L175
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/geo/geo.go#L154
     """
@@ -55,14 +55,14 @@ class GeoFilter(Workaround):
         replacements: list[tuple[JsonObject, JsonObject]] = []
         excluded: list[tuple[JsonObject, bool]] = []
         for area, is_negated in _areas(request):
-            rows, limit = yield from self.server.first_rows(f"{_place(area)} {UUID}", where=area)
+            rows, limit = yield from self.server.first_rows(UUID, where=area)
             if len(rows) == limit and self.server.has(server_faults.GEO_FILTER):
                 if self.server.connection.is_in_process:
                     continue  # local mode answers the filter itself
                 raise _too_many_uuids(area, limit)
             if len(rows) < limit and (yield from self._needs_uuids(request, area, len(rows))):
-                uuids = {*uuids_of(row for row in rows if _is_inside(row, area, roughly=True))}
-                replacements.append((area, by_uuids(sorted(uuids))))
+                uuids = yield from self._still_inside(area, uuids_of(rows))
+                replacements.append((area, by_uuids(uuids)))
             may_be_cut_off = len(rows) >= min(limit, server_faults.GEO_MATCHES)
             if is_negated and request.kind == "Write":
                 excluded.append((area, may_be_cut_off))
@@ -73,6 +73,14 @@ class GeoFilter(Workaround):
             outside = combined("And", where, combined("Not", replaced(area, replacements)))
             yield from self._refuse_matches_inside(outside, area, may_be_cut_off=may_be_cut_off)
         return where
+
+    def _still_inside(self, area: JsonObject, uuids: list[str]) -> StageFlow[list[str]]:
+        """Return the found objects that are in the area now. An old version is returned with its old place."""
+        if not uuids or not self.server.has(server_faults.OLD_VERSIONS):
+            return uuids
+        rows, _ = yield from self.server.first_rows(f"{_place(area)} {UUID}", where=by_uuids(uuids))
+        elsewhere = uuids_of(row for row in rows if not _is_inside(row, area, roughly=True))
+        return sorted({*uuids_of(rows)} - {*elsewhere})
 
     def _needs_uuids(self, request: ClassRequest, area: JsonObject, found: int) -> StageFlow[bool]:
         """Return True if the server would answer the area wrongly in this request."""
