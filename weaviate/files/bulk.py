@@ -286,7 +286,8 @@ class BulkImport:
         on_failure: Callable[[FailedItem], None] | None = None,
     ) -> None:
         self._engine, self._progress, self._total = engine, progress, total
-        self.rows = RowImport(objects, request, engine.connection, self.say, is_command=on_failure is not None)
+        level, is_command = engine.settings.consistency_level, on_failure is not None
+        self.rows = RowImport(objects, request, engine.connection, self.say, level=level, is_command=is_command)
         self.queue = RowQueue(engine, self.rows, on_failure)
         self._started = time.monotonic()
 

@@ -3,70 +3,21 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from functools import cached_property
 from itertools import compress
 from typing import TYPE_CHECKING
 
 from weaviate._core.objects import ObjectContent, differences
 from weaviate._core.uuids import derived_uuid
-from weaviate._server.error_texts import is_tenant_missing
-from weaviate._server.objects import get_object
-from weaviate.connect import operations
-from weaviate.connect.operations import expect
-from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
+from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.files.import_report import CompactCounter, Note
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
-    from weaviate._query.stages import QueryApi
-    from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.files.row_reader import Destination, ReadPart
+    from weaviate.files.uuid_look_up import UuidLookUp
     from weaviate.types import JsonObject
-
-
-_FEW = 3
-
-
-class UuidLookUp:
-    """Asks which uuids a class has: many in one query, or one by one where queries fail."""
-
-    def __init__(self, connection: BaseConnection) -> None:
-        self._connection = connection
-        self._can_query = True
-
-    def find(self, wanted: Iterable[tuple[Destination, Iterable[str]]]) -> Flow[dict[Destination, set[str]]]:
-        """Return the uuids that exist. Raises `UnexpectedStatusCodeException` without the permission to read."""
-        found: dict[Destination, set[str]] = {}
-        for destination, some in wanted:
-            found.setdefault(destination, set()).update(some)
-        for destination, uuids in found.items():
-            found[destination] = yield from self._existing(destination, sorted(uuids))
-        return found
-
-    def _existing(self, destination: Destination, uuids: list[str]) -> Flow[set[str]]:
-        name, tenant, found = destination.class_name, destination.tenant, set[str]()
-        if self._can_query and len(uuids) > _FEW:
-            try:
-                return (yield from self._queries.among(name, tenant, uuids))
-            except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
-                if is_tenant_missing(str(error)):  # the first objects may create it
-                    return found
-                self._can_query = False
-        for uuid in uuids:
-            response = yield operations.objects_class_head.build(name, uuid, tenant=tenant)
-            if response.status_code == 422:  # there is no such tenant yet
-                break
-            if expect(response, f"Look for object {uuid}", 204, 404).status_code == 204:
-                found.add(uuid)
-        return found
-
-    @cached_property
-    def _queries(self) -> QueryApi:
-        from weaviate._query.stages import QueryApi  # other imports need no graphql-core
-
-        return QueryApi(self._connection)
 
 
 class ExistingRows:
@@ -147,7 +98,7 @@ class OlderUuids:
             return True
         names = {target.name for target in plan.property_targets().values()} - {*destination.reader.references}
         for uuid in sorted(existing) if existing.isdisjoint(seconds) else ():
-            stored = yield from get_object(uuid, destination.class_name, tenant=destination.tenant)
+            stored = yield from self._look_up.read(destination, uuid)
             first = ObjectContent.of({"properties": first_rows[uuid]})
             if stored and names & differences(first, ObjectContent.of(stored), plan.definition or {}):
                 return True

@@ -23,7 +23,7 @@ from weaviate.data.objects import typed_object
 from weaviate.data.user_models import row_names
 from weaviate.files.class_setup import set_up
 from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, property_name
-from weaviate.files.existing_rows import ExistingRows, OlderUuids, UuidLookUp, repeat_uuid
+from weaviate.files.existing_rows import ExistingRows, OlderUuids, repeat_uuid
 from weaviate.files.exported_schema import needed_classes, read_classes
 from weaviate.files.import_plan import ImportPlan, ImportRequest
 from weaviate.files.import_report import CompactCounter, FileError, Note, ReplacedRows, Tally
@@ -32,6 +32,7 @@ from weaviate.files.records import check_options, open_file
 from weaviate.files.row_reader import KEY_ADVICE, Destination, ReadPart, RowReader
 from weaviate.files.sources import PART_BYTES, ROW_ERRORS, SURVEYED_ROWS, Part, Source, size_of, survey_rows
 from weaviate.files.table_sources import TableSource, open_table
+from weaviate.files.uuid_look_up import UuidLookUp
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -52,6 +53,7 @@ class RowImport:
     """Takes the parts of a source with `feed`, and puts their objects into `ready` in the same order.
 
     Before that come `open`, `find_class`, `survey` and `start`. The first and third read, the others are requests.
+    `level`: the consistency level of the writes.
     `is_command`: failed objects go to the class and tenant that they name.
     """
 
@@ -65,6 +67,7 @@ class RowImport:
         connection: BaseConnection,
         say: Callable[[Note], None],
         *,
+        level: str | None,
         is_command: bool = False,
     ) -> None:
         if isinstance(objects, Mapping):
@@ -85,7 +88,7 @@ class RowImport:
         self._others: dict[tuple[str, str | None], Destination] = {}
         self._counter: UuidCounter = CompactCounter()
         self._replaced = ReplacedRows(None)
-        look_up = UuidLookUp(connection)
+        look_up = UuidLookUp(connection, level)
         self._older = OlderUuids(look_up, self.say)
         self._existing = ExistingRows(look_up) if request.if_exists == "skip" else None
         self._first_of_repeated: dict[str, JsonObject] = {}

@@ -180,7 +180,8 @@ def _rows_of(connection: BaseConnection, arguments: UpdateArguments) -> RowImpor
     request = ImportRequest(
         name, uuid, arguments.vector, tenant, options, given, is_implied, patches=True, creates=arguments.upsert
     )
-    rows = RowImport(changes, request, connection, partial(_LOG.warning, "Update of %s: %s", name))
+    say = partial(_LOG.warning, "Update of %s: %s", name)
+    rows = RowImport(changes, request, connection, say, level=arguments.consistency_level)
     rows.is_dry = arguments.dry_run
     return rows
 
