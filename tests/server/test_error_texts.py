@@ -23,7 +23,7 @@ PREDICATES = {
     **{
         name: getattr(error_texts, name)
         for name in (
-            *("is_name_taken", "is_not_in_schema", "is_tenant_missing", "takes_no_tenant"),
+            *("is_name_taken", "is_not_in_schema", "is_tenant_missing", "takes_no_tenant", "is_class_missing"),
             *("has_no_index", "has_too_many_classes", "is_after_storing", "alias_in_filter", "waits_for"),
         )
     },
@@ -74,6 +74,13 @@ def test_errors_of_objects_classes_and_tenants(server, weaviate_server):
 def test_a_class_without_an_index(weaviate_server):
     with api(weaviate_server) as http:
         assert matching(http.get("/schema/Missing/shards")) == {"has_no_index", "waits_for"}
+
+
+@pytest.mark.since("1.30")
+def test_a_batch_delete_in_a_missing_class(weaviate_server):
+    match = {"class": "Missing", "where": {"path": ["id"], "operator": "Equal", "valueText": ID}}
+    with api(weaviate_server) as http:
+        assert matching(http.request("DELETE", "/batch/objects", json={"match": match})) == {"is_class_missing"}
 
 
 @pytest.mark.only("1.39")  # newer servers check the form of a vector first

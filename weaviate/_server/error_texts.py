@@ -67,7 +67,12 @@ def is_target_missing(text: str, uuid: str) -> bool:
 
 def has_no_index(text: str) -> bool:
     """Return True if a node has a class in its schema, and has not loaded or created its data."""
-    return _has("non-existing index|could not find index for class", text)
+    return _has("non-existing index|(could not|cannot) find index for class", text)
+
+
+def is_class_missing(text: str) -> bool:
+    """Return True if a batch delete did not find its class. A starting node also says that of an alias that exists."""
+    return _has(r"failed to get class|could not find class \S+ in schema", text) and "forbidden action" not in text
 
 
 def lacks_node(text: str) -> bool:

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING, TypeVar
 
 from weaviate._server.catalog import is_loading
-from weaviate._server.error_texts import LONG_WAITS, waits_for
+from weaviate._server.error_texts import LONG_WAITS, is_class_missing, waits_for
 from weaviate._server.replicas import ReplicasUnknownError
 from weaviate.config import Retry
 from weaviate.connect.flow import Pause, intercept
@@ -273,4 +273,5 @@ def _may_pass(error: WeaviateBaseError) -> bool:
 
 def _is_not_found(error: WeaviateBaseError) -> bool:
     """Return True for the errors that a node has for a class that it has not loaded."""
-    return isinstance(error, WeaviateGraphQLError) or getattr(error, "status_code", None) == 404
+    is_404 = getattr(error, "status_code", None) == 404
+    return is_404 or isinstance(error, WeaviateGraphQLError) or is_class_missing(str(error))

@@ -10,7 +10,7 @@ import pytest
 
 from tests.unit.search.support import reply_with
 from tests.unit.support import Clock, ScriptedTransport, answer, connection_over
-from weaviate import Shard
+from weaviate import Retry, Shard
 from weaviate.batch import Batch
 from weaviate.connect.protobuf import decode
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateConnectionError, WeaviateQueryError
@@ -104,6 +104,26 @@ def test_deleting_all_repeats_until_nothing_can_be_deleted():
     assert len(server.requests) == 4
     assert (deleted["matches"], deleted["successful"], deleted["failed"]) == (5, 4, 1)
     assert [item["status"] for item in deleted["objects"]] == ["SUCCESS"] * 4 + ["FAILED"]
+
+
+def refusal(status, message):
+    return answer(status, {"error": [{"message": message}]})
+
+
+@pytest.mark.parametrize(
+    "starting",
+    [
+        [refusal(500, "batch delete objects: cannot find index for class A")],
+        [refusal(422, "validate: failed to get class: A"), answer(503), answer(503)],
+    ],
+)
+def test_deleting_all_waits_for_a_starting_node(starting):
+    transport = ScriptedTransport([*starting, answer(200, {"results": {"matches": 2, "successful": 2}})])
+    clock = Clock()
+
+    deleted = Batch(connection_over(transport, clock=clock, retry=Retry())).delete_objects("A", WHERE, all=True)
+
+    assert (deleted["results"]["successful"], len(clock.slept) > 0) == (2, True)
 
 
 def test_a_deletion_by_the_rest_api_has_the_time_so_that_replicas_do_not_undo_it():
