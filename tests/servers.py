@@ -3,15 +3,19 @@
 from __future__ import annotations
 
 import re
+import time
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from weaviate.embedded import EmbeddedDB, EmbeddedOptions
 from weaviate.embedded.options import DEFAULT_BINARY_PATH
+from weaviate.exceptions import WeaviateStartUpError
 
 if TYPE_CHECKING:
     from collections.abc import Mapping
+
+    import weaviate
 
 _CACHED = [path.name for path in Path(DEFAULT_BINARY_PATH).glob("weaviate-v*")]
 _MINORS = [int(match[1]) for name in _CACHED if (match := re.match(r"weaviate-v1\.(\d+)\.\d+-[0-9a-f]{64}$", name))]
@@ -88,6 +92,22 @@ def start(version: str, folder: Path, env: Mapping[str, str] | None = None) -> S
     """Start the newest release of a version."""
     release = newest_release(version)
     assert release is not None, f"no binary of {version}"
-    database = EmbeddedDB(options(release, folder, env))
-    database.start()
+    for attempts_left in (2, 1, 0):
+        database = EmbeddedDB(options(release, folder, env))
+        try:
+            database.start()
+            break
+        except WeaviateStartUpError as error:
+            # Another test may take the port of the URL while the server starts. A new database chooses another one.
+            if not attempts_left or "address already in use" not in str(error):
+                raise
     return Server(version, database)
+
+
+def wait_until_writable(client: weaviate.Client, name: str) -> None:
+    """Wait after a change of a class's settings. Servers keep its shards read-only a little beyond their response."""
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard.go#L621-L625
+    give_up = time.monotonic() + 10
+    while any(shard["status"] == "READONLY" for shard in client.schema.get_class_shards(name)):
+        assert time.monotonic() < give_up, f"{name} stays read-only"
+        time.sleep(0.01)

@@ -6,7 +6,7 @@ import pytest
 
 import weaviate
 from tests.server.test_schema_changes import ONE, classes_like, name, stored, typed  # noqa: F401
-from tests.servers import NEWEST
+from tests.servers import NEWEST, wait_until_writable
 from weaviate import Tenant, TenantActivityStatus
 
 # ruff: noqa: F811 - `name` is a fixture
@@ -29,6 +29,7 @@ def test_the_class_is_found_changed_deleted_and_created_again(client, article):
 
     schema.property.create(article, {"name": "pages", "dataType": ["int"]})
     schema.update_config(article, {"invertedIndexConfig": {"bm25": {"b": 0.5}, "stopwords": {"removals": ["a"]}}})
+    wait_until_writable(client, article)
     schema.update_class_shard(article, "READONLY")
 
     assert schema.contains({"class": article, "properties": typed(words="int", pages="int")})

@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.servers import wait_until_writable
 from weaviate.exceptions import UnexpectedStatusCodeException
 
 PRIMITIVES = [
@@ -206,6 +207,7 @@ def test_named_vectors_can_be_added_to_a_class(client, make_class):
     vectors = {"": [1, 2], "two": [3, 4, 5]}
 
     client.schema.update_config(name, {"vectorConfig": added})
+    wait_until_writable(client, name)
     client.data_object.create({}, name, vector=vectors)
     with client.batch as batch:
         batch.add_data_object({}, name, vector=vectors)

@@ -9,7 +9,7 @@ import pytest
 
 import weaviate
 from tests.local_mode import BACK_ENDS, IN_PROCESS
-from tests.servers import NEWEST
+from tests.servers import NEWEST, wait_until_writable
 from weaviate import Tenant, TenantActivityStatus
 from weaviate.exceptions import MigrationError, UnexpectedStatusCodeException
 
@@ -179,6 +179,7 @@ def test_tenants_keep_their_objects_and_statuses(client, name):
 def test_an_alias_becomes_a_class_again_for_a_reference_and_other_aliases_follow(client, name):
     client.schema.create_class({"class": name, "properties": typed(words="text")})
     client.schema.update_config(name, {"vectorConfig": {"more": OWN_VECTOR}})
+    wait_until_writable(client, name)
     client.rest.aliases.create(body={"alias": f"{name}Other", "class": name})
     client.data_object.create({"words": "1"}, name, ONE, {"": [1.0], "more": [2.0]})
 
