@@ -27,6 +27,7 @@ class Circumstances:
     """Those of `Step.facts`, and these:
 
     * "same tokens NAME" after an update that changed a value, but not its tokens
+    * "changed NAME" after a value was replaced or removed
     * "deleted NAME" after an object with a value was deleted
     * "old versions" after an object was deleted or moved to another place, which gives it a new document id
     """
@@ -49,6 +50,12 @@ class Circumstances:
     def has_only_range_index(self, names: set[str]) -> bool:
         items = [self.contents.properties.get(name, {}) for name in names]
         return any(item.get("indexRangeFilters") and not item.get("indexFilterable") for item in items)
+
+    def scanned_searchable_texts(self) -> set[str]:
+        """Return the properties with only a searchable index that the filter compares with a pattern or a range."""
+        names = self.names("GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual", "Like")
+        items = {name: self.contents.properties.get(name, {}) for name in names}
+        return {name for name, item in items.items() if item.get("indexSearchable") and not item["indexFilterable"]}
 
     def range_index_lacks_objects(self) -> bool:
         """Return True if NotEqual reads a range index, and an object has no value for it."""
@@ -141,6 +148,12 @@ KNOWN_FAULTS = [
         "NotEqual with only a range index",
         "RANGE_INDEX_ALONE: that index has no objects without a value. Local mode does the same",
         lambda given, _: given.range_index_lacks_objects(),
+    ),
+    KnownFault(
+        "old words with only a searchable index",
+        "OLD_WORDS: Like and ranges don't see which words an update or a delete has removed from the files",
+        lambda given, server: server.since("1.30") and given.any_is("changed", given.scanned_searchable_texts()),
+        outcomes=("wrong, as plain is", "wrong write, as plain is"),
     ),
     KnownFault(
         "a filter by uuids in upper case",

@@ -203,6 +203,8 @@ class Run:
         if self._seen is not None and self._seen is not contents:
             self._facts.update(f"same tokens {name}" for name in changed_with_same_tokens(self._seen, contents))
             for key, row in self._seen.rows.items():
+                now = contents.rows.get(key, {})
+                self._facts.update(f"changed {name}" for name, value in row.items() if now.get(name) != value)
                 if key not in contents.rows:
                     self._facts.update(f"deleted {name}" for name in row)
                 if key not in contents.rows or row.get("place") != contents.rows[key].get("place"):

@@ -514,6 +514,44 @@ def test_not_equal_with_only_a_range_index(client, make_class):
     assert found == ([2] if has_fault else [2, 3])
 
 
+STARTS_WITH_S = {"path": ["title"], "operator": "Like", "valueText": "s*"}
+ONLY_SEARCHABLE = prop("title", "text", indexFilterable=False)
+
+
+@pytest.mark.parametrize("version", ["1.30", "1.39", NEWEST])
+def test_like_with_only_a_searchable_index_matches_old_words_in_files(server, version):
+    # The server writes a tenant's files when it unloads the tenant, and these settings keep it from merging them.
+    settings = {"PERSISTENCE_LSM_MAX_SEGMENT_SIZE": "1", "PERSISTENCE_MAX_REUSE_WAL_SIZE": "0"}
+    definition = {"class": "Words", "properties": [ONLY_SEARCHABLE], "multiTenancyConfig": {"enabled": True}}
+    with weaviate.Client(server(version, settings).url) as root:
+        root.schema.create_class(definition)
+        root.schema.add_class_tenants("Words", [weaviate.Tenant("shop")])
+        client = root.with_options(tenant="shop")
+        for title in "sea", "land":
+            client.batch.import_objects([{"title": title}], "Words", uuid=lambda _: uid(1))
+            reload_tenant(root, "Words", "shop")
+        has_fault = faults.OLD_WORDS.is_in(release_numbers(client.get_meta()["version"]))
+
+        found = client.query.get("Words", ["title"]).with_where(STARTS_WITH_S).do()["data"]["Get"]["Words"]
+
+        assert found == ([{"title": "land"}] if has_fault else [])
+
+
+@pytest.mark.since("1.30")
+def test_a_write_by_like_warns_if_the_text_has_only_a_searchable_index(client, make_class):
+    searchable, filterable = make_class(ONLY_SEARCHABLE), make_class(prop("title", "text"))
+    for name in searchable, filterable:
+        client.data_object.create({"title": "sea"}, name, uid(1))
+        client.data_object.update({"title": "land"}, name, uid(1))
+
+    with pytest.warns(UserWarning, match="the words that 'title' had before an update"):
+        client.batch.delete_objects(searchable, STARTS_WITH_S)
+    with pytest.warns(UserWarning, match="the words that 'title' had before an update"):
+        client.batch.update_objects(searchable, {"title": "reef"}, where=STARTS_WITH_S)
+    with warnings.catch_warnings(action="error"):
+        client.batch.delete_objects(filterable, STARTS_WITH_S)
+
+
 @pytest.mark.parametrize("version", ["1.39", NEWEST])
 def test_a_first_index_in_place(server, version):
     year = prop("year", "int", indexFilterable=False)

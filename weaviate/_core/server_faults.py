@@ -112,6 +112,11 @@ RANGE_INDEX_ALONE = Fault(
     "leaves out the objects without a value for NotEqual on '{}', which has only a range index. Set indexFilterable.",
     first=((1, 26),),
 )
+OLD_WORDS = Fault(
+    "can match the words that '{}' had before an update, for Like and ranges, because that property has only a"
+    " searchable index. A delete or update then reaches these objects too. Set indexFilterable.",
+    first=((1, 30),),
+)
 OLD_VERSIONS = Fault(
     "lets NotEqual, ContainsNone and Not on {} match the old versions of changed objects, also in a batch delete. Add a"
     " filter that objects must match, such as _id Like *.",

@@ -21,7 +21,7 @@ from weaviate._query.workarounds.null_filters import NullFilter
 from weaviate._query.workarounds.pages import PageOfShards, RangePage
 from weaviate._query.workarounds.sorts import AscendingSort, DescendingSort, SortOfShards, TiesOfShards
 from weaviate._query.workarounds.vector_searches import BoostThreshold, HybridAggregate, OpenDistance
-from weaviate._query.workarounds.writes import SparedUuids, StaleNullState, UnindexedLength
+from weaviate._query.workarounds.writes import OldWords, SparedUuids, StaleNullState, UnindexedLength
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
 from weaviate.exceptions import WeaviateGraphQLError
@@ -45,6 +45,7 @@ FOR_EACH_CLASS = ForEachClass(
     BoostThreshold,
     HybridAggregate,
     CountByUuids,
+    OldWords,
     # These decide which objects match.
     KeywordAggregate,
     SparedUuids,

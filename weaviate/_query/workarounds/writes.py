@@ -5,16 +5,19 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from weaviate._core import server_faults
-from weaviate._core.definitions import properties_by_name
+from weaviate._core.definitions import properties_by_name, section
 from weaviate._core.uuids import in_both_cases
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import (
     COMPARISONS,
     FIRST_WITH_NOT,
+    METADATA,
     NEGATIONS,
+    RANGES,
     by_uuids,
     combined,
     condition,
+    conditions,
     listed,
     property_of,
     replaced,
@@ -183,3 +186,42 @@ def _negated_lengths(request: ClassRequest) -> list[tuple[JsonObject, bool]]:
         and type(clause.get("valueInt")) is int
         and is_negated != (clause["operator"] == "NotEqual")
     ]
+
+
+class OldWords(Workaround):
+    """Warn of Like or a range on a text that has only a searchable index.
+
+    Symptom: the files of that index mark removed words in a list that these filters don't read. Until the files are
+    merged, an updated object still matches by its old words.
+    Remedy: none. Only the server's tokenizer could tell which matches are right.
+    Cost: one look-up of the class.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/lsmkv/cursor_segment_map.go#L33
+    """
+
+    name = "Like with only a searchable index"
+    fault = server_faults.OLD_WORDS
+    kinds = frozenset({"Write"})
+    triggers = RANGES | {"Like"}
+
+    def applies(self, request: ClassRequest) -> bool:
+        # Local mode knows if a text was changed, and warns itself.
+        return not self.server.connection.apis.is_local_mode and bool(self._scanned_texts(request))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        definition = yield from self.server.definition_if_known()
+        properties = properties_by_name(definition)
+        if section(definition, "invertedIndexConfig").get("usingBlockMaxWAND"):
+            for name in self._scanned_texts(request):
+                item = properties.get(name, {})
+                if item.get("indexSearchable") and not item.get("indexFilterable"):
+                    server_faults.OLD_WORDS.warn(name)
+        return (yield from rows_of(request))
+
+    def _scanned_texts(self, request: ClassRequest) -> list[str]:
+        """Return the properties that the filter compares with a pattern or a range of texts."""
+        names = [
+            property_of(clause)
+            for clause in conditions(request.where)
+            if clause["operator"] in self.triggers and clause.keys() & {"valueString", "valueText"}
+        ]
+        return [name for name in dict.fromkeys(names) if name is not None and name not in METADATA]

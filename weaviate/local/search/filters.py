@@ -350,6 +350,8 @@ class Evaluation:
         found = self.compared(clause, self.value_index(definition), terms)
         if base == "date":
             self.note_far_dates(clause, self.value_index(definition), terms[0], found)
+        if clause.operator in {*RANGES, "Like"} and not definition["indexFilterable"] and name in self.partition.left:
+            self.store.faults.append(server_faults.OLD_WORDS.about(name))
         if clause.operator == "NotEqual" and not definition["indexFilterable"] and not definition["indexSearchable"]:
             # The index for ranges has no objects without a value.
             return {document for document in found if name in self.partition.documents[document].properties}
