@@ -175,6 +175,9 @@ def _add_classes(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--client", action="store_true", help="also write FILE.pyi with TypedClient, which checks v3's names and dicts"
     )
+    parser.add_argument(
+        "--api", metavar="PACKAGE", help="as --client, with the types of queries from a package that `all` wrote"
+    )
     parser.add_argument("--diagram", metavar="FILE", type=Path, help="the Mermaid diagram of the schema to write")
     parser.add_argument(
         "--name",
@@ -207,9 +210,9 @@ def _classes(args: Namespace) -> int:
     lines: list[str] = []
     if out is not None:
         if args.check:
-            lines += check_module(out, classes, with_client=args.client)
+            lines += check_module(out, classes, with_client=args.client, api=args.api)
         else:
-            write_module(out, classes, with_client=args.client)
+            write_module(out, classes, with_client=args.client, api=args.api)
             sys.stderr.write(f"{out}: {len(classes)} {'class' if len(classes) == 1 else 'classes'}\n")
     if picture is not None:
         lines += _write_document(picture, diagram(classes).encode(), check=args.check)

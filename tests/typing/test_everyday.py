@@ -29,7 +29,7 @@ client, aclient, article, uuid, now = TypedClient(), AsyncTypedClient(), Article
 metrics = client.query.aggregate(Article).do()[0]
 query = client.query.get({})
 """
-MARKED = ("typed_client.py", "everyday.py", "computed.py")
+MARKED = ("typed_client.py", "everyday.py", "computed.py", "clauses.py")
 """Programs in which both checkers flag the lines with "# mistake", and each those with its name."""
 FIRST_LINE = START.count("\n") + 1
 STYLES = {"classes": (0, "Article, [Article.title]"), "dicts": (-1, '"Article", ["title"]')}

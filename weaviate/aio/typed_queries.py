@@ -9,13 +9,14 @@ from typing import TYPE_CHECKING, Any, Generic, Self, overload
 
 from weaviate.aio.builder import AsyncGraphQL
 from weaviate.classes.queries import (
+    AggregateClauses,
     Aggregated,
+    Checks_co,
     GetClauses,
     OtherText,
     Row,
     T,
     Tenancy_co,
-    TypedAggregateQuery,
     TypedMultiGetQuery,
 )
 from weaviate.classes.record import A
@@ -28,28 +29,32 @@ if TYPE_CHECKING:
 class AsyncTypedGet(
     GetClauses[A, VectorName, Row, OtherText],
     AsyncGraphQL["list[Row]"],
-    Generic[A, VectorName, Row, OtherText, Tenancy_co],
+    Generic[A, VectorName, Row, OtherText, Tenancy_co, Checks_co],
 ):
     """A query for objects of a typed class. Clauses take properties of the class, or the dicts and names of v3.
 
     In annotations, write `TypedGet[Article]`. The next parameters are the names of its vectors and the result class.
     """
 
+    if TYPE_CHECKING:
+
+        def __checks__(self) -> Checks_co: ...
+
     @overload  # type: ignore[override]
     def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
     @overload
-    def with_tenant(self: Self, tenant: str) -> AsyncTypedGet[A, VectorName, Row, OtherText, Ready]: ...
+    def with_tenant(self: Self, tenant: str) -> AsyncTypedGet[A, VectorName, Row, OtherText, Ready, Checks_co]: ...
     def with_tenant(self, tenant: str) -> Any:
         """Query the objects of one tenant. Multi-tenant classes need it."""
         return super().with_tenant(tenant)
 
-    def into(self, result_class: type[T]) -> AsyncTypedGet[A, VectorName, T, OtherText, Tenancy_co]:
+    def into(self, result_class: type[T]) -> AsyncTypedGet[A, VectorName, T, OtherText, Tenancy_co, Checks_co]:
         """Return a copy of the query that selects the fields of a pydantic model, dataclass or attrs class.
 
         `do` then returns objects of that class, and raises `ResultValueError` if one lacks a required value. Fields
         match properties and additional values by name, or by `require(...)` and `pick(...)` as their default.
         """
-        query: AsyncTypedGet[A, VectorName, T, OtherText, Tenancy_co] = self._into(result_class)
+        query: AsyncTypedGet[A, VectorName, T, OtherText, Tenancy_co, Checks_co] = self._into(result_class)
         return query
 
     async def do(self: AsyncTypedGet[Any, Any, Row, Any, Ready]) -> list[Row]:
@@ -73,14 +78,18 @@ class AsyncTypedMultiGet(TypedMultiGetQuery[Answer], AsyncGraphQL[Answer]):
 
 
 class AsyncTypedAggregate(
-    TypedAggregateQuery[A, VectorName], AsyncGraphQL["list[Aggregated[A]]"], Generic[A, VectorName, Tenancy_co]
+    AggregateClauses[A, VectorName], AsyncGraphQL["list[Aggregated[A]]"], Generic[A, VectorName, Tenancy_co, Checks_co]
 ):
     """A query for metrics of a typed class. The result has one row, or one for each group."""
+
+    if TYPE_CHECKING:
+
+        def __checks__(self) -> Checks_co: ...
 
     @overload  # type: ignore[override]
     def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
     @overload
-    def with_tenant(self: Self, tenant: str) -> AsyncTypedAggregate[A, VectorName, Ready]: ...
+    def with_tenant(self: Self, tenant: str) -> AsyncTypedAggregate[A, VectorName, Ready, Checks_co]: ...
     def with_tenant(self, tenant: str) -> Any:
         """Aggregate the objects of one tenant. Multi-tenant classes need it."""
         return super().with_tenant(tenant)

@@ -1,4 +1,7 @@
-"""The dicts that `TypedClient` takes and returns. Generated stubs fill in the names of a schema."""
+"""The dicts that `TypedClient` takes and returns. Generated stubs fill in the names of a schema.
+
+The dicts that the server describes are in `weaviate_graphql.arguments`.
+"""
 
 # Responses are dicts for old annotations, and take only their own keys.
 # mypy: disable-error-code="override, overload-overlap"
@@ -6,10 +9,39 @@
 # ruff: noqa: PYI011
 
 from collections.abc import Mapping, Sequence
-from datetime import date
-from typing import Any, Generic, Literal, Never, NotRequired, Required, TypeAlias, TypedDict, TypeVar, overload
+from typing import Any, Generic, Literal, Never, NotRequired, TypeAlias, TypedDict, TypeVar, overload
 
+from weaviate_graphql import arguments
 from weaviate_graphql import types as graphql
+
+# The stubs of 0.4.0 and 0.5.0 look for these here.
+from weaviate_graphql.arguments import Additional as Additional
+from weaviate_graphql.arguments import AnyFilter as AnyFilter
+from weaviate_graphql.arguments import BooleanFilter as BooleanFilter
+from weaviate_graphql.arguments import BooleanListFilter as BooleanListFilter
+from weaviate_graphql.arguments import BooleanMetrics as BooleanMetrics
+from weaviate_graphql.arguments import Combined as Combined
+from weaviate_graphql.arguments import DateFilter as DateFilter
+from weaviate_graphql.arguments import DateListFilter as DateListFilter
+from weaviate_graphql.arguments import GeoFilter as GeoFilter
+from weaviate_graphql.arguments import GroupedBy as GroupedBy
+from weaviate_graphql.arguments import IntFilter as IntFilter
+from weaviate_graphql.arguments import IntListFilter as IntListFilter
+from weaviate_graphql.arguments import NearImage as NearImage
+from weaviate_graphql.arguments import NearObject as NearObject
+from weaviate_graphql.arguments import NearText as NearText
+from weaviate_graphql.arguments import NearVector as NearVector
+from weaviate_graphql.arguments import NullFilter as NullFilter
+from weaviate_graphql.arguments import NumberFilter as NumberFilter
+from weaviate_graphql.arguments import NumberListFilter as NumberListFilter
+from weaviate_graphql.arguments import NumberMetrics as NumberMetrics
+from weaviate_graphql.arguments import Operands as Operands
+from weaviate_graphql.arguments import ReferenceMetrics as ReferenceMetrics
+from weaviate_graphql.arguments import Sort as Sort
+from weaviate_graphql.arguments import StringFilter as StringFilter
+from weaviate_graphql.arguments import TextFilter as TextFilter
+from weaviate_graphql.arguments import TextListFilter as TextListFilter
+from weaviate_graphql.arguments import TextMetrics as TextMetrics
 from weaviate_rest import results, settings
 
 from weaviate import responses
@@ -17,36 +49,24 @@ from weaviate.classes.computed import COMPUTED, BuiltPath, Computed, FilterVaria
 from weaviate.classes.computed import Untyped as Untyped
 from weaviate.data.replication import ConsistencyLevel
 from weaviate.gql.get import LinkTo
-from weaviate.types import UUID, SequenceNotStr, Vector
+from weaviate.types import Vector
 
 _T = TypeVar("_T")
 _Name = TypeVar("_Name", bound=str)
 _Root = TypeVar("_Root", bound=str)
+_Targets = TypeVar("_Targets")
+_Search = TypeVar("_Search")
+_Operator = TypeVar("_Operator")
 
 Level: TypeAlias = ConsistencyLevel | graphql.ConsistencyLevel
 FusionType: TypeAlias = graphql.FusionType
+Provider: TypeAlias = arguments.Provider
 Backend: TypeAlias = Literal["azure", "filesystem", "gcs", "s3"]
 Output: TypeAlias = Literal["minimal", "verbose"]
 ShardStatus: TypeAlias = Literal["READONLY", "READY"]
 Vectors: TypeAlias = Vector | Mapping[_Name, Vector]
 
-# No type tells GraphQL text from a misspelled name, so these are the usual spellings of the usual texts.
-_AdditionalText: TypeAlias = Literal[
-    "_additional{id}", "_additional {id}", "_additional { id }",
-    "_additional{certainty}", "_additional {certainty}", "_additional { certainty }",
-    "_additional{distance}", "_additional {distance}", "_additional { distance }",
-    "_additional{score}", "_additional {score}", "_additional { score }",
-    "_additional{vector}", "_additional {vector}", "_additional { vector }",
-    "_additional{id certainty}", "_additional {id certainty}", "_additional { id certainty }",
-    "_additional{certainty id}", "_additional {certainty id}", "_additional { certainty id }",
-    "_additional{id distance}", "_additional {id distance}", "_additional { id distance }",
-    "_additional{distance id}", "_additional {distance id}", "_additional { distance id }",
-    "_additional{certainty distance}", "_additional {certainty distance}", "_additional { certainty distance }",
-    "_additional{distance score}", "_additional {distance score}", "_additional { distance score }",
-    "_additional {id} ", "_additional {certainty} ", "_additional {distance} ",
-    "_additional {score} ", "_additional {vector} ",
-]  # fmt: skip
-Selected: TypeAlias = LinkTo | _AdditionalText
+Selected: TypeAlias = LinkTo | arguments.AdditionalText
 """The fields that every class can select, besides its properties."""
 
 # Definitions
@@ -60,105 +80,14 @@ class SchemaDefinition(TypedDict, Generic[_Name]):
 StoredDefinition: TypeAlias = results.ClassKeys
 StoredSchema: TypeAlias = results.SchemaKeys
 
-# Filters. Each has another key for its value, by which type checkers choose one and report what is wrong in it.
-
-_Contains: TypeAlias = Literal["ContainsAll", "ContainsAny", "ContainsNone"]
-_Equal: TypeAlias = Literal["Equal", "NotEqual"] | _Contains
-_Compare: TypeAlias = Literal["GreaterThan", "GreaterThanEqual", "LessThan", "LessThanEqual"] | _Equal
-
-class _Filter(TypedDict, Generic[_Name]):
-    path: Sequence[_Name] | _Name
-
-class TextFilter(_Filter[_Name]):
-    operator: _Compare | Literal["Like"]
-    valueText: graphql.TextOrList
-
-class StringFilter(_Filter[_Name]):
-    operator: _Compare | Literal["Like"]
-    valueString: graphql.TextOrList
-
-class IntFilter(_Filter[_Name]):
-    operator: _Compare
-    valueInt: graphql.IntOrList
-
-class NumberFilter(_Filter[_Name]):
-    operator: _Compare
-    valueNumber: graphql.FloatOrList
-
-class DateFilter(_Filter[_Name]):
-    operator: _Compare
-    valueDate: graphql.DateOrList
-
-class BooleanFilter(_Filter[_Name]):
-    operator: _Equal
-    valueBoolean: graphql.BooleanOrList
-
-class NullFilter(_Filter[_Name]):
-    operator: Literal["IsNull"]
-    valueBoolean: bool
-
-class GeoFilter(_Filter[_Name]):
-    operator: Literal["WithinGeoRange"]
-    valueGeoRange: graphql.GeoRange
-
-class _ListFilter(_Filter[_Name]):
-    operator: _Contains
-
-class TextListFilter(_ListFilter[_Name], total=False):
-    valueTextArray: SequenceNotStr[UUID]
-    valueTextList: SequenceNotStr[UUID]
-    valueStringArray: SequenceNotStr[UUID]
-    valueStringList: SequenceNotStr[UUID]
-
-class IntListFilter(_ListFilter[_Name], total=False):
-    valueIntArray: Sequence[int]
-    valueIntList: Sequence[int]
-
-class NumberListFilter(_ListFilter[_Name], total=False):
-    valueNumberArray: Sequence[float]
-    valueNumberList: Sequence[float]
-
-class DateListFilter(_ListFilter[_Name], total=False):
-    valueDateArray: SequenceNotStr[str | date]
-    valueDateList: SequenceNotStr[str | date]
-
-class BooleanListFilter(_ListFilter[_Name], total=False):
-    valueBooleanArray: Sequence[bool]
-    valueBooleanList: Sequence[bool]
-
-class Operands(TypedDict):
-    operator: Literal["And", "Not", "Or"]
-
-class _Values(TypedDict, total=False):
-    valueBoolean: graphql.BooleanOrList
-    valueBooleanArray: list[bool]
-    valueBooleanList: list[bool]
-    valueDate: graphql.DateOrList
-    valueDateArray: list[str | date]
-    valueDateList: list[str | date]
-    valueInt: graphql.IntOrList
-    valueIntArray: list[int]
-    valueIntList: list[int]
-    valueNumber: graphql.FloatOrList
-    valueNumberArray: list[float]
-    valueNumberList: list[float]
-    valueString: graphql.TextOrList
-    valueStringArray: list[UUID]
-    valueStringList: list[UUID]
-    valueText: graphql.TextOrList
-    valueTextArray: list[UUID]
-    valueTextList: list[UUID]
-    valueGeoRange: graphql.GeoRange
-
-class AnyFilter(_Values, total=False):
-    operator: graphql.WhereOperator
+# Filters whose parts are computed
 
 MYPY = False  # mypy takes this name for True
 
 if MYPY:  # it names a wrong path only if the keys fit a single TypedDict
     ComputedFilter: TypeAlias = Never
 else:
-    class _ComputedPath(_Values):
+    class _ComputedPath(arguments.Values):
         path: BuiltPath
         operator: str
 
@@ -171,10 +100,7 @@ else:
 
     ComputedFilter: TypeAlias = _ComputedPath | _BuiltOperands | _OperandVariables
 
-class Combined(Operands, Generic[_T]):
-    operands: Sequence[_T | Combined[_T]]
-
-class ComputedOperator(_Values, Generic[_T]):
+class ComputedOperator(arguments.Values, Generic[_T]):
     path: Sequence[str]
     operator: _T
 
@@ -185,9 +111,10 @@ class Unfit(_Unfit):
 
 # Searches
 
-class Sort(TypedDict, Generic[_Name]):
-    path: Sequence[_Name | Literal["id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"]] | _Name
-    order: NotRequired[graphql.SortOrder]
+if MYPY:  # it can't tell a misspelled name from a variable, and programs with typed classes let users choose the order
+    AnySort: TypeAlias = Sort[str]
+else:
+    AnySort: TypeAlias = Never
 
 class ComputedSort(TypedDict):
     path: BuiltPath
@@ -197,43 +124,13 @@ class ComputedOrder(TypedDict, Generic[_T]):
     path: Sequence[str]
     order: _T
 
-class Targets(TypedDict, Generic[_Name], total=False):
-    combinationMethod: graphql.CombinationMethod
-    targetVectors: Sequence[_Name]
-    weights: Mapping[_Name, float | Sequence[float]]
-
-class _Near(TypedDict, Generic[_Name], total=False):
-    certainty: float | None
-    distance: float | None
-    targetVectors: Sequence[_Name]
-    targets: Targets[_Name]
-
-class NearVector(_Near[_Name], total=False):
-    vector: Vector
-    vectorPerTarget: Mapping[_Name, Vector]
-
-class NearText(_Near[_Name], total=False):
-    concepts: Required[Sequence[str]]
-    autocorrect: bool
-    moveAwayFrom: graphql.Move
-    moveTo: graphql.Move
-
-class NearObject(_Near[_Name], total=False):
-    id: UUID
-    beacon: str
-
-class NearImage(_Near[_Name]):
-    image: object
-
-class HybridNames(TypedDict, Generic[_Name], total=False):
+class HybridOptions(TypedDict, Generic[_Name, _Targets, _Search, _Operator], total=False):
     target: _Name | Sequence[_Name] | None
     target_vectors: Sequence[_Name]
-    searches: Sequence[graphql.HybridSearch]
+    targets: _Targets
+    searches: Sequence[_Search]
     max_vector_distance: float
-    bm25_search_operator: graphql.SearchOperator
-
-class HybridOptions(HybridNames[_Name], total=False):
-    targets: Targets[_Name]
+    bm25_search_operator: _Operator
 
 # Values
 
@@ -258,80 +155,11 @@ class PhoneNumber(TypedDict):
 
 # Responses
 
-class Generated(TypedDict):
-    singleResult: str | None
-    groupedResult: str | None
-    error: str | None
-
-class Reranked(TypedDict):
-    score: float
-
-class GroupedBy(TypedDict):
-    path: list[str]
-    value: str
-
-class Group(TypedDict):
-    id: int
-    count: int
-    groupedBy: GroupedBy
-    hits: list[dict[str, Any]]
-    maxDistance: float
-    minDistance: float
-
-class Additional(TypedDict, Generic[_T]):
-    id: str
-    certainty: float
-    creationTimeUnix: str
-    distance: float
-    explainScore: str
-    generate: Generated
-    group: Group
-    isConsistent: bool
-    lastUpdateTimeUnix: str
-    rerank: list[Reranked]
-    score: str
-    vector: list[float]
-    vectors: _T
-    answer: dict[str, Any]
-    classification: dict[str, Any]
-    featureProjection: dict[str, list[float]]
-    interpretation: dict[str, Any]
-    nearestNeighbors: dict[str, Any]
-    queryProfile: Any
-    semanticPath: dict[str, Any]
-    spellCheck: list[dict[str, Any]]
-    summary: list[dict[str, str]]
-    tokens: list[dict[str, Any]]
-
-class Occurrence(TypedDict):
-    value: str
-    occurs: int
-
 class Metrics(TypedDict):
     count: int
     type: str
 
-class TextMetrics(Metrics):
-    topOccurrences: list[Occurrence]
-
-class RangeMetrics(Metrics, Generic[_T]):
-    maximum: _T
-    median: _T
-    minimum: _T
-    mode: _T
-
-class NumberMetrics(RangeMetrics[float]):
-    mean: float
-    sum: float
-
-class BooleanMetrics(Metrics):
-    percentageFalse: float
-    percentageTrue: float
-    totalFalse: int
-    totalTrue: int
-
-class ReferenceMetrics(Metrics):
-    pointingTo: list[str]
+class RangeMetrics(arguments.DateMetrics, Generic[_T]): ...  # for the stubs of 0.4.0 and 0.5.0
 
 class Count(TypedDict):
     count: int

@@ -21,6 +21,7 @@ _T = TypeVar("_T")
 _T_co = TypeVar("_T_co", covariant=True)
 _Item_co = TypeVar("_Item_co", covariant=True)
 _T_contra = TypeVar("_T_contra", contravariant=True)
+_Expression = TypeVar("_Expression")
 
 class Unchecked(str):
     """Only the result of `unchecked(name)` is one."""
@@ -52,6 +53,7 @@ if MYPY:
     # From 2.5 on, mypy also infers from the items, unless the context is a recursive alias.
     BuiltDict: TypeAlias = _Dict[_T, BuiltDict[_T]]
     BuiltNames: TypeAlias = _List[_T, BuiltNames[_T]]
+    BuiltNamesOr: TypeAlias = _List[_T, BuiltNamesOr[_T, _Expression]]
     BuiltPath: TypeAlias = _List[Unchecked, BuiltPath]
     Untyped: TypeAlias = Never  # beside anything but TypedDicts, mypy no longer names a wrong key
 
@@ -68,5 +70,6 @@ else:
     # Beside `Literal[0]`, pyright keeps the literals of a written list.
     BuiltDict: TypeAlias = Mapping[_T, object]
     BuiltNames: TypeAlias = SequenceNotStr[_T | LinkTo | Literal[0]]
+    BuiltNamesOr: TypeAlias = SequenceNotStr[_T | _Expression | Literal[0]]
     BuiltPath: TypeAlias = _Path[str | Literal[0], str]
     Untyped: TypeAlias = Mapping[str, Never]  # `dict[str, Any]` fits

@@ -13,7 +13,7 @@ import datetime
 import uuid
 from decimal import Decimal
 from functools import reduce
-from typing import TYPE_CHECKING, Any, Generic, NoReturn, Protocol, TypeVar, overload
+from typing import TYPE_CHECKING, Any, Generic, Literal, NoReturn, Protocol, TypeAlias, TypeVar, overload
 
 from weaviate.classes.metrics import METRICS, BooleanMetrics, DateMetrics, IntMetrics, NumberMetrics, TextMetrics
 from weaviate.classes.metrics import Metric as Metric  # noqa: PLC0414
@@ -34,6 +34,9 @@ R = TypeVar("R")
 T = TypeVar("T")
 T_co = TypeVar("T_co", covariant=True)
 Target_contra = TypeVar("Target_contra", contravariant=True)
+
+Boosted: TypeAlias = Any
+"""A `str` such as "title^2". With that type, mypy would refuse it among the names that a class has."""
 
 
 class Condition(Generic[R]):
@@ -126,6 +129,10 @@ class Selectable(Generic[R]):
     """A property that a query can select."""
 
     __slots__ = ("_filter_key", "_name", "_property", "_selection", "_step")
+
+    # Only for type checkers, which refuse a property or a value of another class in `with_additional`.
+    _owner: R
+    _is_property: Any
 
     def __init__(self, name: str, step: Step[Any, Any] | None = None, filter_key: str = "") -> None:
         self._name = name
@@ -225,6 +232,7 @@ class Sized(Filterable[R]):
     """A property with a length."""
 
     __slots__ = ()
+    _is_property: Literal[True]
 
     @property
     def length(self) -> Comparable[R, int]:
@@ -315,7 +323,7 @@ class TextExpression(Comparable[R, str], Sortable[R], Sized[R]):
         """Match texts that have all of these words."""
         return self._contains("ContainsAll", values)
 
-    def boost(self, factor: float) -> str:
+    def boost(self, factor: float) -> Boosted:
         """Return the property for `with_bm25` and `with_hybrid`, with its score multiplied by `factor`."""
         return f"{own_name(self, 'boost')}^{factor:g}"
 
@@ -329,6 +337,7 @@ class IntExpression(Comparable[R, int], Sortable[R]):
     """An int in a query."""
 
     __slots__ = ()
+    _is_property: Literal[True]
 
     @property
     def agg(self) -> IntMetrics[R]:
@@ -340,6 +349,7 @@ class NumberExpression(Comparable[R, float], Sortable[R]):
     """A float in a query."""
 
     __slots__ = ()
+    _is_property: Literal[True]
 
     @property
     def agg(self) -> NumberMetrics[R]:
@@ -351,6 +361,7 @@ class BooleanExpression(Comparable[R, bool], Sortable[R]):
     """A bool in a query."""
 
     __slots__ = ()
+    _is_property: Literal[True]
 
     @property
     def agg(self) -> BooleanMetrics[R]:
@@ -362,6 +373,7 @@ class DateExpression(Comparable[R, datetime.datetime], Sortable[R]):
     """A datetime in a query."""
 
     __slots__ = ()
+    _is_property: Literal[True]
 
     @property
     def agg(self) -> DateMetrics[R]:
@@ -410,7 +422,7 @@ class ListExpression(Sized[R], Generic[R, T]):
         """Match lists with a text that fits a pattern. `*` stands for any characters, `?` for one."""
         return self._condition("Like", "valueText", pattern)
 
-    def boost(self: ListExpression[R, str], factor: float) -> str:
+    def boost(self: ListExpression[R, str], factor: float) -> Boosted:
         """Return the property for `with_bm25` and `with_hybrid`, with its score multiplied by `factor`."""
         return f"{own_name(self, 'boost')}^{factor:g}"
 
@@ -445,6 +457,7 @@ class GeoExpression(Filterable[R]):
     """Geographic coordinates in a query."""
 
     __slots__ = ()
+    _is_property: Literal[True]
 
     def within(self, metres: float, latitude: float, longitude: float) -> Condition[R]:
         """Match coordinates within a distance of a point."""
@@ -466,6 +479,7 @@ class PhoneExpression(Value[R, PhoneNumber]):
     """A phone number in a query."""
 
     __slots__ = ()
+    _is_property: Literal[True]
 
     def _field(self) -> SelectionNode:
         """Return the selection of all parts of the number."""

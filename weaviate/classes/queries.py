@@ -30,6 +30,7 @@ if TYPE_CHECKING:
     from collections.abc import Mapping
 
     from weaviate.classes import checked_dicts, checked_queries
+    from weaviate.classes.checks import NoChecks
     from weaviate.classes.expressions import Comparable, ListExpression, Sized
     from weaviate.classes.implied_uuids import Place
     from weaviate.classes.metrics import Tally
@@ -51,12 +52,15 @@ if TYPE_CHECKING:
     """The type of strings that a clause accepts besides the known ones. On a `TypedClient`, it is `Never`."""
     Tenancy_co = typing_extensions.TypeVar("Tenancy_co", covariant=True, default=AnyName)
     """On a `TypedClient`, whether the query lacks its tenant. The default makes every query fit `TypedGet[Article]`."""
+    Checks_co = typing_extensions.TypeVar("Checks_co", covariant=True, default=NoChecks)
+    """On a `TypedClient`, the names and dicts that the clauses take. See `checks.pyi`."""
     Ready: TypeAlias = "checked_queries.Ready"
     ReadyQuery = TypeVar("ReadyQuery", bound="checked_queries.HasTenant")
 else:
     Row = TypeVar("Row")
     OtherText = TypeVar("OtherText")
     Tenancy_co = TypeVar("Tenancy_co", covariant=True)
+    Checks_co = TypeVar("Checks_co", covariant=True)
 
 Selection: TypeAlias = Sequence[Selectable[A] | Path[A] | type[A]] | Selectable[A]
 """Properties to select. A class stands for all that `get` selects by default, and so does `.on(Author)`."""
@@ -200,7 +204,7 @@ class TypedGetQuery(
         grouped_task: str | None = None,
         grouped_properties: Sequence[str | Filterable[A]] | None = None,
         *,
-        provider: checked_queries.Provider | OtherText | None = None,
+        provider: checked_dicts.Provider | OtherText | None = None,
         model: str | None = None,
         options: AnyDict | None = None,
     ) -> Self:
@@ -256,7 +260,7 @@ class TypedGetQuery(
 
 
 if TYPE_CHECKING:
-    GetClauses = checked_queries.TypedClauses  # with overloads for computed names
+    GetClauses = checked_queries.TypedClauses  # with overloads for checked and computed names
 else:
     GetClauses = TypedGetQuery
 
@@ -264,30 +268,34 @@ else:
 class TypedGet(
     GetClauses[A, VectorName, Row, OtherText],
     GraphQL["list[Row]"],
-    Generic[A, VectorName, Row, OtherText, Tenancy_co],
+    Generic[A, VectorName, Row, OtherText, Tenancy_co, Checks_co],
 ):
     """A query for objects of a typed class. Clauses take properties of the class, or the dicts and names of v3.
 
     In annotations, write `TypedGet[Article]`. The next parameters are the names of its vectors and the result class.
     """
 
+    if TYPE_CHECKING:
+
+        def __checks__(self) -> Checks_co: ...
+
     # `self: Self` gives both overloads the same `self`. Without it, mypy 2.5 finds them ambiguous for a type variable
     # with `Any` in its bound, and returns `Any`.
     @overload  # type: ignore[override]
     def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
     @overload
-    def with_tenant(self: Self, tenant: str) -> TypedGet[A, VectorName, Row, OtherText, Ready]: ...
+    def with_tenant(self: Self, tenant: str) -> TypedGet[A, VectorName, Row, OtherText, Ready, Checks_co]: ...
     def with_tenant(self, tenant: str) -> Any:
         """Query the objects of one tenant. Multi-tenant classes need it."""
         return super().with_tenant(tenant)
 
-    def into(self, result_class: type[T]) -> TypedGet[A, VectorName, T, OtherText, Tenancy_co]:
+    def into(self, result_class: type[T]) -> TypedGet[A, VectorName, T, OtherText, Tenancy_co, Checks_co]:
         """Return a copy of the query that selects the fields of a pydantic model, dataclass or attrs class.
 
         `do` then returns objects of that class, and raises `ResultValueError` if one lacks a required value. Fields
         match properties and additional values by name, or by `require(...)` and `pick(...)` as their default.
         """
-        query: TypedGet[A, VectorName, T, OtherText, Tenancy_co] = self._into(result_class)
+        query: TypedGet[A, VectorName, T, OtherText, Tenancy_co, Checks_co] = self._into(result_class)
         return query
 
     def do(self: TypedGet[Any, Any, Row, Any, Ready]) -> list[Row]:
@@ -449,16 +457,26 @@ class TypedAggregateQuery(
         return [Aggregated(row, shows_count=self._count) for row in _rows(answer, "Aggregate", self._class_name)]
 
 
+if TYPE_CHECKING:
+    AggregateClauses = checked_queries.TypedAggregateClauses
+else:
+    AggregateClauses = TypedAggregateQuery
+
+
 class TypedAggregate(
-    TypedAggregateQuery[A, VectorName], GraphQL["list[Aggregated[A]]"], Generic[A, VectorName, Tenancy_co]
+    AggregateClauses[A, VectorName], GraphQL["list[Aggregated[A]]"], Generic[A, VectorName, Tenancy_co, Checks_co]
 ):
     """A query for metrics of a typed class. The result has one row, or one for each group."""
+
+    if TYPE_CHECKING:
+
+        def __checks__(self) -> Checks_co: ...
 
     # mypy needs `self: Self`, as in `TypedGet`.
     @overload  # type: ignore[override]
     def with_tenant(self: ReadyQuery, tenant: str) -> ReadyQuery: ...
     @overload
-    def with_tenant(self: Self, tenant: str) -> TypedAggregate[A, VectorName, Ready]: ...
+    def with_tenant(self: Self, tenant: str) -> TypedAggregate[A, VectorName, Ready, Checks_co]: ...
     def with_tenant(self, tenant: str) -> Any:
         """Aggregate the objects of one tenant. Multi-tenant classes need it."""
         return super().with_tenant(tenant)

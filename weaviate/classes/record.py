@@ -1,7 +1,7 @@
 """Objects of typed classes, and the functions that read them from JSON and write them."""
 
 # The functions below the classes belong to them, but must not take names that properties may have.
-# pyright: reportPrivateUsage=false
+# pyright: reportPrivateUsage=false, reportMissingModuleSource=false
 
 from __future__ import annotations
 
@@ -31,6 +31,7 @@ if TYPE_CHECKING:
     from collections.abc import Iterable
 
     from weaviate.classes.additional import Additional
+    from weaviate.classes.checks import NoChecks
     from weaviate.classes.expressions import UuidExpression
     from weaviate.types import UUID, JsonObject
 
@@ -284,6 +285,11 @@ class Model(Record, TypedClass):
         @classmethod
         def __tenant__(cls) -> None:
             """In the stub of `TypedClient`, a multi-tenant class returns `str`."""
+
+        @classmethod
+        def __checks__(cls) -> NoChecks:
+            """In the stub of `TypedClient`, a class returns the types of its clauses."""
+            ...
 
     def __init_subclass__(cls) -> None:
         if "__collection__" in vars(cls):

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 import uuid as uuid_lib
-from typing import TYPE_CHECKING, Any, Generic, Protocol, Self, TypeVar, cast, overload
+from typing import TYPE_CHECKING, Any, Generic, Literal, Protocol, Self, TypeVar, cast, overload
 
 from weaviate._core.arguments import beacon_of, is_uuid, target_of
 from weaviate.classes.expressions import Comparable, Filterable, R, Selectable, Step, T, field
@@ -198,6 +198,7 @@ class ObjectExpression(Selectable[R], Generic[R, T]):
     """A nested object, or a list of them, in a query. Selecting it selects all of its properties."""
 
     __slots__ = ("_kind", "_parts")
+    _is_property: Literal[True]
 
     def __init__(
         self, name: str, step: Step[Any, Any] | None, kind: Any, parts: tuple[Selectable[T], ...] = ()
@@ -238,6 +239,7 @@ class ReferenceExpression(Filterable[R], Generic[R, Linked]):
     """References in a query. Selecting them selects the uuids of the objects that they lead to."""
 
     __slots__ = ("_paths", "_targets")
+    _is_property: Literal[True]
 
     def __init__(self, name: str, step: Step[Any, Any] | None, targets: tuple[str, ...]) -> None:
         super().__init__(name, step)

@@ -3,6 +3,8 @@
 Stubs of earlier versions import from here too, so a name may move behind this module, but never leave it.
 """
 
+from weaviate_graphql import arguments
+
 from weaviate import responses
 from weaviate.aio.backup import AsyncBackup
 from weaviate.aio.batch import AsyncBatch
@@ -115,6 +117,7 @@ __all__ = [
     "WeaviateErrorRetryConf",
     "Where",
     "WithVectorNames",
+    "arguments",
     "dicts",
     "queries",
     "responses",

@@ -85,8 +85,10 @@ def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
         lines.append(f"    __vectors__ = ({vectors}{',' if len(item.vectors) == 1 else ''})")
     if not is_stub:
         lines.append(_settings(item))
-    elif item.multi_tenant:
-        lines += ["", "    @classmethod", "    def __tenant__(cls) -> str: ..."]
+    else:
+        lines += ["", "    @classmethod", f"    def __checks__(cls) -> _{item.identifier}_Checks: ..."]
+        if item.multi_tenant:
+            lines += ["", "    @classmethod", "    def __tenant__(cls) -> str: ..."]
     lines += [
         "",
         "    @classmethod",

@@ -8,6 +8,7 @@ import re
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from weaviate_codegen.classes.api_package import api_import, api_of, check_api
 from weaviate_codegen.classes.class_settings import stored_name
 from weaviate_codegen.classes.module import class_sources, literal, module, read_module
 from weaviate_codegen.classes.module_check import differences
@@ -47,7 +48,7 @@ _IMPORTS = {
     "os": ("PathLike",),
     "typing_extensions": ("ReadOnly", "TypedDict", "TypeVar"),
     "weaviate.async_client": ("AsyncClient", "AsyncRestT_co"),
-    "weaviate.classes": ("COMPUTED", "BuiltDict", "BuiltNames", "Computed", "Selection", "WithVectorNames"),
+    "weaviate.classes": ("COMPUTED", "BuiltDict", "BuiltNames", "Computed", "Selection"),
     "weaviate.client": ("Client", "RestT_co"),
     "weaviate.gql.get": ("LinkTo",),
     "weaviate.types": ("UUID", "PydanticModel", "SequenceNotStr"),
@@ -73,6 +74,7 @@ _AnyState = _TypeVar_("_AnyState", bound=queries.TenantMissing, default=typing.A
 _SameClass = _TypeVar_("_SameClass", bound=wv.Model)
 _SameClassWithoutTenants = _TypeVar_("_SameClassWithoutTenants", bound=queries.NeedsNoTenant)
 _Vector = _TypeVar_("_Vector", bound=str)
+_Checks = _TypeVar_("_Checks")
 """
 _PARAMETERS = "_State, _ReadyClass"
 """Those of a resource: whether its client has a tenant, and the classes that it takes without `tenant=`."""
@@ -80,24 +82,28 @@ _DEFINITIONS = ("ClassDefinition", "PropertyDefinition", "SchemaDefinition")
 _CLIENTS = ("AsyncTenantClient", "AsyncTypedClient", "TenantClient", "TypedClient")
 
 
-def write_module(out: Path, classes: Sequence[Class], *, with_client: bool) -> None:
+def write_module(out: Path, classes: Sequence[Class], *, with_client: bool, api: str | None = None) -> None:
     """Write the module, and its stub. A module that has a stub keeps it, because an outdated one would hide it."""
     read_module(out)  # refuses a file that was not generated
     beside = out.with_suffix(".pyi")
-    if with_client := with_client or _is_generated(beside):
-        read_module(beside)
-        replace_file(beside, stub(classes).encode())
+    if with_client := with_client or api is not None or _is_generated(beside):
+        earlier = api_of(read_module(beside) or "")
+        if api := api or earlier:
+            check_api(api, beside)
+        replace_file(beside, stub(classes, api).encode())
     replace_file(out, module(classes, with_client=with_client).encode())
 
 
-def check_module(out: Path, classes: Sequence[Class], *, with_client: bool) -> list[str]:
+def check_module(out: Path, classes: Sequence[Class], *, with_client: bool, api: str | None = None) -> list[str]:
     """Return a line for each difference between the schema and the module, or its stub."""
     old, beside = read_module(out), out.with_suffix(".pyi")
     lines = [f"missing  {out}"] if old is None else differences(old, module(classes))
-    if lines or not (with_client or _is_generated(beside)):
+    if lines or not (with_client or api or _is_generated(beside)):
         return lines
     text = read_module(beside)
-    return [f"missing  {beside}"] if text is None else [] if _digest(classes) in text else [f"differs  {beside}"]
+    if text is None:
+        return [f"missing  {beside}"]
+    return [] if _digest(classes) in text and api in {None, api_of(text)} else [f"differs  {beside}"]
 
 
 def _is_generated(path: Path) -> bool:
@@ -114,8 +120,8 @@ def _digest(classes: Sequence[Class]) -> str:
     return f"# Schema: {hashlib.sha256(repr(facts).encode()).hexdigest()[:16]}\n"
 
 
-def stub(classes: Sequence[Class]) -> str:
-    """Return the source code of the stub."""
+def stub(classes: Sequence[Class], api: str | None = None) -> str:
+    """Return the source code of the stub. `api` is the package with the types of queries, or None for the installed."""
     if taken := sorted({each.identifier for item in classes for each in item.parts} & set(_CLIENTS)):
         raise CodegenError(f"--client needs the name {taken[0]}, which a class has: leave it out of the schema's file")
     sources, dicts = Sources(), Dicts(classes)
@@ -131,7 +137,7 @@ def stub(classes: Sequence[Class]) -> str:
     body = "\n".join(parts)
     used = set(re.findall(r"\b_\w+_\b", body))
     imports = "".join(sorted(f"{line}\n" for name, line in sources.imports.items() if name in used))
-    return f"{header('classes')}{_digest(classes)}{_TOP}{imports}\n{body}"
+    return f"{header('classes')}{_digest(classes)}{_TOP}{api_import(api)}{imports}\n{body}"
 
 
 def _schema_names(classes: Sequence[Class]) -> Iterator[str]:

@@ -18,23 +18,23 @@ class _DataType(NamedTuple):
     read: str
     written: str
     filter: str = ""
-    metrics: str = "Metrics"
+    metrics: str = "dicts.Metrics"
 
 
 _DATA_TYPES = {
     "blob": _DataType("str", "str"),
     "blobHash": _DataType("str", "str"),
-    "boolean": _DataType("bool", "bool", "Boolean", "BooleanMetrics"),
-    "date": _DataType("str", "str | datetime.date", "Date", "RangeMetrics[str]"),
+    "boolean": _DataType("bool", "bool", "Boolean", "_api_.BooleanMetrics"),
+    "date": _DataType("str", "str | datetime.date", "Date", "_api_.DateMetrics"),
     "geoCoordinates": _DataType("dicts.GeoCoordinates", "dicts.GeoCoordinates | wv.GeoCoordinates", "Geo"),
-    "int": _DataType("int", "int", "Int", "NumberMetrics"),
-    "number": _DataType("float", "float", "Number", "NumberMetrics"),
+    "int": _DataType("int", "int", "Int", "_api_.NumberMetrics"),
+    "number": _DataType("float", "float", "Number", "_api_.NumberMetrics"),
     "phoneNumber": _DataType("dicts.PhoneNumber", "dicts.PhoneInput | dicts.PhoneNumber | wv.PhoneNumber"),
-    "text": _DataType("str", "str", "Text", "TextMetrics"),
+    "text": _DataType("str", "str", "Text", "_api_.TextMetrics"),
     "uuid": _DataType("str", "_UUID_", "Text"),
     "object": _DataType("", ""),
     "reference": _DataType(
-        "list[dicts.Beacon]", "_Sequence_[dicts.Beacon | dict[str, str]]", "Int", "ReferenceMetrics"
+        "list[dicts.Beacon]", "_Sequence_[dicts.Beacon | dict[str, str]]", "Int", "_api_.ReferenceMetrics"
     ),
 }
 _FILTERS = {
@@ -126,7 +126,7 @@ class Dicts:
             "Texts": literal(texts),
             "Keywords": literal([*texts, *(f"{name}^{factor}" for name in texts for factor in _BOOSTS)]),
             **{
-                search: f"dicts.{search}[{literal(item.vectors)}]"
+                search: f"_api_.{search}[{literal(item.vectors)}]"
                 for search in ("NearImage", "NearObject", "NearText", "NearVector")
             },
             "Steps": literal(self._reachable(item)[0]),
@@ -135,10 +135,10 @@ class Dicts:
         aliases |= {f"{kind}Paths": paths for kind, paths in self._filter_paths(item).items()}
         yield from (f"{self.name(item, what)}: typing.TypeAlias = {type_}" for what, type_ in aliases.items())
         # pyright completes names in no generic TypedDict.
-        yield f"class {self.name(item, 'NullFilter')}(dicts.NullFilter[{self.name(item, 'NullPaths')}]): ..."
-        yield f"class {self.name(item, 'Sort')}(dicts.Sort[{self.name(item, 'Names')}]): ..."
+        yield f"class {self.name(item, 'NullFilter')}(_api_.NullFilter[{self.name(item, 'NullPaths')}]): ..."
+        yield f"class {self.name(item, 'Sort')}(_api_.Sort[{self.name(item, 'Names')}]): ..."
         filters = [
-            f"dicts.{name}[{self.name(item, f'{kind}Paths')}]"
+            f"_api_.{name}[{self.name(item, f'{kind}Paths')}]"
             for kind in self._filter_paths(item)
             for name in _FILTERS[kind]
         ]
@@ -167,29 +167,28 @@ class Dicts:
         """Yield the types of queries. Without a parameter, they take a query with or without its tenant."""
         where = f"{self.name(item, 'Comparison')} | {self.name(item, 'Operands')} | dicts.ComputedFilter"
         yield f"{self.name(item, 'Where')}: typing.TypeAlias = {where}"
-        parts = {
-            "Get": ("Row", "Where", "Filter", "Names", "Sort", "Texts", "Keywords"),
-            "Aggregate": ("Metrics", "Where", "Filter", "Names", "Keywords"),
-        }
-        for kind, names in parts.items():
-            types = ", ".join([literal([item.name]), *(self.name(item, each) for each in names), literal(item.vectors)])
+        names = ", ".join(self.name(item, each) for each in ("Where", "Filter", "Names", "Sort", "Texts", "Keywords"))
+        checks, arguments = self.name(item, "Checks"), f"_api_.Arguments[{literal(item.vectors)}]"
+        yield f"class {checks}(queries.Checks[queries.Names[{names}], {arguments}], typing.Protocol): ..."
+        for kind, row in ("Get", "Row"), ("Aggregate", "Metrics"):
+            types = f"_AnyState, {literal([item.name])}, {self.name(item, row)}, {checks}"
             for what in kind, f"Async{kind}":
-                yield f"{self.name(item, what)}: typing.TypeAlias = queries.{what}[_AnyState, {types}]"
+                yield f"{self.name(item, what)}: typing.TypeAlias = queries.{what}ByName[{types}]"
         stored = f"dicts.Stored[{self.name(item, 'Stored')}, {self.name(item, 'Vectors')}]"
         yield f"{self.name(item, 'Object')}: typing.TypeAlias = {stored}"
 
     def _nested_for_mypy(self, item: Class) -> Iterator[str]:
         """Yield the filters that contain filters. Their recursion is in the package, which pyright infers badly."""
-        yield f"class {self.name(item, 'Operands')}(dicts.Combined[{self.name(item, 'Comparison')}]): ..."
+        yield f"class {self.name(item, 'Operands')}(_api_.Combined[{self.name(item, 'Comparison')}]): ..."
         yield f"class {self.name(item, 'Filter')}(dicts.Unfit): ..."
 
     def _nested_for_pyright(self, item: Class) -> Iterator[str]:
         any_filter, paths = self.name(item, "AnyFilter"), self.name(item, "Paths")
         kinds = dict.fromkeys(["Null", *self._filter_paths(item)])
-        yield f"class {self.name(item, 'Operands')}(dicts.Operands):"
+        yield f"class {self.name(item, 'Operands')}(_api_.Operands):"
         yield f"    operands: _Sequence_[{self.name(item, 'Where')} | dicts.Untyped]"
         yield f"{paths}: typing.TypeAlias = {' | '.join(self.name(item, f'{kind}Paths') for kind in kinds)}"
-        yield f"class {any_filter}(dicts.AnyFilter, total=False):"
+        yield f"class {any_filter}(_api_.AnyFilter, total=False):"
         yield f"    path: list[{paths}]"
         yield f"    operands: list[{any_filter}]"
         yield f"class {self.name(item, 'Filter')}({any_filter}, dicts.Unfit): ..."
@@ -238,14 +237,14 @@ class Dicts:
         if form in _WRITTEN:  # the server takes both spellings
             keys |= {each.name: keys[stored_name(each.name)] for each in item.properties}
         if form == "Row":
-            keys |= {"_additional": f"dicts.Additional[{self.name(item, 'Vectors')}]", "__typename": "str"}
+            keys |= {"_additional": f"_api_.Additional[{self.name(item, 'Vectors')}]", "__typename": "str"}
         return keys
 
     def _objects(self, item: Class) -> Iterator[str]:
         for form in "Data", "Input", "Row", "Stored":
             yield _typed_dict(self.name(item, form), self._keys(item, form), total=form not in _WRITTEN)
-        metrics = {stored_name(each.name): f"dicts.{_DATA_TYPES[kind_of(each)].metrics}" for each in item.properties}
-        yield _typed_dict(self.name(item, "Metrics"), metrics | {"meta": "dicts.Count", "groupedBy": "dicts.GroupedBy"})
+        metrics = {stored_name(each.name): _DATA_TYPES[kind_of(each)].metrics for each in item.properties}
+        yield _typed_dict(self.name(item, "Metrics"), metrics | {"meta": "dicts.Count", "groupedBy": "_api_.GroupedBy"})
 
     def _value(self, item: Property, form: str) -> str:
         """Return the type of a value in a write, a query ("Row") or a response of the REST API ("Stored")."""

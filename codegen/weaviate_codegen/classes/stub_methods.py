@@ -26,7 +26,7 @@ READY = "(ready)"
 _FILE = "str | _PathLike_[str]"
 _ONLY_MYPY = "queries.OnlyMypy"
 _ROUGH_STRING, _ROUGH_DICT = "queries.Rough", "queries.Either | queries.Or"
-"""Types that mypy finds similar to any string or dict, and that accept none. See `checked_queries.pyi`."""
+"""Types that mypy finds similar to any string or dict, and that accept none. See `checked_clauses.pyi`."""
 
 _GUARDS = tuple(Parameter("_" * n, "_Computed_", "_COMPUTED_", is_keyword=True) for n in (1, 2, 3))
 """See `computed.pyi`. pyright reports the overload with the fewest wrong arguments, so with three it picks another."""
@@ -112,10 +112,9 @@ class Methods:
         typed = f"wv.{self._prefix}Typed{kind}"
         types = "_SameClass, _Vector" + ", _SameClass, typing.Never" * (kind == "Get")
         # These are first, or pyright compares typed properties with the names of each class.
-        for model, state in ("queries.ClassWithTenants", "_State"), ("_WithVectorNames_", "queries.Ready"):
-            yield method.typed(
-                f"{typed}[{types}, {state}]", class_name=f"{model}[_SameClass, _Vector]", properties=selected
-            )
+        for model, state in ("CheckedClassWithTenants", "_State"), ("CheckedClass", "queries.Ready"):
+            class_name = f"queries.{model}[_SameClass, _Vector, _Checks]"
+            yield method.typed(f"{typed}[{types}, {state}, _Checks]", class_name=class_name, properties=selected)
         yield method.typed(f"{typed}[_SameClass]", class_name="type[_SameClass]", properties=selected)
         for item in self._classes:
             one, state = self._name(item, "Selected"), "_State" if item.multi_tenant else "queries.Ready"

@@ -1,24 +1,21 @@
-"""The package of query types: `features.py`, `tables.py` and `types.py`."""
+"""The package of query types: `arguments.pyi`, `features.py`, `tables.py` and `types.py`."""
 
 from __future__ import annotations
 
-import json
-import keyword
 from typing import TYPE_CHECKING
 
-from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.graphql.arguments_stub import arguments_stub
 from weaviate_codegen.graphql.document import Tree, merge, parent
-from weaviate_codegen.graphql.introspection import BY_PROPERTY, JSON, PROPERTY_KINDS, steps
+from weaviate_codegen.graphql.introspection import BY_PROPERTY, PROPERTY_KINDS, steps
 from weaviate_codegen.graphql.naming import Naming
+from weaviate_codegen.graphql.types_module import types_module
 from weaviate_codegen.output import braces, constant, header, strings, table
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Sequence
-    from collections.abc import Set as AbstractSet
+    from collections.abc import Sequence
     from pathlib import Path
 
     from weaviate_codegen.graphql.document import Document
-    from weaviate_codegen.graphql.naming import Named
     from weaviate_codegen.output import Files
 
 _INIT = '''"""The arguments and results of Weaviate's GraphQL queries.
@@ -51,6 +48,7 @@ def generate(documents: Sequence[Document], known: Sequence[Document] = ()) -> F
     naming = Naming(tree)
     modules = {
         "__init__.py": _INIT,
+        "arguments.pyi": arguments_stub(tree, naming),
         "features.py": features_module(tree, naming),
         "tables.py": tables_module(tree, naming),
         "types.py": types_module(tree, naming),
@@ -250,102 +248,3 @@ def _field(tree: Tree, naming: Naming, path: str, depth: int) -> str:
     types = {name: naming.reference(below) for name, below in tree.arguments(path).items()}
     selection = _selection(tree, naming, path, depth) if tree.fields(path) else "None"
     return "LEAF" if not types and selection == "None" else f"Field({table(types, depth)}, {selection})"
-
-
-_TYPES_TOP = '''"""Types for the arguments of queries. Keys may be left out unless they are required."""
-
-from collections.abc import Mapping, Sequence
-from datetime import date
-from typing import Any, Literal, Protocol, Required, TypeAlias, TypedDict
-from uuid import UUID
-
-
-class Array(Protocol):
-    """An array of numpy, torch or another library."""
-
-    def tolist(self) -> Any:
-        """Return the numbers as a list, or as a list of lists."""
-        ...
-
-'''
-
-_SCALARS = {
-    "BooleanOrList": "bool | Sequence[bool]",
-    "DateOrList": "str | date | Sequence[str | date]",
-    "FloatOrList": "float | Sequence[float]",
-    "IntOrList": "int | Sequence[int]",
-    "TextOrList": "str | UUID | Sequence[str | UUID]",
-    "Vector": "Sequence[float] | Sequence[Sequence[float]] | Array",
-    "VectorPerTarget": "Mapping[str, Vector]",
-    "Weights": "Mapping[str, float | Sequence[float]]",
-}
-_BUILT_IN = {"Boolean": "bool", "Float": "float", "ID": "str", "Int": "int", JSON: "Any", "String": "str"}
-
-
-_LINE = 90
-
-
-def types_module(tree: Tree, naming: Naming) -> str:
-    named = naming.named()
-    return "\n".join(
-        [
-            _TYPES_TOP,
-            "".join(f"{name}: TypeAlias = {_SCALARS[name]}\n" for name in named.scalars),
-            *(_literal(name, values, named.members[name], tree) for name, values in named.enums.items()),
-            *(_typed_dict(name, named, tree) for name in named.inputs),
-        ]
-    )
-
-
-def _literal(name: str, values: Iterable[str], paths: Sequence[str], tree: Tree) -> str:
-    lines = [f"{name}: TypeAlias = Literal["]
-    for value in values:
-        since = _since([tree.facts[path].values[value] for path in paths if value in tree.facts[path].values], tree)
-        lines.append(f"    {json.dumps(value)},{since}")
-    return "\n".join([*lines, "]", f'"""{_taken_by(paths)}"""', ""])
-
-
-def _typed_dict(name: str, named: Named, tree: Tree) -> str:
-    paths = named.members[name]
-    later = frozenset(other for other in named.inputs if other >= name)
-    lines = ["", f"class {name}(TypedDict, total=False):", f'    """{_taken_by(paths)}"""', ""]
-    for field, reference in named.inputs[name].items():
-        if keyword.iskeyword(field):
-            raise CodegenError(
-                f"{paths[0]}.{field} is a Python keyword, which the class of a TypedDict cannot have as a key"
-            )
-        since = _since([fact.since for path in paths if (fact := tree.facts.get(f"{path}.{field}"))], tree)
-        lines.append(f"    {field}: {_annotation(reference, later)}{since}")
-    return "\n".join([*lines, ""])
-
-
-def _taken_by(paths: Sequence[str]) -> str:
-    """Return a docstring with the places where a type is used, as many as fit into a line."""
-    text = f"Taken by `{paths[0]}`"
-    for position, path in enumerate(paths[1:], start=1):
-        if len(text) + len(path) > _LINE:
-            return f"{text} and {len(paths) - position} more."
-        text += f", `{path}`"
-    return f"{text}."
-
-
-def _since(versions: Sequence[str], tree: Tree) -> str:
-    """Return a comment with the first version, unless that is the oldest version that was compared."""
-    first = min(versions, key=tree.versions.index)
-    return "" if first == tree.versions[0] else f"  # since {first}"
-
-
-def _annotation(reference: str, later: AbstractSet[str]) -> str:
-    """Return the annotation of a key. Types that are defined `later` are in quotes."""
-    text = _python(reference.removesuffix("!"))
-    quoted = json.dumps(text) if reference.strip("[]!") in later else text
-    return f"Required[{quoted}]" if reference.endswith("!") else quoted
-
-
-def _python(reference: str) -> str:
-    """Return a GraphQL type as a Python type."""
-    if reference == "[Float]":
-        return "Sequence[float] | Array"
-    if reference.startswith("["):
-        return f"Sequence[{_python(reference[1:-1].removesuffix('!'))}]"
-    return _BUILT_IN.get(reference, reference)

@@ -2,6 +2,7 @@
 
 import ast
 import json
+import re
 import types
 from pathlib import Path
 
@@ -160,14 +161,18 @@ def test_a_stub_that_was_not_generated_is_left_alone(generate):
     assert Path("made.pyi").read_text() == "mine: int\n"
 
 
-def test_the_names_in_the_stub_of_the_builders_are_those_of_the_server():
-    stub = ast.parse(Path(weaviate.__file__).with_name("classes").joinpath("checked_queries.pyi").read_bytes())
-    aliases = [
-        node
-        for node in stub.body
-        if isinstance(node, ast.AnnAssign) and isinstance(node.value, ast.Subscript) and node.target.id[0] != "_"
-    ]
-    names = {node.target.id: set(ast.literal_eval(node.value.slice)) for node in aliases}
+def test_no_name_of_the_server_is_written_in_a_stub_of_the_package():
+    providers = set(tables.INPUTS["GenerateSingleResult"]) - {"debug", "prompt"}
+    of_the_server = {*tables.ENUMS["WhereOperator"], *providers, *tables.ADDITIONAL}
+    stubs = [ast.parse(path.read_bytes()) for path in Path(weaviate.__file__).parent.rglob("*.pyi")]
+    # An object of the REST API has keys with the names of some additional fields.
+    statements = [node for stub in stubs for node in stub.body if getattr(node, "name", "") != "Stored"]
+    nodes = [node for statement in statements for node in ast.walk(statement)]
+    literals = [node for node in nodes if isinstance(node, ast.Subscript) and ast.unparse(node.value) == "Literal"]
 
-    assert names["Provider"] == set(tables.INPUTS["GenerateSingleResult"]) - {"debug", "prompt"}
-    assert names["AdditionalName"] | names["AdditionalObject"] == set(tables.ADDITIONAL)
+    words = {word for node in literals for word in re.findall(r"\w+", ast.unparse(node.slice))}
+    keys = {ast.unparse(node.target) for node in nodes if isinstance(node, ast.AnnAssign)}
+
+    assert "READY" in words
+    assert "beacon" in keys
+    assert (words | keys) & of_the_server == set()

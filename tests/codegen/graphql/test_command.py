@@ -26,9 +26,9 @@ def test_one_introspection_becomes_a_package(tmp_path, capsys):
     assert generate("--introspection", source, "--out", tmp_path / "queries") == 0
 
     assert sorted(path.name for path in (tmp_path / "queries").iterdir()) == [
-        "__init__.py", "features.py", "py.typed", "tables.py", "types.py",
+        "__init__.py", "arguments.pyi", "features.py", "py.typed", "tables.py", "types.py",
     ]  # fmt: skip
-    assert capsys.readouterr().err.endswith("5 files for Weaviate 1.39\n")
+    assert capsys.readouterr().err.endswith("6 files for Weaviate 1.39\n")
 
 
 def test_several_introspections_are_merged_whatever_their_order(tmp_path):

@@ -1,0 +1,40 @@
+"""`--api`: the generated package from which a stub takes the types of queries."""
+
+from __future__ import annotations
+
+import re
+import sys
+from pathlib import Path
+
+from weaviate_codegen.errors import CodegenError
+
+_INSTALLED = "weaviate.classes.stub_types"
+
+
+def api_import(api: str | None) -> str:
+    """Return the line of a stub that imports the types of a package, or the installed ones."""
+    return f"from {_INSTALLED if api is None else f'{api}.graphql'} import arguments as _api_\n"
+
+
+def api_of(stub: str) -> str | None:
+    """Return the package that a stub was generated for, or None for the installed types."""
+    found = re.search(r"^from ([\w.]+)\.graphql import arguments as _api_$", stub, re.MULTILINE)
+    return found[1] if found else None
+
+
+def check_api(api: str, stub: Path) -> None:
+    """Raise an error if the package lacks the types. Checkers ignore the errors of a stub, so they would not say so."""
+    steps = api.split(".")
+    if not all(step.isidentifier() for step in steps):
+        raise CodegenError(f"--api is {api!r}: give the name that programs import, such as my_api or app.my_api")
+    roots = [*stub.absolute().parents, Path(), *map(Path, sys.path)]
+    found = [folder for root in roots if (folder := root.joinpath(*steps, "graphql")).is_dir()]
+    if not found:
+        raise CodegenError(
+            f"the package {api} of --api was not found: write it with `weaviate-codegen all`. "
+            f"To use the installed types, delete {stub.name} and give --client without --api"
+        )
+    if not found[0].joinpath("arguments.pyi").is_file():
+        raise CodegenError(
+            "the package is from before version 0.6.0: run `weaviate-codegen all` again", found[0].parent
+        )

@@ -1,0 +1,770 @@
+"""The clauses of queries by name and of queries for typed classes, as type checkers see them.
+
+The first overloads of a clause are for queries without checks, such as those of a plain client. The others read what
+they take from `self` (see `checks.pyi`). Some are for computed arguments (see `computed.pyi`), and some for written
+ones, whose errors are the useful ones. pyright reports the last overload with the fewest wrong arguments, so some of
+the former have three keywords. A computed list has an overload of its own, because beside a `Sequence`, mypy would
+take a written list for one.
+"""
+
+# These classes take less than their bases, on purpose.
+# mypy: disable-error-code="override, misc, overload-cannot-match, overload-overlap"
+# pyright: reportIncompatibleMethodOverride=false, reportRedeclaration=false, reportInvalidTypeVarUse=false
+# pyright: reportGeneralTypeIssues=false, reportOverlappingOverload=false, reportInvalidTypeArguments=false
+# ruff: noqa: PYI001, PYI011
+
+from collections.abc import Mapping, Sequence
+from typing import Any, Generic, Literal, Never, Self, TypeAlias, TypeVar, Unpack, overload
+
+from weaviate_graphql import types as graphql
+
+from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
+from weaviate.classes import checked_dicts as dicts
+from weaviate.classes import checks
+from weaviate.classes.checks import MypyQuery, Query
+from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNamesOr, Computed
+from weaviate.classes.queries import TypedAggregate, TypedGet
+from weaviate.gql.aggregate import AggregateQuery
+from weaviate.gql.builder import ClassQuery
+from weaviate.gql.get import AdditionalProperties, GetQuery, HybridFusion
+from weaviate.gql.searches import HybridOptions, Media, SearchOptions
+from weaviate.types import UUID, AnyDict, Vector
+
+_Answer = TypeVar("_Answer")
+_VectorName = TypeVar("_VectorName", bound=str)
+_Other = TypeVar("_Other", bound=str)
+
+# What the clauses of a typed class take beside names and dicts. In a query by name, these are `Never`.
+_Condition = TypeVar("_Condition")
+_Neighbor = TypeVar("_Neighbor")
+_Searched = TypeVar("_Searched")
+_Filterable = TypeVar("_Filterable")
+_Ordering = TypeVar("_Ordering")
+_Additional = TypeVar("_Additional")
+
+# What a clause reads from `self`
+_Self = TypeVar("_Self")
+_Name = TypeVar("_Name")
+_Object = TypeVar("_Object")
+_Dict = TypeVar("_Dict")
+_Where = TypeVar("_Where")
+_Unfit = TypeVar("_Unfit")
+_Sort = TypeVar("_Sort")
+_Keywords = TypeVar("_Keywords")
+_Targets = TypeVar("_Targets")
+_Search = TypeVar("_Search")
+_Operator = TypeVar("_Operator")
+_Fusion = TypeVar("_Fusion")
+_Provider = TypeVar("_Provider")
+_Vector = TypeVar("_Vector", bound=str)
+
+_Fields: TypeAlias = (
+    AdditionalProperties | Mapping[_Object, Sequence[str]] | tuple[Mapping[_Object, Sequence[str]], AnyDict]
+)
+
+# If no overload fits, mypy names the wrong argument only of the first that fits roughly, and no dict roughly fits a
+# TypedDict. It does fit the bound of these variables. mypy can't choose between the two, so it solves both as `Never`,
+# and then checks the dict against the TypedDict alone.
+Either = TypeVar("Either", bound=Mapping[Never, Never])
+Or = TypeVar("Or", bound=Mapping[Never, Never])
+
+# A query without checks. As a variable, it keeps its type in generic functions. pyright ignores a protocol as a bound.
+_NoChecks: TypeAlias = checks.Checks[checks.Nothing, checks.Nothing]
+_WithoutChecks: TypeAlias = (
+    TypedGet[Any, Any, Any, Any, Any, _NoChecks]
+    | AsyncTypedGet[Any, Any, Any, Any, Any, _NoChecks]
+    | TypedAggregate[Any, Any, Any, _NoChecks]
+    | AsyncTypedAggregate[Any, Any, Any, _NoChecks]
+)
+_Lenient = TypeVar("_Lenient", bound=_WithoutChecks)
+
+MYPY = False  # mypy takes this name for True
+
+if MYPY:
+    Rough: TypeAlias = Sequence[Never]  # a string fits it roughly
+    _OnlyPyright: TypeAlias = checks.Nothing
+else:
+    Rough: TypeAlias = Never
+    _OnlyPyright: TypeAlias = _WithoutChecks
+
+_PyrightLenient = TypeVar("_PyrightLenient", bound=_OnlyPyright)
+
+class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, _Condition, _Neighbor]):
+    @overload
+    def with_where(self: _Lenient, content: _Condition | graphql.Where | AnyDict | None) -> _Lenient: ...
+    @overload
+    def with_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Condition) -> _Self: ...
+    @overload
+    def with_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | None) -> _Self: ...
+    @overload
+    def with_where(
+        self: MypyQuery[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | Either | Or
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
+        content: BuiltDict[Computed] | None,
+        *,
+        _: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_where(
+        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
+        content: dicts.ComputedOperator[Computed],
+        *,
+        _: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Unfit) -> _Self: ...
+    @overload
+    def and_where(self: _Lenient, content: _Condition | graphql.Where | AnyDict | None) -> _Lenient: ...
+    @overload
+    def and_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Condition) -> _Self: ...
+    @overload
+    def and_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | None) -> _Self: ...
+    @overload
+    def and_where(
+        self: MypyQuery[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Where | Either | Or
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
+        content: BuiltDict[Computed] | None,
+        *,
+        _: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def and_where(
+        self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object],
+        content: dicts.ComputedOperator[Computed],
+        *,
+        _: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def and_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Unfit) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: _PyrightLenient,
+        content: Vector | graphql.NearVector | AnyDict,
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_VectorName | Computed]],
+    ) -> _PyrightLenient: ...
+    @overload
+    def with_near_vector(
+        self: _Lenient, content: Vector | graphql.NearVector | AnyDict, **options: Unpack[SearchOptions[_VectorName]]
+    ) -> _Lenient: ...
+    @overload
+    def with_near_vector(
+        self: MypyQuery[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: Vector | BuiltDict[Computed],
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_vector(
+        self: Query[_Self, object, checks.TakesNearVector[_Dict, _Vector]],
+        content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: _PyrightLenient,
+        content: Sequence[str] | graphql.NearText | AnyDict,
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_VectorName | Computed]],
+    ) -> _PyrightLenient: ...
+    @overload
+    def with_near_text(
+        self: _Lenient,
+        content: Sequence[str] | graphql.NearText | AnyDict,
+        **options: Unpack[SearchOptions[_VectorName]],
+    ) -> _Lenient: ...
+    @overload
+    def with_near_text(
+        self: MypyQuery[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str],
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: Sequence[str] | BuiltDict[Computed],
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_text(
+        self: Query[_Self, object, checks.TakesNearText[_Dict, _Vector]],
+        content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: _PyrightLenient,
+        content: UUID | _Neighbor | graphql.NearObject | AnyDict,
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_VectorName | Computed]],
+    ) -> _PyrightLenient: ...
+    @overload
+    def with_near_object(
+        self: _Lenient,
+        content: UUID | _Neighbor | graphql.NearObject | AnyDict,
+        **options: Unpack[SearchOptions[_VectorName]],
+    ) -> _Lenient: ...
+    @overload
+    def with_near_object(
+        self: MypyQuery[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
+        content: _Dict | Either | Or,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
+        content: UUID | _Neighbor,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
+        content: UUID | _Neighbor | BuiltDict[Computed],
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_object(
+        self: Query[_Self, object, checks.TakesNearObject[_Dict, _Vector]],
+        content: _Dict,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: _PyrightLenient,
+        content: Media | AnyDict,
+        encode: bool = True,
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_VectorName | Computed]],
+    ) -> _PyrightLenient: ...
+    @overload
+    def with_near_image(
+        self: _Lenient, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[_VectorName]]
+    ) -> _Lenient: ...
+    @overload
+    def with_near_image(
+        self: MypyQuery[_Self, object, checks.TakesNearImage[_Dict, _Vector]],
+        content: _Dict | Either | Or,
+        encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]],
+        content: Media,
+        encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]],
+        content: Media | BuiltDict[Computed],
+        encode: bool = True,
+        *,
+        _: Computed = COMPUTED,
+        **options: Unpack[SearchOptions[_Vector | Computed]],
+    ) -> _Self: ...
+    @overload
+    def with_near_image(
+        self: Query[_Self, object, checks.TakesNearImage[_Dict, _Vector]],
+        content: _Dict,
+        encode: bool = True,
+        **options: Unpack[SearchOptions[_Vector]],
+    ) -> _Self: ...
+
+class GetClauses(
+    _Searches[_Answer, _VectorName, _Condition, _Neighbor],
+    GetQuery[_Answer, _VectorName],
+    Generic[_Answer, _VectorName, _Other, _Condition, _Neighbor, _Searched, _Filterable, _Ordering, _Additional],
+):
+    @overload
+    def with_sort(
+        self: _Lenient,
+        content: _Ordering | Sequence[_Ordering] | graphql.Sort | AnyDict | Sequence[graphql.Sort | AnyDict],
+    ) -> _Lenient: ...
+    @overload
+    def with_sort(
+        self: Query[_Self, checks.TakesSort[_Sort], object],
+        content: Sequence[_Sort | _Ordering | dicts.ComputedSort | dicts.Untyped] | _Ordering | dicts.ComputedSort,
+    ) -> _Self: ...
+    @overload
+    def with_sort(self: MypyQuery[_Self, checks.TakesSort[_Sort], object], content: _Sort | Either | Or) -> _Self: ...
+    @overload
+    def with_sort(
+        self: Query[_Self, checks.TakesSort[_Sort], object],
+        content: BuiltDict[Computed] | Sequence[BuiltDict[Computed] | _Ordering],
+        *,
+        _: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_sort(
+        self: Query[_Self, checks.TakesSort[_Sort], object],
+        content: dicts.ComputedOrder[Computed],
+        *,
+        _: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_sort(self: Query[_Self, checks.TakesSort[_Sort], object], content: _Sort) -> _Self: ...
+    @overload
+    def with_additional(self: _Lenient, properties: Any) -> _Lenient: ...
+    @overload
+    def with_additional(
+        self: Query[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: _Name | _Additional | list[_Name | _Additional] | _Fields[_Object],
+    ) -> _Self: ...
+    @overload
+    def with_additional(
+        self: Query[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: Computed,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_additional(
+        self: Query[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: BuiltNamesOr[Computed, _Additional] | BuiltDict[Computed],
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_additional(
+        self: Query[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        properties: Sequence[_Additional],
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: _Lenient,
+        query: str,
+        properties: Sequence[str | _Searched] | None = None,
+        *,
+        search_operator: AnyDict | None = None,
+    ) -> _Lenient: ...
+    @overload
+    def with_bm25(
+        self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
+        query: str,
+        properties: Sequence[_Keywords | _Searched] | None = None,
+        *,
+        search_operator: _Operator | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
+        query: str,
+        properties: Sequence[_Keywords | _Searched] | None = None,
+        *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
+        query: str,
+        properties: BuiltNamesOr[Computed, _Searched] | None = None,
+        *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: _Lenient,
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: Sequence[str | _Searched] | None = None,
+        fusion_type: HybridFusion | graphql.FusionType | _Other | None = None,
+        **options: Unpack[HybridOptions[_VectorName, _Other]],
+    ) -> _Lenient: ...
+    @overload
+    def with_hybrid(
+        self: _PyrightLenient,
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: Sequence[str | _Searched] | None = None,
+        fusion_type: HybridFusion | graphql.FusionType | _Other | Computed | None = None,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[HybridOptions[_VectorName | Computed, _Other]],
+    ) -> _PyrightLenient: ...
+    @overload
+    def with_hybrid(
+        self: Query[
+            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+        ],
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: Sequence[_Keywords | _Searched] | None = None,
+        fusion_type: HybridFusion | _Fusion | Rough | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: Query[
+            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+        ],
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: Sequence[_Keywords | _Searched] | None = None,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed,
+                _Targets | BuiltDict[Computed],
+                _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: Query[
+            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+        ],
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: BuiltNamesOr[Computed, _Searched] | None = None,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed,
+                _Targets | BuiltDict[Computed],
+                _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self: ...
+    @overload
+    def with_ask(self: _Lenient, content: graphql.Ask | AnyDict) -> _Lenient: ...
+    @overload
+    def with_ask(self: MypyQuery[_Self, object, checks.TakesAsk[_Dict]], content: _Dict | Either | Or) -> _Self: ...
+    @overload
+    def with_ask(
+        self: Query[_Self, object, checks.TakesAsk[_Dict]], content: BuiltDict[Computed], *, _: Computed = COMPUTED
+    ) -> _Self: ...
+    @overload
+    def with_ask(self: Query[_Self, object, checks.TakesAsk[_Dict]], content: _Dict) -> _Self: ...
+    @overload
+    def with_consistency_level(self, consistency_level: dicts.Level | _Other | Rough) -> Self: ...
+    @overload
+    def with_consistency_level(
+        self, consistency_level: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED
+    ) -> Self: ...
+    @overload
+    def with_rerank(self: _Lenient, property: str | _Filterable, query: str | None = None) -> _Lenient: ...
+    @overload
+    def with_rerank(
+        self: Query[_Self, checks.TakesText[_Name], object],
+        property: _Name | _Filterable | Rough,
+        query: str | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_rerank(
+        self: Query[_Self, checks.TakesText[_Name], object],
+        property: Computed,
+        query: str | None = None,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_group_by(
+        self: _Lenient, properties: Sequence[str | _Filterable], groups: int, objects_per_group: int
+    ) -> _Lenient: ...
+    @overload
+    def with_group_by(
+        self: Query[_Self, checks.TakesProperty[_Name], object],
+        properties: Sequence[_Name | _Filterable],
+        groups: int,
+        objects_per_group: int,
+    ) -> _Self: ...
+    @overload
+    def with_group_by(
+        self: Query[_Self, checks.TakesProperty[_Name], object],
+        properties: BuiltNamesOr[Computed, _Filterable],
+        groups: int,
+        objects_per_group: int,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_generate(
+        self: _Lenient,
+        single_prompt: str | None = None,
+        grouped_task: str | None = None,
+        grouped_properties: Sequence[str | _Filterable] | None = None,
+        *,
+        provider: dicts.Provider | _Other | None = None,
+        model: str | None = None,
+        options: AnyDict | None = None,
+    ) -> _Lenient: ...
+    @overload
+    def with_generate(
+        self: _PyrightLenient,
+        single_prompt: str | None = None,
+        grouped_task: str | None = None,
+        grouped_properties: Sequence[str | _Filterable] | None = None,
+        *,
+        provider: Computed | None,
+        model: str | None = None,
+        options: AnyDict | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _PyrightLenient: ...
+    @overload
+    def with_generate(
+        self: Query[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None,
+        grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name | _Filterable] | None = None,
+        *,
+        provider: _Provider | Rough | None = None,
+        model: str | None = None,
+        options: _Dict | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_generate(
+        self: Query[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None,
+        grouped_task: str | None = None,
+        grouped_properties: Sequence[_Name | _Filterable] | None = None,
+        *,
+        provider: _Provider | Computed | None = None,
+        model: str | None = None,
+        options: _Dict | BuiltDict[Computed] | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_generate(
+        self: Query[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        single_prompt: str | None = None,
+        grouped_task: str | None = None,
+        grouped_properties: BuiltNamesOr[Computed, _Filterable] | None = None,
+        *,
+        provider: _Provider | Computed | None = None,
+        model: str | None = None,
+        options: _Dict | BuiltDict[Computed] | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_argument(self: _Lenient, name: str, value: Any) -> _Lenient: ...
+    @overload
+    def with_argument(
+        self: Query[_Self, object, checks.TakesGetArgument[_Name]],
+        name: _Name | Literal["boost", "mmr"] | Rough,
+        value: Any,
+    ) -> _Self: ...
+    @overload
+    def with_argument(
+        self: Query[_Self, object, checks.TakesGetArgument[_Name]],
+        name: Computed,
+        value: Any,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+
+class AggregateClauses(
+    _Searches[_Answer, _VectorName, _Condition, _Neighbor],
+    AggregateQuery[_Answer, _VectorName],
+    Generic[_Answer, _VectorName, _Condition, _Neighbor, _Searched],
+):
+    @overload
+    def with_group_by_filter(self: _Lenient, properties: Sequence[str | _Searched]) -> _Lenient: ...
+    @overload
+    def with_group_by_filter(
+        self: Query[_Self, checks.TakesProperty[_Name], object], properties: Sequence[_Name | _Searched]
+    ) -> _Self: ...
+    @overload
+    def with_group_by_filter(
+        self: Query[_Self, checks.TakesProperty[_Name], object],
+        properties: BuiltNamesOr[Computed, _Searched],
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: _Lenient,
+        query: str,
+        properties: Sequence[str | _Searched] | None = None,
+        *,
+        search_operator: AnyDict | None = None,
+    ) -> _Lenient: ...
+    @overload
+    def with_bm25(
+        self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
+        query: str,
+        properties: Sequence[_Keywords | _Searched] | None = None,
+        *,
+        search_operator: _Operator | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
+        query: str,
+        properties: Sequence[_Keywords | _Searched] | None = None,
+        *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_bm25(
+        self: Query[_Self, checks.TakesKeywords[_Keywords], checks.TakesOperator[_Operator]],
+        query: str,
+        properties: BuiltNamesOr[Computed, _Searched] | None = None,
+        *,
+        search_operator: _Operator | BuiltDict[Computed] | None = None,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: _Lenient,
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: Sequence[str | _Searched] | None = None,
+        **options: Unpack[HybridOptions[_VectorName]],
+    ) -> _Lenient: ...
+    @overload
+    def with_hybrid(
+        self: Query[
+            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+        ],
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: Sequence[_Keywords | _Searched] | None = None,
+        **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: Query[
+            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+        ],
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: Sequence[_Keywords | _Searched] | None = None,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed,
+                _Targets | BuiltDict[Computed],
+                _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self: ...
+    @overload
+    def with_hybrid(
+        self: Query[
+            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+        ],
+        query: str,
+        alpha: float | None = None,
+        vector: Vector | None = None,
+        properties: BuiltNamesOr[Computed, _Searched] | None = None,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+        **options: Unpack[
+            dicts.HybridOptions[
+                _Vector | Computed,
+                _Targets | BuiltDict[Computed],
+                _Search | BuiltDict[Computed],
+                _Operator | BuiltDict[Computed],
+            ]
+        ],
+    ) -> _Self: ...
+    @overload
+    def with_argument(self: _Lenient, name: str, value: Any) -> _Lenient: ...
+    @overload
+    def with_argument(
+        self: Query[_Self, object, checks.TakesAggregateArgument[_Name]], name: _Name | Rough, value: Any
+    ) -> _Self: ...
+    @overload
+    def with_argument(
+        self: Query[_Self, object, checks.TakesAggregateArgument[_Name]],
+        name: Computed,
+        value: Any,
+        *,
+        _: Computed = COMPUTED,
+        __: Computed = COMPUTED,
+        ___: Computed = COMPUTED,
+    ) -> _Self: ...

@@ -1,0 +1,130 @@
+"""How a clause learns what it takes: the last type parameter of a query is a `Checks`, which it reads through `self`.
+
+The stub of a schema has a subclass of `Checks` for each class. It joins the names of that class to the `Arguments` of a
+generated package, the installed one or that of `--api`.
+"""
+
+# The variables of `Checks` are in no member, and `Takes...` only finds out types.
+# mypy: disable-error-code="misc"
+# pyright: reportInvalidTypeVarUse=false, reportRedeclaration=false, reportAssignmentType=false
+
+from typing import Generic, Protocol, TypeAlias, TypeVar
+
+_Names_co = TypeVar("_Names_co", covariant=True)
+_Arguments_co = TypeVar("_Arguments_co", covariant=True)
+_Self_co = TypeVar("_Self_co", covariant=True)
+_Where = TypeVar("_Where")
+_Unfit = TypeVar("_Unfit")
+_Property = TypeVar("_Property")
+_Sort = TypeVar("_Sort")
+_Text = TypeVar("_Text")
+_Keywords = TypeVar("_Keywords")
+_Vector = TypeVar("_Vector")
+_T = TypeVar("_T")
+_U = TypeVar("_U")
+_V = TypeVar("_V")
+_W = TypeVar("_W")
+
+class Checks(Protocol[_Names_co, _Arguments_co]):
+    """Its subclasses are protocols without members too, so each fits the others.
+
+    That is why a checked query passes for a `TypedGet[Article]`, and the other way around. With `Any` as the default of
+    the parameter, clauses would take anything after such an annotation.
+    """
+
+class Nothing: ...
+
+class NoChecks(Checks[Nothing, Nothing], Protocol):
+    """The clauses take any name and dict, as on a plain client."""
+
+class Names(Generic[_Where, _Unfit, _Property, _Sort, _Text, _Keywords]):
+    """What the clauses take that depends on the class."""
+
+    where: _Where
+    unfit: _Unfit
+    property: _Property
+    sort: _Sort
+    text: _Text
+    keywords: _Keywords
+
+class Query(Protocol[_Self_co, _Names_co, _Arguments_co]):
+    """The `self` of a clause. The first parameter stands for `Self`, which can't be used beside such an annotation."""
+
+    def copy(self) -> _Self_co: ...
+    def __checks__(self) -> Checks[_Names_co, _Arguments_co]: ...
+
+MYPY = False  # mypy takes this name for True
+
+if MYPY:
+    MypyQuery: TypeAlias = Query[_T, _U, _V]
+else:
+    class MypyQuery(Generic[_T, _U, _V]): ...  # hides an overload from pyright and editors
+
+class AdditionalOf(Protocol[_T]):
+    """An additional value of a class, or an expression that may be one."""
+
+    _owner: _T
+    _is_property: None
+
+# Members of `Names`
+
+class TakesWhere(Protocol[_T, _U]):
+    where: _T
+    unfit: _U
+
+class TakesProperty(Protocol[_T]):
+    property: _T
+
+class TakesSort(Protocol[_T]):
+    sort: _T
+
+class TakesText(Protocol[_T]):
+    text: _T
+
+class TakesKeywords(Protocol[_T]):
+    keywords: _T
+
+# Members of `Arguments`
+
+class TakesNearVector(Protocol[_T, _Vector]):
+    near_vector: _T
+    vector_name: _Vector
+
+class TakesNearText(Protocol[_T, _Vector]):
+    near_text: _T
+    vector_name: _Vector
+
+class TakesNearObject(Protocol[_T, _Vector]):
+    near_object: _T
+    vector_name: _Vector
+
+class TakesNearImage(Protocol[_T, _Vector]):
+    near_image: _T
+    vector_name: _Vector
+
+class TakesAsk(Protocol[_T]):
+    ask: _T
+
+class TakesOperator(Protocol[_T]):
+    search_operator: _T
+
+class TakesHybrid(Protocol[_Vector, _T, _U, _V, _W]):
+    vector_name: _Vector
+    targets: _T
+    hybrid_search: _U
+    search_operator: _V
+    fusion_type: _W
+
+class TakesAdditional(Protocol[_T, _U]):
+    additional_name: _T
+    additional_object: _U
+
+class TakesProvider(Protocol[_T, _U]):
+    provider: _T
+    provider_options: _U
+
+class TakesGetArgument(Protocol[_T]):
+    get_argument: _T
+
+class TakesAggregateArgument(Protocol[_T]):
+    aggregate_argument: _T
