@@ -12,6 +12,7 @@ import pytest
 
 import weaviate
 from tests.unit.migration.test_interruptions import CONVERTED, ONE, THREE, TWO, WANTED
+from weaviate.exceptions import MigrationError
 
 pytestmark = pytest.mark.tools
 
@@ -84,6 +85,67 @@ def test_every_checkpoint_continues(fixture, least, request, tmp_path):
             if tenant:
                 statuses = {each.name: each.activity_status for each in client.schema.get_class_tenants("Article")}
                 assert statuses == {"a": "HOT", "z": "COLD"}, file.name
+
+
+def write_later(client, kind, tenant):
+    """Write as an application does after the interruption, and return the objects that must stay."""
+    if kind == "update":
+        client.data_object.update({"words": 7}, "Article", ONE, tenant=tenant)
+    elif kind == "delete":
+        client.data_object.delete(ONE, "Article", tenant=tenant)
+    else:
+        with client.batch as batch:
+            for uuid in (ONE, TWO, THREE):
+                batch.add_data_object({"words": 7}, "Article", uuid, [7], tenant=tenant)
+    return objects(client, tenant=tenant)
+
+
+def class_names(client):
+    return sorted(item["class"] for item in client.schema.get()["classes"])
+
+
+@pytest.mark.parametrize("kind", ["update", "import"])
+@pytest.mark.parametrize("moment", ["moved alias,a,16", "refill,a,19", "refill,a,22", "alias to class,,16"])
+def test_a_switch_of_0_4_0_is_finished_after_later_writes(moment, kind, in_format_2, tmp_path):
+    way, tenant, _ = moment.split(",")
+    with opened(in_format_2 / f"{moment}.db", tmp_path) as client:
+        assert len(class_names(client)) > 2
+        written = write_later(client, kind, tenant or None)
+
+        client.schema.apply(WANTED, alias=way == "moved alias")
+
+        assert objects(client, tenant=tenant or None) == written != CONVERTED
+        assert len(class_names(client)) == 1
+
+
+@pytest.mark.parametrize("moment", ["refill,a,19", "refill,a,22"])
+def test_a_refill_of_0_4_0_is_finished_once_later_deletes_are_accepted(moment, in_format_2, tmp_path):
+    with opened(in_format_2 / f"{moment}.db", tmp_path) as client:
+        written = write_later(client, "delete", "a")
+
+        with pytest.raises(MigrationError, match=r"1 deleted.*--accept writers"):
+            client.schema.apply(WANTED, alias=False)
+        client.schema.apply(WANTED, alias=False, accept=["writers"])
+
+        assert (objects(client, tenant="a"), class_names(client)) == (written, ["Article"])
+
+
+def test_a_class_that_replaced_a_refill_of_0_4_0_keeps_its_writes_and_gets_the_other_objects(in_format_2, tmp_path):
+    with opened(in_format_2 / "refill,a,22.db", tmp_path) as client:
+        client.schema.delete_class("Article")
+        client.schema.create_class(WANTED | {"multiTenancyConfig": {"enabled": True}})
+        client.schema.add_class_tenants("Article", ["a", "z"])
+        client.data_object.create({"words": 7}, "Article", ONE, [7], tenant="a")
+
+        for _ in range(2):
+            with pytest.raises(MigrationError, match="Keep Article, which has the later writes"):
+                client.schema.apply(WANTED, alias=False, accept=["writers"])
+        kept = client.data_object.export("Article_v2", vectors=True, tenant="a")
+        client.batch.import_objects(kept, "Article", tenant="a", if_exists="skip")
+        client.schema.apply(WANTED, alias=False, accept=["writers"])
+
+        assert objects(client, tenant="a") == CONVERTED | {ONE: ({"words": 7}, [7.0])}
+        assert class_names(client) == ["Article"]
 
 
 def test_its_copy_follows_a_delete(interrupted, tmp_path):

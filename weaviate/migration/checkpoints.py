@@ -8,7 +8,7 @@ from uuid import uuid4
 
 import orjson
 
-from weaviate._core.definitions import has_tenants
+from weaviate._core.definitions import has_tenants, section
 from weaviate._core.marks import (
     CHECKPOINT_MARK,
     CHECKPOINT_UUID,
@@ -35,6 +35,9 @@ if TYPE_CHECKING:
 
 # Later versions recognize interrupted runs by the marks, and by the fields of the classes below.
 REFILL_MARK = "Incomplete: `weaviate schema apply` is filling this class from its copy."
+
+FILLED_AT = "filled at "
+"""Begins an identity that is a time. No name of a shard has a space."""
 
 FORMAT = 2
 """Format 1, of version 0.3.0, has no number. Its copy has no mark, and its order lacks the source's definition."""
@@ -113,7 +116,7 @@ class Checkpoint:
     refilled_to: Sequence[str] = ("", "")
     """The tenant and the uuid of the last object that is back."""
     refilled_shards: Sequence[str] | None = None
-    """The result of `evidence.identify` for the successor. Version 0.4.0 stored it only for a refill."""
+    """The result of `evidence.identify` for the successor. Version 0.4.0 stored only the shards after a refill."""
     read_only_shards: Sequence[str] = ()
     """The shards or tenants of the source that were read-only before the migration."""
     compressed: Sequence[str] = ()
@@ -146,7 +149,7 @@ def read_checkpoint(name: str, catalog: Inventory) -> Flow[Checkpoint | None]:
     ):
         return None
     stored = yield from _read(checkpoint_class(name))
-    return None if stored is None else _decoded(stored["state"])
+    return None if stored is None else _decoded(stored["properties"]["state"])
 
 
 def is_source_in_use(checkpoint: Checkpoint, catalog: Inventory) -> Flow[bool]:
@@ -215,7 +218,8 @@ class CheckpointKeeper:
 
     def take_over(self) -> Flow[None]:
         """Become the owner. The state is read again, because the other run may have been alive until now."""
-        yield from self._write({"owner": self._owner})
+        stored = yield from _read(self._class_name)
+        yield from self._write({"owner": self._owner} | (_missing_identity(stored) if stored else {}))
         state = _decoded((yield from self.check())["state"])
         if state.order != self.state.order:
             raise TakenOverError(f"another run has changed the plan for {self.state.order.name}: start again")
@@ -224,9 +228,9 @@ class CheckpointKeeper:
     def check(self) -> Flow[JsonObject]:
         """Raise `TakenOverError` unless this run is the owner."""
         stored = yield from _read(self._class_name)
-        if stored is None or stored["owner"] != self._owner:
+        if stored is None or stored["properties"]["owner"] != self._owner:
             raise TakenOverError(f"another run has taken over the migration of {self.state.order.name}: let it finish")
-        return stored
+        return section(stored, "properties")
 
     def save(self, **changes: Any) -> Flow[None]:
         """Change fields of the checkpoint."""
@@ -245,6 +249,19 @@ class CheckpointKeeper:
         expect_success(response, f"Write the state to {name}")
 
 
+def _missing_identity(stored: JsonObject) -> JsonObject:
+    """Return the state with an identity for the successor, if an earlier version has filled that and stored none.
+
+    The successor had its objects when the checkpoint was last written. The next write loses that time, so it has to
+    store it. After a run that saw writes of others, the time proves nothing: they may have replaced the class.
+    """
+    state = _decoded(stored["properties"]["state"])
+    is_filled = any(state.refilled_to) if state.order.refills else state.phase != "copy"
+    if state.refilled_shards or state.doubt or not is_filled:
+        return {}
+    return {"state": _encoded(replace(state, refilled_shards=[f"{FILLED_AT}{stored['lastUpdateTimeUnix']}"]))}
+
+
 def _encoded(state: Checkpoint) -> str:
     return orjson.dumps(asdict(state)).decode()
 
@@ -258,4 +275,4 @@ def _decoded(text: str) -> Checkpoint:
 
 def _read(class_name: str) -> Flow[JsonObject | None]:
     response = yield from send_when_loaded(class_name, operations.objects_class_get.build(class_name, CHECKPOINT_UUID))
-    return None if response.status_code == 404 else decode_object(response, f"Read {class_name}")["properties"]
+    return None if response.status_code == 404 else decode_object(response, f"Read {class_name}")

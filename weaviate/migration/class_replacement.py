@@ -211,7 +211,9 @@ class ClassReplacement:
         if why_kept:
             raise MigrationError(why_kept)
         if is_kept:
-            LOG.info("%s is kept. To go back, move the alias %s to it.", order.source, order.name)
+            LOG.info(
+                "%s is kept, and gets no later writes. To go back, move the alias %s to it.", order.source, order.name
+            )
 
     def release(self) -> Flow[None]:
         """Give the shards and tenants of the source the statuses that they had."""

@@ -14,7 +14,7 @@ from weaviate._core.definitions import (
     vectors_by_name,
 )
 from weaviate._server import schema_calls
-from weaviate.migration.checkpoints import has_shards
+from weaviate.migration.checkpoints import FILLED_AT, has_shards
 from weaviate.migration.class_comparison import mismatches
 from weaviate.migration.object_access import ObjectAccess
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
@@ -25,13 +25,11 @@ if TYPE_CHECKING:
     from weaviate._server.catalog import Inventory
     from weaviate.connect.flow import Flow
     from weaviate.migration.checkpoints import CopyOrder
+    from weaviate.migration.object_access import Pairs
     from weaviate.types import JsonObject
 
 _BATCH_MILLISECONDS = 1_000
 """Objects whose times are this close may be from one batch."""
-
-_FILLED_AT = "filled at "
-"""Checkpoints have this stored. No name of a shard has a space."""
 
 
 @dataclass
@@ -69,16 +67,16 @@ def identify(definition: JsonObject) -> Flow[list[str]]:
 
 def identify_by(objects: Collection[JsonObject]) -> list[str]:
     """Return what `identify` does for a class with tenants that has these objects."""
-    return [f"{_FILLED_AT}{max(item['creationTimeUnix'] for item in objects)}"] if objects else []
+    return [f"{FILLED_AT}{max(item['creationTimeUnix'] for item in objects)}"] if objects else []
 
 
 def is_identified(definition: JsonObject, identity: Sequence[str] | None) -> Flow[bool]:
     """Return True if `identify` saw this very class. No later one can have objects that are as old."""
-    if not identity or has_tenants(definition) != identity[0].startswith(_FILLED_AT):
+    if not identity:
         return False
-    if not has_tenants(definition):
+    if not identity[0].startswith(FILLED_AT):
         return (yield from has_shards(definition, identity))
-    filled_at = int(identity[0].removeprefix(_FILLED_AT))
+    filled_at = int(identity[0].removeprefix(FILLED_AT))
     for tenant in (yield from schema_calls.active_tenants(definition)):
         page = yield from ObjectAccess(definition, tenant).page("", vectors=False)
         if any(item["creationTimeUnix"] <= filled_at for item in page.values()):
@@ -114,15 +112,15 @@ def read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
 
 
 def is_in(old: JsonObject, new: JsonObject, order: CopyOrder) -> Flow[bool]:
-    """Return True if every object of a source is in its successor as the order converts it."""
-    return (yield from _is_contained(ObjectConverter(old, new, order.kept_vectors, order.renames, order.drops)))
+    """Return True if every object of a source is in its successor as the order converts it, or in a later version."""
+    converter = ObjectConverter(old, new, order.kept_vectors, order.renames, order.drops)
+    return (yield from _is_contained(converter, takes_later=not unplanned_settings(order, new)))
 
 
-def is_refilled(copy: JsonObject, refilled: JsonObject) -> Flow[bool]:
-    """Return True if every object of a copy is in the refilled class as it is."""
-    return (
-        yield from _is_contained(ObjectConverter(copy, refilled, {name: name for name in vectors_by_name(copy)}, {}))
-    )
+def is_refilled(copy: JsonObject, refilled: JsonObject, order: CopyOrder) -> Flow[bool]:
+    """Return True if every object of a copy is in the refilled class as it is, or in a later version."""
+    converter = ObjectConverter(copy, refilled, {name: name for name in vectors_by_name(copy)}, {})
+    return (yield from _is_contained(converter, takes_later=not unplanned_settings(order, refilled)))
 
 
 def is_late_copy(order: CopyOrder, catalog: Inventory) -> Flow[bool]:
@@ -170,7 +168,7 @@ def is_unmarked_copy(order: CopyOrder, catalog: Inventory, *, is_switched: bool)
     return newest_other <= newest_shared + _BATCH_MILLISECONDS
 
 
-def _is_contained(converter: ObjectConverter) -> Flow[bool]:
+def _is_contained(converter: ObjectConverter, *, takes_later: bool = False) -> Flow[bool]:
     if has_tenants(converter.old) != has_tenants(converter.new):
         return False
     tenants = yield from schema_calls.read_tenants(converter.old)
@@ -180,6 +178,13 @@ def _is_contained(converter: ObjectConverter) -> Flow[bool]:
         old, new = ObjectAccess(converter.old, tenant), ObjectAccess(converter.new, tenant)
         while pairs := (yield from old.next_pairs(new, vectors=True)):
             contents, failed = convert_all(converter, pairs.originals)
-            if failed or (yield from new.unequal(contents, pairs.copies)):
+            unequal = yield from new.unequal(contents, pairs.copies)
+            if failed or not all(takes_later and _is_later_version(pairs, uuid) for uuid in unequal):
                 return False
     return True
+
+
+def _is_later_version(pairs: Pairs, uuid: str) -> bool:
+    """Return True if a copy was created after the last write of its original. An update may have missed that write."""
+    copy = pairs.copies.get(uuid)
+    return copy is not None and bool(copy["creationTimeUnix"] >= pairs.originals[uuid]["lastUpdateTimeUnix"])

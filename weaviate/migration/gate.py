@@ -2,6 +2,7 @@
 
 A check that fails raises `MigrationError` or returns its reason, and nothing is deleted. A class with objects is
 deleted only after a proof, in the same run, that its successor is the class that was filled, or has all of its objects.
+Programs write to the successor from the switch on, so no error may advise giving it up.
 """
 
 from __future__ import annotations
@@ -157,12 +158,17 @@ class Gate:
         """Delete the class that an alias led to, or return why it is kept."""
         order, state, catalog = self._order, self._keeper.state, (yield from self._catalog())
         old, new = catalog.classes[order.source], catalog.classes.get(order.successor)
+        if new is None or catalog.resolve(order.name) != order.successor:
+            return (
+                f"The old class {order.source} is kept, because {order.name} no longer leads to {order.successor}. "
+                "Each may have writes that the other lacks: compare them, then apply the schema again"
+            )
+        advice = _advice(order.source, order.successor)
         used = (
             f"{order.name} has the new schema. The old class {order.source} is kept, because it may have been used "
-            "since the switch: delete it if you need none of its objects"
+            f"since the switch. {advice}"
         )
-        is_same = yield from has_shards(old, state.shards)
-        if not is_same or new is None or catalog.resolve(order.name) != order.successor:
+        if not (yield from has_shards(old, state.shards)):
             return used
         is_filled = yield from evidence.is_identified(new, state.refilled_shards)
         is_untouched = is_filled and (yield from shard_states.is_read_only(old, self._version))
@@ -173,7 +179,7 @@ class Gate:
             return None
         replaced = (
             f"The old class {order.source} is kept, because {order.successor} may not be the class that was filled "
-            f"from it. Move the alias {order.name} back, or delete {order.source} if you need none of its objects"
+            f"from it. {advice}"
         )
         return used if is_filled else replaced
 
@@ -196,12 +202,11 @@ class Gate:
         found = catalog.classes.get(order.name)
         if found is None or not (
             (yield from evidence.is_identified(found, state.refilled_shards))
-            or (yield from evidence.is_refilled(catalog.classes[order.copy], found))
+            or (yield from evidence.is_refilled(catalog.classes[order.copy], found, order))
         ):
             return (
-                f"{order.name} is not the class that was filled from {order.copy}, as far as can be proved. Delete "
-                f"{order.name} to have it filled again, or {order.copy} if you don't need its objects, then apply "
-                "the schema again"
+                f"{order.name} is not the class that was filled from {order.copy}, as far as can be proved. "
+                f"{_advice(order.copy, order.name)}, then apply the schema again"
             )
         if not (objection := self.objection_to_writes()):
             yield from schema_calls.delete_class(order.copy)
@@ -238,6 +243,13 @@ class Gate:
     def _catalog(self) -> Flow[Inventory]:
         yield from self._keeper.check()
         return (yield from read_inventory(self._version))
+
+
+def _advice(kept: str, successor: str) -> str:
+    return (
+        f"Keep {successor}, which has the later writes. If you miss objects there, export them from {kept} and import "
+        f'them with if_exists="skip". Delete {kept} once you need nothing of it'
+    )
 
 
 def delete_empty_checkpoint(name: str, catalog: Inventory) -> Flow[None]:

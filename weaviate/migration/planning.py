@@ -311,14 +311,15 @@ def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Invento
     order, name = checkpoint.order, wanted.name
     if checkpoint.phase == "copy" and catalog.resolve(order.name) == order.copy:
         text = (
-            f"the alias was moved to {order.copy}, which may lack later changes of {order.source}: move it back, or "
-            f"delete {checkpoint_class(name)} to keep both classes as they are"
+            f"the alias was moved to {order.copy} before that was complete, so it and {order.source} may each have "
+            f"writes that the other lacks: delete {checkpoint_class(name)} to keep both classes as they are, then "
+            f"import what you miss from {order.source}"
         )
         return ClassPlan(name, order.copy, (), obstacles=(text,))
     if checkpoint.phase == "copy":
         text = (
-            f"{order.source} was deleted or replaced while it was copied. To start anew, delete the classes "
-            f"{checkpoint_class(name)} and {order.copy}, which has the objects that were copied until then"
+            f"{order.source} was deleted or replaced while it was copied. To start anew, delete "
+            f"{checkpoint_class(name)}. Keep {order.copy} if you need the objects that were copied until then"
         )
         return ClassPlan(name, catalog.resolve(name), (), obstacles=(text,))
     if order.copy not in catalog.classes and (checkpoint.phase != "clean up" or order.successor not in catalog.classes):

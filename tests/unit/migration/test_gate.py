@@ -304,6 +304,19 @@ def test_an_old_class_that_was_written_after_the_switch_is_kept():
     assert classes(scene) == ["Article_v2", "Article_v3"]
 
 
+def test_a_later_update_does_not_stand_for_a_write_to_the_old_class():
+    scene = Scene("moved alias")
+    crash_at(scene, "DELETE /v1/schema/Article_v2")
+    scene.client.schema.update_class_shard("Article_v2", "READY")
+    scene.client.data_object.update({"words": "5"}, "Article_v2", ONE)
+    scene.client.data_object.update({}, "Article", ONE, vector=[7])
+
+    with pytest.raises(MigrationError, match=r"Article_v2 is kept.*Keep Article_v3, which has the later writes"):
+        scene.apply()
+
+    assert classes(scene) == ["Article_v2", "Article_v3"]
+
+
 def test_a_read_only_class_of_the_user_with_the_name_of_the_old_one_is_kept():
     scene = Scene("moved alias")
     crash_at(scene, "DELETE /v1/schema/Article_v2")
@@ -321,7 +334,7 @@ def test_a_read_only_class_of_the_user_with_the_name_of_the_old_one_is_kept():
 def test_the_old_class_is_kept_if_the_alias_was_moved_back():
     scene = Scene("moved alias")
 
-    with pytest.raises(MigrationError, match="Article_v2 is kept"):
+    with pytest.raises(MigrationError, match="Article_v2 is kept, because Article no longer leads to Article_v3"):
         scene.apply(
             after=once("clean up", lambda: scene.client.rest.aliases.update("Article", body={"class": "Article_v2"}))
         )
