@@ -5,6 +5,7 @@ from __future__ import annotations
 import datetime
 import re
 import uuid
+from copy import deepcopy
 from functools import lru_cache
 from importlib import import_module
 from types import GenericAlias
@@ -55,6 +56,9 @@ def client_name(module: Mapping[str, Any], name: str) -> Any:
         model = module[match[1]]
         if match[2] == "Property":
             return _plain_names(model)
+        if match[2] in {"Sort", "Where"} and hasattr(model, "__collection__"):
+            models = tuple(module[each] for each in module["__all__"] if hasattr(module.get(each), "__collection__"))
+            return _argument_type(name, match[2].lower(), model, models)
         return _dict_type(name, model if match[2] in {"Data", "Row"} else None)
     match = re.fullmatch(r"(Async)?(\w+?)(Aggregate|Get)_*", name)
     if match and (match[2] in module["__all__"] or f"Async{match[2]}" in module["__all__"]):
@@ -84,12 +88,31 @@ class _Dict(dict[str, Any]):
 
     @classmethod
     def __get_pydantic_core_schema__(cls, source: object, handler: Any) -> Any:
-        if cls.model is None:
-            raise TypeError(
-                f"pydantic can't validate {cls.__name__}, which only type checkers know: declare a model with the "
-                "values that you accept, or use dict[str, Any]"
-            )
-        return handler.generate_schema(_typed_dict(cls.__name__, cls.model))
+        return handler.generate_schema(dict[str, Any] if cls.model is None else _typed_dict(cls.__name__, cls.model))
+
+
+class _Argument(_Dict):
+    """A filter or a sort of `model`. `models` are all classes of its module."""
+
+    argument: ClassVar[str]
+    models: ClassVar[tuple[Any, ...]]
+
+    @classmethod
+    def __get_pydantic_core_schema__(cls, source: object, handler: Any) -> Any:
+        from weaviate.classes.request_dicts import checked_schema
+
+        return checked_schema(cls.argument, cls.model, cls.models, f"{cls.model.__module__}.{cls.__name__}:{id(cls)}")
+
+    @classmethod
+    def __get_pydantic_json_schema__(cls, schema: Any, handler: Any) -> Any:
+        from weaviate.classes.request_dicts import json_schema
+
+        return deepcopy(json_schema(cls.argument, schema["ref"], handler)) | {"title": cls.__name__}
+
+
+@lru_cache(maxsize=1024)
+def _argument_type(name: str, argument: str, model: Any, models: tuple[Any, ...]) -> type:
+    return type(name, (_Argument,), {"argument": argument, "model": model, "models": models})
 
 
 @lru_cache(maxsize=1024)

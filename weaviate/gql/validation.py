@@ -36,7 +36,7 @@ from graphql.validation import (
 )
 
 from weaviate._core.arguments import is_uuid, property_name_of, release_numbers
-from weaviate._core.definitions import has_tenants, properties_by_name
+from weaviate._core.definitions import has_tenants, properties_by_name, reference_targets
 from weaviate._core.hints import did_you_mean
 from weaviate._server.catalog import Catalog, read_aliases, read_classes, read_meta
 from weaviate.connect.message_tables import INSTALLED, MessageTables
@@ -210,6 +210,12 @@ def _field_errors(query: FieldNode, classes: Mapping[str, Any]) -> Iterator[str]
     arguments = {argument.name.value: argument.value for argument in query.arguments or ()}
     if has_tenants(definition) and "tenant" not in arguments:
         yield f"class {name} is multi-tenant and the query has no tenant: use with_tenant"
+    yield from argument_errors(name, arguments, classes)
+
+
+def argument_errors(name: str, arguments: Mapping[str, ValueNode], classes: Mapping[str, Any]) -> Iterator[str]:
+    """Yield unknown names in the arguments for a class, and filter values that don't fit."""
+    definition = classes[name]
     if "where" in arguments:
         yield from _where_errors(arguments["where"], name, classes, "where")
     for index, item in enumerate(_items(arguments.get("sort"))):
@@ -257,6 +263,8 @@ def _where_errors(node: ValueNode, class_name: str, classes: Mapping[str, Any], 
     owner, rest = classes[class_name], steps
     while len(rest) >= 3 and _data_type(rest[0], owner) and rest[1] in classes:
         owner, rest = classes[rest[1]], rest[2:]
+    if len(rest) >= 3 and rest[1] in reference_targets(owner).get(rest[0], ()):
+        return  # a role hides that class, or a generated module leaves it out
     data_type = _filtered_type(rest[0], owner)
     if data_type is None:
         yield _no_property(f"{place}.path", rest, owner)

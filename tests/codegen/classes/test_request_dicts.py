@@ -1,0 +1,146 @@
+"""A service takes `ArticleWhere` and `ArticleSort` in a request, with the module of each version."""
+
+import importlib.util
+import json
+import re
+import sys
+from pathlib import Path
+
+import pytest
+from fastapi import FastAPI
+from fastapi.testclient import TestClient
+from pydantic import BaseModel, TypeAdapter, ValidationError
+from weaviate_codegen.cli import main
+
+import weaviate
+
+RELEASES = Path(__file__).parents[2] / "releases"
+SCHEMA = RELEASES / "library.schema.json"
+LONG = {"path": ["wordCount"], "operator": "GreaterThan", "valueInt": 100}
+BY_RACHEL = {"path": ["hasAuthors", "Author", "name"], "operator": "Equal", "valueText": "Rachel"}
+
+
+def imported(file, monkeypatch):
+    spec = importlib.util.spec_from_file_location("library_of_a_service", file)
+    module = importlib.util.module_from_spec(spec)
+    monkeypatch.setitem(sys.modules, spec.name, module)
+    spec.loader.exec_module(module)
+    return module
+
+
+@pytest.fixture(scope="module", params=["0.4.0", "0.5.0", "today"])
+def library(request, tmp_path_factory):
+    file = RELEASES / request.param / "library.py"
+    if request.param == "today":
+        file = tmp_path_factory.mktemp("generated") / "library.py"
+        main(["classes", "--client", "--schema", str(SCHEMA), "--out", str(file)])
+    with pytest.MonkeyPatch.context() as monkeypatch:
+        yield imported(file, monkeypatch)
+
+
+@pytest.fixture(scope="module")
+def service(library):
+    client = weaviate.Client(":memory:")
+    client.schema.create(str(SCHEMA))
+    for title, words in ("Tides", 300), ("Waves", 200), ("Foam", 5):
+        client.data_object.create({"title": title, "wordCount": words}, "Article")
+    app = FastAPI()
+
+    class Search(BaseModel):
+        where: library.ArticleWhere | None = None
+        sort: list[library.ArticleSort]
+
+    @app.post("/search")
+    def search(search: Search):
+        query = client.query.get("Article", ["title"]).with_where(search.where).with_sort(search.sort)
+        return [row["title"] for row in query.do()["data"]["Get"]["Article"]]
+
+    @app.post("/echo")
+    def echo(where: library.ArticleWhere) -> library.ArticleWhere:
+        return where
+
+    with client:
+        yield TestClient(app)
+
+
+def test_a_filter_and_a_sort_from_a_request_work_in_a_query(service):
+    where = {"operator": "Or", "operands": [LONG, BY_RACHEL]}
+
+    assert service.post("/search", json={"where": where, "sort": [{"path": ["wordCount"]}]}).json() == [
+        "Waves",
+        "Tides",
+    ]
+    assert service.post("/echo", json=where).json() == where
+
+
+def test_a_wrong_filter_is_the_fault_of_the_request(service):
+    response = service.post("/search", json={"where": LONG | {"path": ["wordCont"]}, "sort": []})
+
+    (error,) = response.json()["detail"]
+    assert (response.status_code, error["loc"]) == (422, ["body", "where"])
+    assert "has no property wordCont" in error["msg"]
+
+
+def test_the_openapi_document_describes_them(service):
+    schemas = service.get("/openapi.json").json()["components"]["schemas"]
+
+    where = schemas["ArticleWhere-Input"]["properties"]
+    assert where["operands"]["items"] == {"$ref": "#/components/schemas/ArticleWhere-Input"}
+    assert "ContainsAny" in where["operator"]["enum"]
+    assert where["valueInt"]["anyOf"][0] == {"type": "integer"}
+    assert schemas["ArticleSort"]["properties"]["order"]["enum"] == ["asc", "desc"]
+
+
+@pytest.mark.parametrize(
+    "where",
+    [
+        {"path": ["len(title)"], "operator": "LessThan", "valueInt": 5},
+        {"path": ["_creationTimeUnix"], "operator": "GreaterThan", "valueDate": "2026-01-01T00:00:00Z"},
+        {"path": ["tags"], "operator": "ContainsAny", "valueTextArray": ["sea"]},
+        {"path": "rating", "operator": "IsNull", "valueBoolean": True},
+        {"operator": "Not", "operands": [BY_RACHEL]},
+    ],
+)
+def test_a_right_filter_passes_unchanged(library, where):
+    assert TypeAdapter(library.ArticleWhere).validate_json(json.dumps(where)) == where
+
+
+def nested(depth):
+    where = LONG
+    for _ in range(depth):
+        where = {"operator": "And", "operands": [where]}
+    return where
+
+
+@pytest.mark.parametrize(
+    ("name", "content", "message"),
+    [
+        ("ArticleWhere", [LONG], "valid dictionary"),
+        ("ArticleWhere", {}, "needs the key 'operator'"),
+        ("ArticleWhere", LONG | {"operator": "Above"}, "is 'Above'"),
+        ("ArticleWhere", LONG | {"limit": 3}, "has no key 'limit'"),
+        ("ArticleWhere", LONG | {"valueInt": "many"}, "must be int"),
+        ("ArticleWhere", LONG | {"path": ["title"]}, "takes valueText, not valueInt"),
+        ("ArticleWhere", {"operator": "And", "operands": [LONG, 1]}, r"operands\[1\] must be a dict"),
+        ("ArticleWhere", BY_RACHEL | {"path": ["hasAuthors", "Author", "age"]}, "Author has no property age"),
+        ("ArticleWhere", nested(2_000), "nested too deeply"),
+        ("ArticleSort", {"order": "asc"}, "needs the key 'path'"),
+        ("ArticleSort", {"path": ["title"], "order": "up"}, "is 'up'"),
+        ("ArticleSort", {"path": ["hasAuthors"]}, "don't sort by uuids or references"),
+    ],
+)
+def test_a_wrong_one_is_a_validation_error(library, name, content, message):
+    with pytest.raises(ValidationError) as caught:
+        TypeAdapter(getattr(library, name)).validate_python(content)
+
+    assert re.search(message, caught.value.errors()[0]["msg"])
+
+
+def test_a_path_can_lead_to_a_class_that_the_module_lacks(tmp_path, monkeypatch):
+    article = {"class": "Article", "properties": [{"name": "hasAuthors", "dataType": ["Author"]}]}
+    (tmp_path / "schema.json").write_text(json.dumps({"classes": [article]}))
+    main(["classes", "--client", "--schema", str(tmp_path / "schema.json"), "--out", str(tmp_path / "made.py")])
+
+    where = TypeAdapter(imported(tmp_path / "made.py", monkeypatch).ArticleWhere)
+
+    assert where.validate_python(BY_RACHEL) == BY_RACHEL
