@@ -84,6 +84,16 @@ def test_results_and_errors_load(load):
     assert "status_code=404" in repr(results["", "error"].response)
 
 
+def test_an_export_batch_of_0_4_0_gives_its_table():
+    pytest.importorskip("pyarrow")
+    batch = pickle.loads((HERE / "pickles" / "export_batch_0.4.0.pickle").read_bytes())
+
+    (row,) = batch.to_arrow().to_pylist()
+
+    assert (row["title"], row["vector"]) == ("Tides", [0.5, 1])
+    assert batch.to_dicts()[0]["properties"] == {"title": "Tides"}
+
+
 def attributes(thing, path=""):
     """Yield the path of each attribute in the objects of ours that a thing has."""
     if type(thing).__module__.startswith("weaviate.") and hasattr(thing, "__dict__"):

@@ -23,12 +23,6 @@ IDLE_SECONDS = 10.0
 """A worker thread ends after this time without work."""
 
 
-class _Depth(threading.local):
-    """The number of deliveries that this thread is inside of. Callbacks may use the batch."""
-
-    value = 0
-
-
 class ThreadEngine(Engine):
     """Sends the items of a batch. Thread-safe.
 
@@ -40,7 +34,7 @@ class ThreadEngine(Engine):
 
     def reset(self) -> None:
         """Start with an empty queue and without threads, as a forked child does."""
-        self._depth = _Depth()
+        self._delivering: list[int] = []  # a `threading.local` from before gevent's patch is one for all greenlets
         self._callback_lock = threading.RLock()
         self._threads: set[threading.Thread] = set()
         self._caller = Context()
@@ -72,7 +66,7 @@ class ThreadEngine(Engine):
     def flush(self, until: float | None = None) -> int:
         """Send everything that is queued now. Return the number of items that are left at the time `until`."""
         self._warn_if_stopped()
-        with self._flush(in_callback=self._depth.value > 0) as is_done:
+        with self._flush(in_callback=self._is_delivering) as is_done:
             self._wait(is_done, until)
         counts = self.queue.snapshot()
         return counts.pending + counts.sent
@@ -121,7 +115,12 @@ class ThreadEngine(Engine):
     @property
     def _has_workers(self) -> bool:
         """True if worker threads send what this thread adds. Callbacks send themselves."""
-        return (self.settings.num_workers > 1 or self._in_background) and self._depth.value == 0
+        return (self.settings.num_workers > 1 or self._in_background) and not self._is_delivering
+
+    @property
+    def _is_delivering(self) -> bool:
+        """True if this thread is inside of a delivery. Callbacks may use the batch."""
+        return threading.get_ident() in self._delivering
 
     def _wait(self, done: Callable[[], bool], until: float | None) -> None:
         """Wait until `done()` is true or until the time `until`. Without worker threads, this thread sends."""
@@ -136,7 +135,7 @@ class ThreadEngine(Engine):
                     left = None if until is None else until - self.connection.clock()
                     if done() or (left is not None and left <= 0):
                         return
-                    may_send = not self._threads if threaded else (self._depth.value > 0 or self.queue.is_idle_locked())
+                    may_send = not self._threads if threaded else (self._is_delivering or self.queue.is_idle_locked())
                     if may_send:
                         items = self._take_next_locked()
                     if not items:
@@ -145,8 +144,8 @@ class ThreadEngine(Engine):
 
     def _deliver(self, items: list[Item], until: float | None = None, *, keep_results: bool = False) -> Result:
         """Send items that were taken from the queue, and report the result."""
-        result = Result()
-        self._depth.value += 1
+        result, thread = Result(), threading.get_ident()
+        self._delivering += [thread]  # Ctrl-C could follow a call of `append`
         try:
             with self._delivery(items):
                 result = self.connection.drive(self._steps(items, until, keep_results=keep_results))
@@ -154,7 +153,7 @@ class ThreadEngine(Engine):
                     for results in result.lists:
                         self._call_back(results)
         finally:
-            self._depth.value -= 1
+            self._delivering.remove(thread)
         return result
 
     def _start_threads(self) -> None:
@@ -164,16 +163,23 @@ class ThreadEngine(Engine):
             # Workers outlive blocks, so each request takes the span of the caller who last had something sent.
             self._caller = copy_context() if self._in_background else self.connection.trace_context()
             self.queue.changed.notify_all()
-            while len(self._threads) < self.settings.num_workers:
-                thread = threading.Thread(target=self._work, name="weaviate-batch", daemon=True)
-                try:
-                    thread.start()
-                except RuntimeError:  # the interpreter is shutting down
-                    return
-                self._threads.add(thread)
+            missing = self.settings.num_workers - len(self._threads)
+        # Under gevent, a start lets other greenlets run. They would hang at a lock from before its patch.
+        for _ in range(missing):
+            counted = threading.Event()
+            try:
+                threading.Thread(target=self._work, args=(counted,), name="weaviate-batch", daemon=True).start()
+            except RuntimeError:  # the interpreter is shutting down
+                return
+            counted.wait()
 
-    def _work(self) -> None:
+    def _work(self, counted: threading.Event) -> None:
         changed = self.queue.changed
+        with changed:
+            counted.set()
+            if len(self._threads) >= self.settings.num_workers:
+                return  # another caller has started one meanwhile
+            self._threads.add(threading.current_thread())
         while True:
             with changed:
                 while not (items := self._take_next_locked()):
