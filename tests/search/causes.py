@@ -5,14 +5,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
-from tests.search.calls import Count, Delete, Get, Import, KeyWalk, OffsetWalk, Page
+from tests.search.calls import Count, Get, KeyWalk, OffsetWalk, Page
 from tests.search.drawn_classes import DATA_TYPES, NUMERIC
 from tests.search.plain_answers import conditions, name_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable
 
-    from tests.search.calls import Call, Write
+    from tests.search.calls import Call
     from tests.search.drawn_classes import Abilities
     from tests.search.plain_answers import Contents, Row
 
@@ -114,10 +114,6 @@ class KnownFault:
     """True if local mode must warn where it is right and the server is not."""
 
 
-def _is_on_read_only_shard(given: Circumstances, kind: type[Write]) -> bool:
-    return isinstance(given.call, kind) and given.call.may_fail
-
-
 KNOWN_FAULTS = [
     KnownFault(
         "length of a name with _",
@@ -210,22 +206,6 @@ KNOWN_FAULTS = [
         lambda given, server: not server.since("1.40") and given.counts_with_expiry() and given.has_expired_in_area(),
         outcomes=("wrong, as plain is", "worse than plain"),
         symptom="the call has other figures",
-        is_noted_locally=False,
-    ),
-    KnownFault(
-        "failures of a delete in a read-only shard",
-        "the server counts each read-only shard as one failed object, and the client returns that count",
-        lambda given, _: _is_on_read_only_shard(given, Delete),
-        outcomes=("wrong count", "wrong, as plain is"),
-        symptom="failed, but",
-        is_noted_locally=False,
-    ),
-    KnownFault(
-        "count of an import into a read-only shard",
-        "the server reports one failure for the whole shard, and the client counts its other objects as stored",
-        lambda given, _: _is_on_read_only_shard(given, Import),
-        outcomes=("wrong count",),
-        symptom="done, but it changed",
         is_noted_locally=False,
     ),
 ]

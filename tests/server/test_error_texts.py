@@ -13,8 +13,10 @@ from tests.unit.support import answer
 from weaviate._server import error_texts
 from weaviate._server.error_texts import LONG_WAITS, SHORT_WAITS
 from weaviate.connect import Response
+from weaviate.exceptions import item_error
 
 ID, OTHER = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11", "00000000-0000-4000-8000-00000000000f"
+BEACON = "weaviate://localhost"
 STRICT = {"AUTOSCHEMA_ENABLED": "false"}
 PREDICATES = {
     "is_uuid_taken": lambda text: error_texts.is_uuid_taken(text, ID),
@@ -74,6 +76,32 @@ def test_errors_of_objects_classes_and_tenants(server, weaviate_server):
 def test_a_class_without_an_index(weaviate_server):
     with api(weaviate_server) as http:
         assert matching(http.get("/schema/Missing/shards")) == {"has_no_index", "waits_for"}
+
+
+def test_errors_of_single_items_say_nothing_about_the_others(server, weaviate_server):
+    with api(server(weaviate_server.version, STRICT)) as http:
+        plain, shared = create_class(http), create_class(http, multiTenancyConfig={"enabled": True})
+        tenants = [{"name": "anna"}, {"name": "ben", "activityStatus": "COLD"}]
+        http.post(f"/schema/{shared}/tenants", json=tenants).raise_for_status()
+        http.post("/objects", json={"class": plain, "id": ID, "vector": [1, 2]}).raise_for_status()
+        link = {"next": [{"beacon": f"weaviate://localhost/{plain}/{OTHER}"}]}
+        objects = [
+            *({"class": plain, "properties": each} for each in ({"title": 1}, {"titel": ""}, {"id": 1}, link)),
+            *({"class": plain} | each for each in ({"vector": [1]}, {"tenant": "anna"})),
+            *({"class": shared, "tenant": tenant} for tenant in ("", "ben", "cleo")),
+            {"class": "Missing"},
+        ]
+        ends = [(plain, OTHER, "next", ""), (plain, ID, "nxt", ""), (shared, ID, "next", "anna")]
+        references = [
+            {"from": f"{BEACON}/{name}/{uuid}/{link}", "to": f"{BEACON}/{name}/{ID}", "tenant": tenant}
+            for name, uuid, link, tenant in ends
+        ]
+        results = http.post("/batch/objects", json={"objects": objects}).json()
+        results += http.post("/batch/references", json=references).json()
+
+    reasons = [reason for reason in map(item_error, results) if reason]
+    assert len(reasons) >= 12
+    assert [reason for reason in reasons if not error_texts.concerns_one_item(reason)] == []
 
 
 @pytest.mark.since("1.30")
@@ -196,3 +224,4 @@ def test_errors_of_providers(limited, module, status, body, waits):
 
     assert (single.status_code, error_texts.waits_for(single.text)) == (500, waits)
     assert error_texts.waits_for(result["result"]["errors"]["error"][0]["message"]) == waits
+    assert error_texts.concerns_one_item(item_error(result))

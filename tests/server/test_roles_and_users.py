@@ -1,6 +1,7 @@
 """`client.roles` and `client.users`, on real servers with the settings of the guide."""
 
 from datetime import UTC, datetime
+from functools import partial
 from uuid import uuid4
 
 import pytest
@@ -73,6 +74,36 @@ def test_every_permission_reads_back_as_it_was_written(admin, name):
     admin.roles.create(name, permissions)
 
     assert set(admin.roles.get(name).permissions) == set(permissions)
+
+
+@pytest.mark.parametrize("admin", [NEWEST], indirect=True)
+def test_a_key_for_one_tenant_deletes_its_objects(admin, name):
+    notes, where = name.title(), {"path": ["n"], "operator": "LessThan", "valueInt": 3}
+    properties = [{"name": "n", "dataType": ["int"]}]
+    admin.schema.create_class({"class": notes, "properties": properties, "multiTenancyConfig": {"enabled": True}})
+    admin.schema.add_class_tenants(notes, ["anna", "ben"])
+    admin.batch.import_objects([{"n": n} for n in range(5)], notes, tenant="anna")
+    admin.roles.create(name, [Permissions.classes(notes, read=True), Permissions.data(notes, tenant="anna", **ALL)])
+    key = admin.users.create(name)
+    admin.users.assign_roles(name, name)
+    delete = partial(admin.with_options(headers={"Authorization": f"Bearer {key}"}).batch.delete_objects, notes)
+
+    preview = delete(where, "verbose", dry_run=True, tenant="anna")["results"]
+    by_admin = admin.batch.delete_objects(notes, where, "verbose", dry_run=True, tenant="anna")["results"]
+    admin.schema.update_class_shard(notes, "READONLY", "anna")
+    refused = delete(where, tenant="anna")["results"]
+    admin.schema.update_class_shard(notes, "READY", "anna")
+    deleted = delete(where, tenant="anna", all=True)["results"]
+
+    assert preview | {"limit": 10_000} == by_admin
+    assert [(each["matches"], each["successful"], each["failed"]) for each in (refused, deleted)] == [
+        (3, 0, 3),
+        (3, 3, 0),
+    ]
+    with pytest.raises(UnexpectedStatusCodeException, match="Delete in batch.*403"):
+        delete(where, tenant="ben")
+    with pytest.raises(UnexpectedStatusCodeException, match="no such prop"):
+        delete(where | {"path": ["m"]}, tenant="anna")
 
 
 def test_a_role_is_changed_and_deleted(admin, name):

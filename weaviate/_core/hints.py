@@ -11,7 +11,18 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+LACK_OF_RESOURCES = r"store is read-only|^shard is read-only|: read only\b|memory pressure|no space left on device"
+"""The errors of a server whose disk or memory is full."""
+
 _ADVICE = (
+    (
+        LACK_OF_RESOURCES,
+        (
+            "Servers refuse writes if their disk (by default at 90%) or memory is full, and during a schema change. "
+            "Free some space or wait for the change, then check schema.get_class_shards, and if needed call "
+            'schema.update_class_shard(class_name, "READY")'
+        ),
+    ),
     (r"Cannot query field .(id|vector|distance|certainty|score)\b", r"Use with_additional('\1')"),
     (r"Cannot query field .uuid\b", "Use with_additional('id')"),
     (

@@ -9,6 +9,8 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from weaviate._core.hints import LACK_OF_RESOURCES
+
 if TYPE_CHECKING:
     from weaviate.connect.transport import Response
     from weaviate.exceptions import HasStatusAndBody
@@ -93,6 +95,71 @@ def is_after_storing(text: str) -> bool:
         r"|context (deadline|canceled)|enough replicas|^replica ",
         text,
     )
+
+
+# Errors in a batch that stand for more items than they name. Servers report the other items as stored.
+#
+# * Before 1.40, a shard that is read-only or does not load has one error for all its objects or references, which its
+#   first one gets. With replicas, each gets it:
+#   https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_objects.go#L37-L39
+#   https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_references.go#L32-L34
+#   https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_lazyloader.go#L265-L268
+# * 1.30 does so for any failure to get a shard. If it can't get the status of tenants, one error stands for the class:
+#   https://github.com/weaviate/weaviate/blob/v1.30.23/adapters/repos/db/index.go#L940-L945
+# * After a panic, 1.24 and 1.30 fail the first objects of the class in place of those of the shard:
+#   https://github.com/weaviate/weaviate/blob/v1.30.23/adapters/repos/db/index.go#L972-L990
+# * Of several objects with one uuid, a shard writes only the last, and the others succeed even if that one fails.
+# * In a batch delete, all versions have one failure without a uuid for a shard that is read-only or out of reach:
+#   https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L34-L38
+#
+# A lack of memory for the batch fails the whole request. Usage limits, indexes and their queues name each item.
+
+_OF_ONE_ITEM = (
+    # values and names
+    r"^invalid |^(nested )?property |^'[^']*' is |^object has an empty class|^auto-schema|not present in schema"
+    r"|no such prop|forbidden action"
+    # tenants and references
+    r"|multi-tenancy|tenant not active|object with id|^(source|target)\b"
+    # vectors
+    r"|vector with length|vector lengths|vector dimensions|insert to (multi )?vector index|named vector"
+    r"|does not have configuration for vector|multiple vectors"
+    # vectorizers
+    r"|vectoriz|^update (reference )?vector|(?i:api[ _-]?key)|rate limit"
+)
+
+
+def is_shard_refusal(text: str) -> bool:
+    """Return True if a shard has refused its whole part of a batch, because it is read-only or does not load."""
+    return _has(
+        "^((store|shard) is read-only|(memory pressure: cannot|Unable to|acquiring permit to) load shard)", text
+    )
+
+
+def concerns_one_item(text: str) -> bool:
+    """Return True if an error in a batch is known to say nothing about other items. False for every new wording."""
+    if is_shard_refusal(text):
+        return False
+    known = is_name_taken, is_not_in_schema, is_tenant_missing, has_no_index, lacks_node, provider_status
+    return _has(_OF_ONE_ITEM, text) or any(is_known(text) for is_known in known)
+
+
+def is_of_storage(text: str) -> bool:
+    """Return True if an error has a word of the layers below validation: shards, their files, and the cluster."""
+    return _has(
+        r"(?i)shard|\bstor(e|age)|index|bucket|segment|lsm|queue|disk|memory|file|space|read.only|shut|tenant|node"
+        r"|replica|leader|raft|rpc|query|context|time(d )?out|unexpected error",
+        text,
+    )
+
+
+def lacks_resources(text: str) -> bool:
+    """Return True for the errors of a write that a full disk or full memory causes."""
+    return not text.startswith("invalid ") and _has(LACK_OF_RESOURCES, text)
+
+
+def has_no_delete_reply(text: str) -> bool:
+    """Return True if a message has deleted what it could, and has no verbose reply because a shard has failed."""
+    return text.startswith("batch delete reply")
 
 
 # Queries

@@ -25,6 +25,7 @@ from weaviate.batch.outcomes import (
     rejected_items,
 )
 from weaviate.batch.settings import DefaultRetries
+from weaviate.batch.silence import SilenceCheck
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.flow import Pause, Together, respond
 from weaviate.connect.message_api import may_have_stored, needs_rest
@@ -240,6 +241,7 @@ class Delivery:
         """Read the result of each item. Items that the response says nothing about are sent again."""
         if not self._read_all and all_stored(chunk.items, response):
             self._retries.refund(1)
+            self._sizer.look_ups_in_vain = 0
             return self._mark_stored(chunk.items)
         results = item_results(response, chunk.items)
         unclear = [item for item, result in zip(chunk.items, results, strict=True) if result is None]
@@ -248,6 +250,8 @@ class Delivery:
             for item, result in zip(chunk.items, results, strict=True)
             if result is not None and item.state is SENT
         ]
+        silence = SilenceCheck(self._limited_connection, self._end_of_look_ups(), self._settings, self._sizer)
+        answers = yield from silence.corrected(answers)
         following = self._mark_stored([item for item, _, reason in answers if reason is None])
         _doubt([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
         rejected = rejected_items(answers)
@@ -412,18 +416,19 @@ class Delivery:
         This takes one read timeout at most. Objects that were not looked up by then are sent again. So are all objects
         with one uuid if one of them is missing, because the last one has to win.
         """
-        end = self._connection.clock() + self._connection.timeouts.read
-        if self._until is not None:
-            end = min(end, self._until)
+        end = self._end_of_look_ups()
         found = yield Together([self._is_stored(item, end) for item in objects], LOOKUPS_AT_ONCE)
         missing = {item.key for item, stored in zip(objects, found, strict=True) if not stored}
         self._mark_found([item for item in objects if item.key not in missing])
+
+    def _end_of_look_ups(self) -> float:
+        return self._connection.clock() + min(self._connection.timeouts.read, self._seconds_left())
 
     def _mark_found(self, items: Sequence[Item]) -> None:
         self._queue.late.arrived(items)
         self._queue.mark_stored(items)
 
-    def _is_stored(self, item: Item, until: float) -> Steps[bool]:
+    def _is_stored(self, item: Item, until: float) -> Steps[bool | None]:
         if self._connection.clock() >= until:
             return False
         return (yield from has_object(self._limited_connection(until), item, self._settings.consistency_level))

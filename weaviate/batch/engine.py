@@ -19,6 +19,7 @@ from typing import TYPE_CHECKING, Any, Self
 from weaviate._server.patience import Patience
 from weaviate.batch.delivery import NO_RETRIES, Delivery, Result
 from weaviate.batch.items import Item, State
+from weaviate.batch.outcomes import failed_result
 from weaviate.batch.queue import ItemQueue
 from weaviate.batch.settings import DefaultRetries
 from weaviate.batch.sizing import POLL_SECONDS, Pacer, Sizer, queue_seconds
@@ -283,7 +284,7 @@ def results_of(items: Sequence[Item], result: Result) -> list[JsonObject]:
 def _default_result(item: Item) -> JsonObject:
     if item.state is State.STORED:
         return {**item.json, "result": {"status": "SUCCESS"}}
-    return {**item.json, "result": {"status": "FAILED", "errors": {"error": [{"message": item.reason}]}}}
+    return failed_result(item, item.json, item.reason)
 
 
 def warn_of_loss(number: int, when: str) -> None:

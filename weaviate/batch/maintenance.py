@@ -8,21 +8,25 @@ from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type, class_name_of
-from weaviate._core.definitions import replication_factor, section
+from weaviate._core.definitions import omit, replication_factor, section
+from weaviate._core.hints import with_advice
 from weaviate._core.uuids import uuid_text
 from weaviate._server.catalog import find_class, read_nodes
+from weaviate._server.error_texts import has_no_delete_reply, lacks_resources
 from weaviate._server.patience import Patience
 from weaviate._server.schema_calls import list_shards
 from weaviate.connect import operations
+from weaviate.connect.encoding import encode_json
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.flow import Pause
-from weaviate.connect.message_api import RefusedCall, call
-from weaviate.connect.operations import decode_object, expect
+from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, call
+from weaviate.connect.operations import decode_object, expect, unexpected_status
 from weaviate.exceptions import (
     QueryTypeError,
     QueryValueError,
     UnexpectedStatusCodeException,
     WeaviateConnectionError,
+    item_error,
 )
 from weaviate.warnings import warn_caller
 
@@ -31,10 +35,15 @@ if TYPE_CHECKING:
 
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.connect.transport import Response
     from weaviate.types import JsonObject
 
 POLL_SECONDS = 0.25
 _BUSY = frozenset({"INDEXING", "LOADING"})
+_CONTEXT = "Delete in batch"
+
+_FAILED_SHARD: JsonObject = {"uuid": b"", "successful": False, "error": "shard is read-only, or its node is down"}
+"""The entry of a reply for a shard that has failed, where the server does not say why."""
 
 
 @dataclass(frozen=True)
@@ -72,7 +81,7 @@ class Deletion:
         given = replace(self, where=rest_where(self.where))
         if dry_run:
             right, _ = yield from given._with_right_filter()
-            return given._as_given((yield from right.by_rest(dry_run=True)), right)
+            return given._as_given((yield from right._request(dry_run=True)), right)
         return (yield from given.repeated() if repeat else given.once())
 
     def once(self) -> Flow[JsonObject]:
@@ -80,7 +89,7 @@ class Deletion:
         right, is_provisional = yield from self._with_right_filter()
         if not is_provisional:
             return self._as_given((yield from right._send()), right)
-        preview = yield from replace(right, output="verbose").by_rest(dry_run=True)
+        preview = yield from replace(right, output="verbose")._request(dry_run=True)
         uuids = [item["id"] for item in _objects(preview) if item.get("id")]
         checked, _ = yield from self._with_right_filter(among=uuids)
         answer = yield from checked._send()
@@ -95,11 +104,11 @@ class Deletion:
         try:
             right = yield from QueryApi(self.connection).write_filter(self.class_name, self.tenant, where, among)
         except QueryValueError:
-            yield from self.by_rest(dry_run=True)  # raises the usual error for an unknown class or a wrong filter
+            yield from self._request(dry_run=True)  # raises the usual error for an unknown class or a wrong filter
             raise
         deletion = self if right.where is where else replace(self, where=rest_where(right.where))
         if right.warning:
-            yield from deletion.by_rest(dry_run=True)  # a wrong filter gets its error in place of the warning
+            yield from deletion._request(dry_run=True)  # a wrong filter gets its error in place of the warning
             warn_caller(right.warning, UserWarning)
         return deletion, right.is_provisional
 
@@ -107,29 +116,68 @@ class Deletion:
         """Return a response that has the user's filter, and not the one that was sent."""
         return answer if sent is self else answer | {"match": section(answer, "match") | {"where": self.where}}
 
-    def by_rest(self, *, dry_run: bool = False) -> Flow[JsonObject]:
-        """Delete by the client's clock."""
+    def _request(self, *, dry_run: bool = False) -> Flow[JsonObject]:
+        """Delete by the REST API and the client's clock, or by a message if the key is only for this tenant."""
         match = {"class": self.class_name, "where": self.where}
         body: JsonObject = {"match": match, "output": self.output, "dryRun": dry_run}
         response = yield operations.batch_objects_delete.build(
             body=body if dry_run else body | _now(), consistency_level=self.consistency_level, tenant=self.tenant
         )
-        return decode_object(expect(response, "Delete in batch", 200), "Delete in batch")
+        # To check the filter, the REST API needs the permission to read all tenants, and a message only this one:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/batch_delete.go#L195-L199
+        if response.status_code == 403 and self.tenant is not None and self.connection.apis.allows_messages:
+            answer = body | _now() | {"results": (yield from self._in_tenant(response, dry_run=dry_run))}
+        else:
+            answer = decode_object(expect(response, _CONTEXT, 200), _CONTEXT)
+        return answer if dry_run else _with_failed_shards(answer)
+
+    def _in_tenant(self, forbidden: Response, *, dry_run: bool) -> Flow[JsonObject]:
+        """Return the results of a message. Its errors are raised as those of the REST API."""
+        try:
+            return (yield from self._by_message(dry_run=dry_run))
+        except RefusedCall as error:
+            content = encode_json({"error": [{"message": str(error)}]}, "error")
+            raise unexpected_status(replace(forbidden, status_code=500, content=content), _CONTEXT) from None
+        except MessagesUnavailableError as error:  # below 500, something before the server has refused the message
+            raise unexpected_status(
+                error.response if error.response.status_code >= 500 else forbidden, _CONTEXT
+            ) from None
+        except UnexpectedStatusCodeException as error:
+            raise unexpected_status(cast("Response", error.response), _CONTEXT) from None
+
+    def _by_message(self, *, dry_run: bool) -> Flow[JsonObject]:
+        message = self._message() | {"dryRun": dry_run}
+        try:
+            reply = yield from call("BatchDelete", message)
+        except RefusedCall as error:
+            if not has_no_delete_reply(str(error)):
+                raise
+            # The tenant's only shard has failed, so nothing was deleted. The short reply has numbers, but no reason.
+            reply = yield from call("BatchDelete", message | {"verbose": False})
+            reply["objects"] = [_FAILED_SHARD] if reply["failed"] else []
+        results = self._results(reply)
+        if reply["matches"] > len(reply["objects"]) and not reply["failed"]:  # only then does a reply show the limit
+            results["limit"] = reply["successful"]
+        if not dry_run:
+            return results
+        listed = [omit(item, "errors") | {"status": "DRYRUN"} for item in _objects({"results": results})]
+        return results | {"successful": 0, "failed": 0, "objects": (self.output == "verbose" and listed) or None}
 
     def _send(self) -> Flow[JsonObject]:
         """Send the filter as it is. The deletion has the time of the server if that has messages."""
         if not (yield from self._takes_message()):
-            return (yield from self.by_rest())
+            return (yield from self._request())
         # Messages take filters that the REST API refuses, have no statuses for errors, and lack `match` and `limit`.
-        preview = yield from self.by_rest(dry_run=True)
+        preview = yield from self._request(dry_run=True)
         try:
             fallback, reply = yield from Fallback.attempt(self.connection.apis, call("BatchDelete", self._message()))
         except (RefusedCall, QueryTypeError, QueryValueError):
             # Servers also refuse to reply if a shard has failed, after they have deleted in the others.
             fallback, reply = Fallback(), None
         if reply is not None:
-            return preview | _now() | {"dryRun": False, "results": section(preview, "results") | self._results(reply)}
-        answer = yield from self.by_rest()
+            results = section(preview, "results") | self._results(reply)
+            return _with_failed_shards(preview | _now() | {"dryRun": False, "results": results})
+        answer = yield from self._request()
         fallback.report_success(self.connection.apis)
         return _with_vanished(answer, preview)
 
@@ -140,7 +188,7 @@ class Deletion:
         while True:
             answer = yield from patience.repeat(self.once, self.class_name)
             if not 0 < _count(answer, "successful") < _count(answer, "matches"):
-                return _with_deleted(answer, number, deleted)
+                return _with_deleted(_with_rest_failed(answer), number, deleted)
             number += _count(answer, "successful")
             deleted += [item for item in _objects(answer) if item.get("status") == "SUCCESS"]
 
@@ -186,10 +234,10 @@ def _now() -> JsonObject:
 
 
 def _rest_result(item: JsonObject) -> JsonObject:
-    uuid = uuid_text(int.from_bytes(item["uuid"]))
+    named = {"id": uuid_text(int.from_bytes(item["uuid"]))} if item["uuid"] else {}
     if item["successful"]:
-        return {"id": uuid, "status": "SUCCESS"}
-    return {"errors": {"error": [{"message": item["error"]}]}, "id": uuid, "status": "FAILED"}
+        return named | {"status": "SUCCESS"}
+    return {"errors": {"error": [{"message": item["error"]}]}, **named, "status": "FAILED"}
 
 
 def _count(answer: JsonObject, key: str) -> int:
@@ -198,6 +246,44 @@ def _count(answer: JsonObject, key: str) -> int:
 
 def _objects(answer: JsonObject) -> list[JsonObject]:
     return section(answer, "results").get("objects") or []
+
+
+def _attempted(answer: JsonObject) -> int:
+    """Return the number of matches that the server took up in one request."""
+    return min(_count(answer, "matches"), _count(answer, "limit") or _count(answer, "matches"))
+
+
+def _is_of_shard(item: JsonObject) -> bool:
+    """Return True for an entry that stands for all matches in a shard, even if there are none."""
+    return not item.get("id") and item.get("status") != "SUCCESS"
+
+
+def _with_failed_shards(answer: JsonObject) -> JsonObject:
+    """Return a response in which `failed` counts objects. Servers count a shard that is read-only as one."""
+    objects = [_with_advice(item) for item in _objects(answer)]
+    if not objects:
+        return answer
+    results = section(answer, "results") | {"objects": objects}
+    if any(map(_is_of_shard, objects)):
+        results["failed"] = max(0, _attempted(answer) - _count(answer, "successful"))
+        if not results["failed"]:
+            results["objects"] = [item for item in objects if not _is_of_shard(item)] or None
+    return answer | {"results": results}
+
+
+def _with_advice(item: JsonObject) -> JsonObject:
+    reason = item_error({"result": item})
+    if reason is None or not lacks_resources(reason):
+        return item
+    return item | {"errors": {"error": [{"message": with_advice(reason)}]}}
+
+
+def _with_rest_failed(answer: JsonObject) -> JsonObject:
+    """Return the last response of a repeated deletion. Failures have kept it from the matches beyond the limit."""
+    if not _count(answer, "failed"):
+        return answer
+    failed = _count(answer, "matches") - _count(answer, "successful")
+    return answer | {"results": section(answer, "results") | {"failed": failed}}
 
 
 def _with_deleted(answer: JsonObject, number: int, objects: list[JsonObject]) -> JsonObject:
@@ -210,11 +296,12 @@ def _with_deleted(answer: JsonObject, number: int, objects: list[JsonObject]) ->
 
 def _with_unlisted(answer: JsonObject, preview: JsonObject) -> JsonObject:
     """Return a response with the matches and failures for which a verbose dry run had no uuids."""
-    failures = [item for item in _objects(preview) if not item.get("id")]
-    listed = len(_objects(preview)) - len(failures)
+    listed = sum(not _is_of_shard(item) for item in _objects(preview))
+    failed = max(0, _attempted(preview) - listed) if listed < len(_objects(preview)) else 0
+    failures = [_with_advice(_rest_result(_FAILED_SHARD))] if failed else []
     totals: JsonObject = {
         "matches": _count(answer, "matches") + max(0, _count(preview, "matches") - listed),
-        "failed": _count(answer, "failed") + len(failures),
+        "failed": _count(answer, "failed") + failed,
         "objects": _objects(answer) + failures or None,
     }
     return answer | {"results": section(answer, "results") | totals}

@@ -37,6 +37,9 @@ if TYPE_CHECKING:
 # What the response to a batch says about each item, and which rejected items are sent again.
 
 
+Answer: TypeAlias = tuple["Item", "JsonObject", str | None]
+"""An item, its result in the form of the REST API, and the error in that result."""
+
 _STORED = b'"result":{"status":"SUCCESS"}'
 
 _MOST_SPLITS_IN_VAIN = 32
@@ -77,10 +80,14 @@ def _message_results(errors: Sequence[JsonObject], items: Sequence[Item]) -> lis
     results: list[JsonObject | None] = [{} for _ in items]
     for error in errors:
         index: int = error["index"]
-        item = items[index]
-        sent = {"id": item.uuid} if item.kind == "object" else item.json
-        results[index] = {**sent, "result": {"status": "FAILED", "errors": {"error": [{"message": error["error"]}]}}}
+        results[index] = failed_result(items[index], {}, error["error"])
     return results
+
+
+def failed_result(item: Item, result: JsonObject, reason: str) -> JsonObject:
+    """Return the result of an item as a failure. Those of the message API are empty, and get what names the item."""
+    sent = result or ({"id": item.uuid} if item.kind == "object" else item.json)
+    return {**sent, "result": {"status": "FAILED", "errors": {"error": [{"message": reason}]}}}
 
 
 class Rejections:
@@ -124,7 +131,7 @@ class Rejections:
             hopeless -= {(item.class_name, waits) for item in items for waits in (SHORT_WAITS, LONG_WAITS)}
 
 
-def rejected_items(answers: Sequence[tuple[Item, JsonObject, str | None]]) -> dict[Item, str]:
+def rejected_items(answers: Sequence[Answer]) -> dict[Item, str]:
     """Return the rejected items with their reasons, except those that a later item with their uuid has replaced."""
     rejected = {item: reason for item, _, reason in answers if reason is not None}
     stored = {item.key: item.sequence for item, _, reason in answers if reason is None} if rejected else {}
@@ -201,15 +208,15 @@ def _late_key(item: Item) -> str | int:
     return item.uuid if item.kind == "object" else item.sequence
 
 
-def has_object(connection: BaseConnection, item: Item, consistency_level: str | None) -> Steps[bool]:
-    """Return True if the server has an object as it was sent, and False if it does not or if the look-up fails."""
+def has_object(connection: BaseConnection, item: Item, consistency_level: str | None) -> Steps[bool | None]:
+    """Return True if the server has an object as it was sent, False if it does not, and None if the look-up fails."""
     try:
         exists = object_exists(item.uuid, item.class_name, consistency_level=consistency_level, tenant=item.tenant)
         if not (yield from connection.steps(exists)):
             return False
         return (yield from connection.steps(is_stored(item.json, consistency_level)))
     except (WeaviateBaseError, AttributeError, TypeError):  # no response, or one that is not an object
-        return False
+        return None
 
 
 def count_references(

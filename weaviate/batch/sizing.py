@@ -66,6 +66,8 @@ class Sizer:
         self.hopeless: set[tuple[str, int]] = set()
         self.splits_in_vain = Counter[str]()
         """For each class, how often refused objects were sent again in halves since one was stored."""
+        self.look_ups_in_vain = 0
+        """How many items without an error of their own were not found, since the last response without a doubt."""
         rate = settings.objects_per_minute
         self._most_objects = sys.maxsize if rate is None else math.ceil(rate / 60)
         self._resize("object", size)

@@ -18,7 +18,13 @@ from weaviate._core.definitions import (
 )
 from weaviate._core.objects import ObjectContent, differences, vector_fields
 from weaviate._server.catalog import send_when_loaded
-from weaviate._server.error_texts import is_target_missing, is_tenant_missing, is_uuid_taken, takes_no_tenant
+from weaviate._server.error_texts import (
+    concerns_one_item,
+    is_target_missing,
+    is_tenant_missing,
+    is_uuid_taken,
+    takes_no_tenant,
+)
 from weaviate._server.objects import Pager
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_list, decode_object, expect
@@ -248,6 +254,9 @@ class ObjectAccess:
         failed: dict[str, str] = {}
         for start in range(0, len(bodies), _BATCH):
             failed |= yield from self._write_batch(bodies[start : start + _BATCH])
+        if cause := next((reason for reason in failed.values() if not concerns_one_item(reason)), None):
+            silent = {uuid: content for uuid, content in objects.items() if uuid not in failed}
+            failed |= dict.fromkeys((yield from self.unequal(silent, (yield from self.read(silent)))), cause)
         return failed
 
     def _write_batch(self, bodies: list[JsonObject]) -> Flow[dict[str, str]]:

@@ -27,6 +27,7 @@ TRANSIENT = ("500", "502 html", "503", "reset", "timeout", "empty", "no list", "
 FAULTS = (*TRANSIENT, *(f"{fault} stored" for fault in TRANSIENT), "429", "refused", "422", "400", "401", "items fail")
 
 LOST = "no such class"
+NO_SOURCE = "no object with id"
 MISSING = object()
 CUT = Response(200, {"content-type": "application/proto"}, b"\x12\x40\x08")
 
@@ -147,7 +148,7 @@ class FaultServer:
         class_name, uuid, name = item["from"].split("/")[3:]
         source = (class_name, item.get("tenant"), uuid)
         if source not in self.objects:
-            return _result(item, "no such object")
+            return _result(item, NO_SOURCE)
         self.references[*source, name, item["to"]] += 1
         return _result(item)
 

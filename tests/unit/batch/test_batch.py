@@ -230,7 +230,7 @@ def test_rejected_items_are_reported(server, reference):
                 batch.add_data_object({"n": 3}, "Nowhere", ID, tenant="reader")
 
     (failed,) = batch.failed_references if reference else batch.failed_objects
-    reason = "no such object" if reference else LOST
+    reason = "no object with id" if reference else LOST
     assert (failed.uuid, failed.tenant, failed.reason, failed.stored, failed.status, failed.attempts) == (
         *(ID, "reader", reason, False, 200),
         1,

@@ -82,7 +82,7 @@ def test_a_message(capsys):
 
 
 def test_references_are_messages_too(capsys):
-    errors = [{"index": 1, "error": "no such object"}]
+    errors = [{"index": 1, "error": "no object with id"}]
     batch, server = batch_and_server(reply_with("BatchObjectsReply", {"errors": errors}))
     batch.configure(dynamic=False, consistency_level="ONE")
 
@@ -110,8 +110,11 @@ def test_references_are_messages_too(capsys):
     }
     source = f"weaviate://localhost/Article/{IDS[2]}/by"
     (failed,) = batch.failed_references
-    assert (failed.reason, failed.item) == ("no such object", {"from": source, "to": f"weaviate://localhost/{IDS[3]}"})
-    assert capsys.readouterr().out == f"{source} was not stored: no such object\n"
+    assert (failed.reason, failed.item) == (
+        "no object with id",
+        {"from": source, "to": f"weaviate://localhost/{IDS[3]}"},
+    )
+    assert capsys.readouterr().out == f"{source} was not stored: no object with id\n"
 
 
 def test_errors_belong_to_their_objects():

@@ -1,0 +1,172 @@
+"""Items without an error, in a response where one error may stand for many."""
+
+from uuid import UUID
+
+import pytest
+
+from tests.unit.batch.fault_server import FaultServer, batch_on
+from tests.unit.support import answer
+from weaviate import Retry, WeaviateErrorRetryConf
+
+IDS = [str(UUID(int=number)) for number in range(3000)]
+READ_ONLY = "store is read-only due to: resource pressure"
+
+
+class Shards(FaultServer):
+    """A server whose shard with the even uuids has one error for its part of a request, and stores none of it."""
+
+    def __init__(self, error=READ_ONLY, *, times=1000, may_read=True):
+        super().__init__()
+        self.error, self.times, self.may_read = error, times, may_read
+        self.before_batch = self._begin
+        self._is_first = True
+
+    @property
+    def look_ups(self):
+        return [line for line in self.lines if "/v1/objects/" in line]
+
+    def send(self, request, deadline):
+        if self.may_read or request.method == "POST":
+            return super().send(request, deadline)
+        self.lines.append(f"{request.method} {request.target}")
+        return answer(403)
+
+    def _begin(self, items):
+        self._is_first = True
+        self.times -= 1
+
+    def _store(self, item):
+        uuid = item.get("id") or item["from"].split("/")[4]
+        if self.times < 0 or UUID(uuid).int % 2:
+            return super()._store(item)
+        is_first, self._is_first = self._is_first, False
+        failed = {"status": "FAILED", "errors": {"error": [{"message": self.error}]}}
+        return item | {"result": failed if is_first else {"status": "SUCCESS"}}
+
+
+@pytest.fixture(params=["REST", "messages"])
+def run(request):
+    """Sends objects in requests of 100, and returns the batch."""
+
+    def send(server, uuids, tenant=None, **settings):
+        defaults = {"batch_size": 100, "dynamic": False, "callback": None}
+        batch = batch_on(server, retry=Retry(), use_messages=request.param == "messages", **defaults | settings)
+        for number, uuid in enumerate(uuids):
+            batch.add_data_object({"n": number}, "Article", uuid, tenant=tenant)
+        batch.flush()
+        return batch
+
+    return send
+
+
+def failures(batch):
+    return {item.uuid: item.stored for item in batch.failed_objects}
+
+
+@pytest.mark.parametrize("error", [READ_ONLY, "Unable to load shard a: broken", "a wording of a later version"])
+def test_only_what_is_found_as_it_was_sent_counts_as_stored_and_nothing_is_sent_twice(run, error):
+    server = Shards(error)
+    server.objects["Article", None, IDS[2]] = {"class": "Article", "id": IDS[2], "properties": {"n": -1}}
+
+    batch = run(server, IDS[:6], consistency_level="ALL")
+
+    assert failures(batch) == {IDS[0]: False, IDS[2]: False, IDS[4]: False}
+    assert all(item.reason.startswith(error) for item in batch.failed_objects)
+    assert (batch.snapshot().stored, len(server.batches)) == (3, 1)
+    assert all("consistency_level=ALL" in line for line in server.look_ups)
+
+
+def test_the_reason_names_the_disk_and_the_memory_and_what_to_do(run):
+    (reason,) = {item.reason for item in run(Shards(), IDS[:4]).failed_objects}
+
+    assert all(word in reason for word in ("disk", "memory", "update_class_shard"))
+
+
+def test_without_the_permission_to_read_the_others_are_unknown(run):
+    server = Shards(may_read=False)
+
+    batch = run(server, IDS[:100])
+
+    assert failures(batch) == {IDS[0]: False} | dict.fromkeys(IDS[1:100])
+    assert len(server.look_ups) <= 4
+
+
+def test_a_tenant_has_one_shard_and_needs_no_look_up(run):
+    server = Shards()
+
+    batch = run(server, IDS[:10:2], tenant="anna")
+
+    assert (failures(batch), server.look_ups) == (dict.fromkeys(IDS[:10:2], False), [])
+
+
+def test_a_full_disk_does_not_cost_a_request_for_each_row(run):
+    server = Shards()
+
+    batch = run(server, IDS[::2])
+
+    assert (batch.snapshot().stored, len(batch.failed_objects)) == (0, 1500)
+    assert len(server.look_ups) <= 1004
+
+
+@pytest.mark.parametrize(
+    ("error", "settings"),
+    [("shard is not ready", {}), (READ_ONLY, {"weaviate_error_retries": WeaviateErrorRetryConf(1)})],
+)
+def test_missing_objects_are_sent_again_with_the_one_that_has_the_error(run, error, settings):
+    server = Shards(error, times=1)
+
+    batch = run(server, IDS[:6], **settings)
+
+    assert (failures(batch), len(server.objects)) == ({}, 6)
+    assert [uuid for uuids in server.sent[1:] for uuid in uuids] == IDS[:6:2]
+
+
+@pytest.mark.parametrize(
+    "error", ["invalid text property 'a': store is read-only", "OpenAI API failed with status: 401"]
+)
+def test_an_error_of_one_item_costs_no_request(run, error):
+    server = Shards(error)
+
+    batch = run(server, [IDS[0], IDS[1], IDS[3]])
+
+    assert (failures(batch), len(server.lines)) == ({IDS[0]: False}, 1)
+
+
+@pytest.mark.filterwarnings("ignore:Dep002")
+def test_an_object_that_the_shard_skipped_for_a_later_one_with_its_uuid_fails_with_that_one():
+    refused = {"status": "FAILED", "errors": {"error": [{"message": "new node has a vector with length 1"}]}}
+    server = FaultServer()
+    server._store = lambda item: item | {"result": refused if item["properties"] else {"status": "SUCCESS"}}
+    batch = batch_on(server, batch_size=None)
+    for properties in ({}, {"n": 1}):
+        batch.add_data_object(properties, "Article", IDS[0])
+
+    assert [each["result"] for each in batch.create_objects()] == [refused, refused]
+
+
+def test_a_callback_gets_the_corrected_results(run):
+    results = []
+
+    run(Shards(), IDS[:4], callback=results.extend)
+
+    assert [(each["id"], each["result"]["status"]) for each in results] == [
+        (IDS[0], "FAILED"),
+        (IDS[1], "SUCCESS"),
+        (IDS[2], "FAILED"),
+        (IDS[3], "SUCCESS"),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("may_read", "expected"), [(True, {0: False, 2: False}), (False, {0: False, 1: None, 2: None})]
+)
+def test_references_are_looked_up_too(run, may_read, expected):
+    server = Shards(times=0)
+    batch = run(server, IDS[:3])
+    server.times, server.may_read = 1, may_read
+
+    for uuid in IDS[:3]:
+        batch.add_reference(uuid, "Article", "next", IDS[0], "Article")
+    batch.flush()
+
+    assert {UUID(item.uuid).int: item.stored for item in batch.failed_references} == expected

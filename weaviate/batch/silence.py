@@ -1,0 +1,140 @@
+"""Check the items that have no error, in a response where one error may stand for many.
+
+`weaviate._server.error_texts` lists these cases. A response without such an error costs no request.
+"""
+
+from __future__ import annotations
+
+from contextlib import suppress
+from typing import TYPE_CHECKING
+
+from weaviate._core.definitions import section
+from weaviate._core.hints import with_advice
+from weaviate._server.catalog import visible_class
+from weaviate._server.error_texts import concerns_one_item, is_of_storage, is_shard_refusal, lacks_resources
+from weaviate.batch.outcomes import LOOKUPS_AT_ONCE, count_references, failed_result, has_object, reference_of
+from weaviate.connect.flow import Together
+from weaviate.exceptions import WeaviateBaseError
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Sequence
+
+    from weaviate.batch.items import Item
+    from weaviate.batch.outcomes import Answer
+    from weaviate.batch.settings import BatchSettings
+    from weaviate.batch.sizing import Sizer
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Steps
+
+MOST_LOOK_UPS_IN_VAIN = 1000
+"""After this many, items in doubt are reported as unknown. Otherwise a full disk would cost a request for each row."""
+
+
+class SilenceCheck:
+    """The check of one response. Its look-ups end at the time `end`, and `connect` gives a connection for that."""
+
+    def __init__(
+        self, connect: Callable[[float], BaseConnection], end: float, settings: BatchSettings, sizer: Sizer
+    ) -> None:
+        self._connect = connect
+        self._end = end
+        self._level = settings.consistency_level
+        self._sizer = sizer
+        self._has_failed = False  # one failed look-up ends them: without the permission to read, all would fail
+
+    def corrected(self, answers: list[Answer]) -> Steps[list[Answer]]:
+        """Return the answers with an error for each item in doubt that was not found.
+
+        It is the error that caused the doubt, so these items are sent again only if that is worth it. Items that could
+        not be looked up become doubtful.
+        """
+        doubts = _in_doubt(answers)
+        if not doubts or self._connect(self._end).apis.is_local_mode:  # local mode has an error for each item
+            self._sizer.look_ups_in_vain = 0
+            return [_answer_with(answer, answer[2]) for answer in answers]
+        found: dict[Item, bool | None] = dict.fromkeys((yield from self._refused(answers)), False)
+        if rest := [item for item in doubts if item not in found]:
+            found |= yield from self._objects(rest, answers) if rest[0].kind == "object" else self._references(rest)
+        missing = {item: reason for item, reason in doubts.items() if not found[item]}
+        if not self._sizer.look_ups_in_vain and False not in found.values():
+            # Mocks of a server make errors up, and answer no look-up. Nothing here points to a shard.
+            missing = {item: reason for item, reason in missing.items() if is_of_storage(reason)}
+        for item in missing:
+            item.doubtful = item.doubtful or found[item] is None
+        return [_answer_with(answer, missing.get(answer[0], answer[2])) for answer in answers]
+
+    def _refused(self, answers: Sequence[Answer]) -> Steps[list[Item]]:
+        """Return the items that need no look-up: they follow a refusal of the only shard that they can be in."""
+        is_alone: dict[tuple[str, str | None], bool] = {}
+        refused: list[Item] = []
+        for item, _, reason in answers:
+            place = item.class_name, item.tenant
+            if reason is None and is_alone.get(place):
+                refused.append(item)
+            elif reason is not None and place not in is_alone and is_shard_refusal(reason):
+                is_alone[place] = item.tenant is not None or (yield from self._has_one_shard(item.class_name))
+        return refused
+
+    def _has_one_shard(self, class_name: str) -> Steps[bool]:
+        try:
+            definition = yield from self._connect(self._end).steps(visible_class(class_name))
+        except WeaviateBaseError:
+            return False
+        return section(definition or {}, "shardingConfig").get("actualCount") == 1
+
+    def _objects(self, items: list[Item], answers: Sequence[Answer]) -> Steps[dict[Item, bool | None]]:
+        """Look objects up. Of those with one uuid, the last one without an error decides for all."""
+        last = {item.key: item for item, _, reason in answers if reason is None}
+        keys = list(dict.fromkeys(item.key for item in items))
+        found = yield Together([self._object(last[key]) for key in keys], LOOKUPS_AT_ONCE)
+        by_key = dict(zip(keys, found, strict=True))
+        return {item: by_key[item.key] for item in items}
+
+    def _object(self, item: Item) -> Steps[bool | None]:
+        connection = self._connect(self._end)
+        if not self._may_look_up(connection):
+            return None
+        is_found = yield from has_object(connection, item, self._level)
+        self._has_failed |= is_found is None
+        self._sizer.look_ups_in_vain += is_found is False
+        return is_found
+
+    def _references(self, items: list[Item]) -> Steps[dict[Item, bool | None]]:
+        """Look references up. If the server has one once, only one of several equal ones is found."""
+        connection = self._connect(self._end)
+        found: dict[Item, bool | None] = dict.fromkeys(items)
+        if not self._may_look_up(connection):
+            return found
+        with suppress(WeaviateBaseError):
+            left = yield from count_references(connection, items, self._level)
+            for item in items:
+                found[item] = left[reference_of(item)] > 0
+                left[reference_of(item)] -= 1
+        self._sizer.look_ups_in_vain += sum(is_found is False for is_found in found.values())
+        return found
+
+    def _may_look_up(self, connection: BaseConnection) -> bool:
+        is_worth_it = self._sizer.look_ups_in_vain < MOST_LOOK_UPS_IN_VAIN and not self._has_failed
+        return is_worth_it and connection.clock() < self._end
+
+
+def _in_doubt(answers: Sequence[Answer]) -> dict[Item, str]:
+    """Return the items without an error that another item's error may stand for, each with that error."""
+    errors = {item: reason for item, _, reason in answers if reason is not None}
+    if not errors:
+        return {}
+    reasons = dict.fromkeys(errors.values())
+    of_all = next((reason for reason in reasons if not (concerns_one_item(reason) or is_shard_refusal(reason))), None)
+    # The name of the class proves nothing: an alias and its class have the same shards.
+    by_tenant = {item.tenant: reason for item, reason in errors.items() if is_shard_refusal(reason)}
+    last = {item.key: reason for item, _, reason in answers if item.kind == "object"}
+    silent = [item for item, _, reason in answers if reason is None]
+    return {item: cause for item in silent if (cause := by_tenant.get(item.tenant) or of_all or last.get(item.key))}
+
+
+def _answer_with(answer: Answer, reason: str | None) -> Answer:
+    """Return the answer for an item with this error, and with advice if a full disk or memory may be the cause."""
+    item, result, given = answer
+    if reason is not None and lacks_resources(reason):
+        reason = with_advice(reason)
+    return answer if reason is None or reason == given else (item, failed_result(item, result, reason), reason)
