@@ -111,6 +111,7 @@ def is_after_storing(text: str) -> bool:
 # * Of several objects with one uuid, a shard writes only the last, and the others succeed even if that one fails.
 # * In a batch delete, all versions have one failure without a uuid for a shard that is read-only or out of reach:
 #   https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_write_batch_delete.go#L34-L38
+#   A shard that does not load panics, and is missing from the response.
 #
 # A lack of memory for the batch fails the whole request. Usage limits, indexes and their queues name each item.
 

@@ -21,6 +21,7 @@ from weaviate.connect.fallback import Fallback
 from weaviate.connect.flow import Pause
 from weaviate.connect.message_api import MessagesUnavailableError, RefusedCall, call
 from weaviate.connect.operations import decode_object, expect, unexpected_status
+from weaviate.connect.retry import will_pass
 from weaviate.exceptions import (
     QueryTypeError,
     QueryValueError,
@@ -42,7 +43,7 @@ POLL_SECONDS = 0.25
 _BUSY = frozenset({"INDEXING", "LOADING"})
 _CONTEXT = "Delete in batch"
 
-_FAILED_SHARD: JsonObject = {"uuid": b"", "successful": False, "error": "shard is read-only, or its node is down"}
+_FAILED_SHARD: JsonObject = {"uuid": b"", "successful": False, "error": "shard is read-only or unavailable"}
 """The entry of a reply for a shard that has failed, where the server does not say why."""
 
 
@@ -138,10 +139,9 @@ class Deletion:
         except RefusedCall as error:
             content = encode_json({"error": [{"message": str(error)}]}, "error")
             raise unexpected_status(replace(forbidden, status_code=500, content=content), _CONTEXT) from None
-        except MessagesUnavailableError as error:  # below 500, something before the server has refused the message
-            raise unexpected_status(
-                error.response if error.response.status_code >= 500 else forbidden, _CONTEXT
-            ) from None
+        except MessagesUnavailableError as error:
+            is_blocked = 400 <= error.response.status_code < 500 and not will_pass(error.response)  # as by a proxy
+            raise unexpected_status(forbidden if is_blocked else error.response, _CONTEXT) from None
         except UnexpectedStatusCodeException as error:
             raise unexpected_status(cast("Response", error.response), _CONTEXT) from None
 
@@ -156,7 +156,7 @@ class Deletion:
             reply = yield from call("BatchDelete", message | {"verbose": False})
             reply["objects"] = [_FAILED_SHARD] if reply["failed"] else []
         results = self._results(reply)
-        if reply["matches"] > len(reply["objects"]) and not reply["failed"]:  # only then does a reply show the limit
+        if reply["matches"] > reply["successful"] and not reply["failed"]:  # only then does a reply show the limit
             results["limit"] = reply["successful"]
         if not dry_run:
             return results
@@ -259,16 +259,25 @@ def _is_of_shard(item: JsonObject) -> bool:
 
 
 def _with_failed_shards(answer: JsonObject) -> JsonObject:
-    """Return a response in which `failed` counts objects. Servers count a shard that is read-only as one."""
+    """Return a response in which `failed` counts objects.
+
+    Servers count a shard that is read-only as one failure, and leave out one that does not load.
+    """
     objects = [_with_advice(item) for item in _objects(answer)]
-    if not objects:
-        return answer
-    results = section(answer, "results") | {"objects": objects}
+    failed = _attempted(answer) - _count(answer, "successful")
     if any(map(_is_of_shard, objects)):
-        results["failed"] = max(0, _attempted(answer) - _count(answer, "successful"))
-        if not results["failed"]:
-            results["objects"] = [item for item in objects if not _is_of_shard(item)] or None
-    return answer | {"results": results}
+        objects = [item for item in objects if failed or not _is_of_shard(item)]
+    elif _count(answer, "limit") and failed > _count(answer, "failed"):
+        objects.append(_shard_failure())
+    elif not objects:
+        return answer
+    else:
+        failed = _count(answer, "failed")
+    return answer | {"results": section(answer, "results") | {"failed": failed, "objects": objects or None}}
+
+
+def _shard_failure() -> JsonObject:
+    return _with_advice(_rest_result(_FAILED_SHARD))
 
 
 def _with_advice(item: JsonObject) -> JsonObject:
@@ -298,7 +307,7 @@ def _with_unlisted(answer: JsonObject, preview: JsonObject) -> JsonObject:
     """Return a response with the matches and failures for which a verbose dry run had no uuids."""
     listed = sum(not _is_of_shard(item) for item in _objects(preview))
     failed = max(0, _attempted(preview) - listed) if listed < len(_objects(preview)) else 0
-    failures = [_with_advice(_rest_result(_FAILED_SHARD))] if failed else []
+    failures = [_shard_failure()] if failed else []
     totals: JsonObject = {
         "matches": _count(answer, "matches") + max(0, _count(preview, "matches") - listed),
         "failed": _count(answer, "failed") + failed,

@@ -143,6 +143,19 @@ def found(*objects, **counts):
     return answer(200, {"match": {"class": "A"}, "results": results})
 
 
+@pytest.mark.parametrize(
+    ("of_shard", "repeat", "failed"),
+    [([{"status": "FAILED"}], False, 10), ([], False, 10), ([{"status": "FAILED"}], True, 25)],
+)
+def test_all_matches_that_a_failed_shard_has_kept_are_failures(of_shard, repeat, failed):
+    batch, _ = batch_with(found(*of_shard, matches=25, failed=len(of_shard)))
+
+    results = batch.delete_objects("A", WHERE, all=repeat)["results"]
+
+    assert (results["matches"], results["successful"], results["failed"]) == (25, 0, failed)
+    assert [item["status"] for item in results["objects"]] == ["FAILED"]
+
+
 def batch_with_messages(*answers, replicas=3):
     definition = answer(200, {"class": "A", "replicationConfig": {"factor": replicas}})
     transport = ScriptedTransport([definition, found(*({"id": uuid, "status": "DRYRUN"} for uuid in IDS)), *answers])
