@@ -49,6 +49,10 @@ class TooLargeError(ValueError):
     """A whole number would lose digits."""
 
 
+class UnclearNumberError(ValueError):
+    """A number can't be read without its decimal mark."""
+
+
 def is_number(cell: str, decimal: str) -> bool:
     """Return True for numbers, but not for codes such as 0123 and +31, and long keys."""
     return bool(_FORMS[decimal].fullmatch(cell) and _DIGIT.search(cell) and not _CODE.match(cell))

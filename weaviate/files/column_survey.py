@@ -3,8 +3,6 @@
 from __future__ import annotations
 
 import re
-from contextlib import suppress
-from copy import copy
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -19,7 +17,7 @@ from weaviate.files.cell_formats import (
     read_float,
 )
 from weaviate.files.column_names import is_pandas_index
-from weaviate.files.import_report import FileError, Note
+from weaviate.files.import_report import Note
 from weaviate.files.spreadsheet import TypedCell
 from weaviate.files.values import DATABASE_NULL, NULLS, NUMBER_TYPES, read_structure
 from weaviate.types import is_list
@@ -235,14 +233,6 @@ class CellSurvey:
             return True
         return not self._is_key and is_number(text, decimal) and (data_type == "number" or decimal not in text)
 
-    def note_on_thousands(self, decimal: str) -> Note | None:
-        """Return how 1.200 is read, if it is more than a thousand only because of the notation of the file."""
-        if not self.is_number or self.marks.keys() != {"?"} or decimal in self.marks["?"][1]:
-            return None
-        cell = self.marks["?"][1]
-        text = f"{self.name} is {self.quoted('?')}, which is read as {read_float(cell, decimal):.0f}"
-        return Note(f"{text}. If it is a fraction", "decimal", cell[-4])
-
     def advice(self, first: str | None) -> Note | None:
         """Return the option that gives another type to a column that stays a text."""
         if self._needs_decimal:
@@ -291,91 +281,3 @@ _TESTS: dict[str, Callable[[str], bool]] = {
     "text[]": _is_list((str,)),
     "number[]": _is_list((int, float)),
 }
-
-
-def decimal_marks(
-    columns: Sequence[CellSurvey], decimal: str | None, separator: str, *, skips_unclear: bool = False
-) -> dict[str, str]:
-    """Return the decimal mark of each column: the one of the user, or the one that its own cells show.
-
-    1.200 and 1,200 show none. Raises `FileError` for them unless the notation of the file is clear.
-    `skips_unclear`: leave out such a column instead.
-    """
-    if decimal:
-        return {column.name: decimal for column in columns}
-    has_points = any("." in column.marks and column.is_number for column in columns)
-    for column in columns:
-        if column.is_new and "," in column.marks and (has_points or (separator == "," and column.may_be_lists)):
-            _check_commas(column, columns)
-            column.keep_text()
-    numbers = [column for column in columns if column.marks and column.is_number]
-    marks = {column.name: _own_mark(column, is_excel=separator == ";") for column in numbers}
-    has_commas = "," in marks.values() or (separator == ";" and not has_points)
-    shown = {column: mark for column in numbers if (mark := marks[column.name])}
-    for column in numbers:
-        if column not in shown:
-            cell = column.marks["?"][1]
-            marks[column.name] = _mark_of_file(column, shown, separator)
-            is_unclear = marks[column.name] is None and (has_commas or "," in cell)
-            if is_unclear and skips_unclear:
-                del marks[column.name]
-            elif is_unclear:
-                raise FileError(
-                    f"{column.name} is {column.quoted('?')}: is the {cell[-4]} a decimal mark, or is this more than "
-                    "thousand? Give the decimal mark of the file",
-                    "decimal",
-                    "," if has_commas else ".",
-                )
-    return {name: mark or "." for name, mark in marks.items()}
-
-
-def _check_commas(column: CellSurvey, columns: Sequence[CellSurvey]) -> None:
-    """Raise `FileError` for a column such as 1,99 and 2,49 if no number of the file has a point."""
-    cells = (cell for other in columns if other.is_number for _, cell in other.marks.values())
-    if column.has_mostly_commas and not any("." in cell for cell in cells):
-        raise FileError(
-            f"{column.name} is {column.quoted(',')}: is this a number or a list? Give the decimal mark of the file, "
-            "'.' to keep it as a text, or",
-            "decimal",
-            ",",
-        )
-
-
-def unclear_marks(column: CellSurvey, columns: Sequence[CellSurvey], separator: str) -> set[str]:
-    """Return the marks with which a later cell such as 1.200 can't be read in a column that has shown none."""
-    unclear = {".", ","}
-    for mark in ".,":
-        later = copy(column)
-        later.marks = {"?": (0, f"1{mark}200")}
-        with suppress(FileError):
-            if decimal_marks([*columns, later], None, separator)[column.name] == ".":
-                unclear.remove(mark)
-    return unclear
-
-
-def _mark_of_file(column: CellSurvey, shown: Mapping[CellSurvey, str], separator: str) -> str | None:
-    """Return the mark that all other numbers have, if the separator or an `int` property confirms it.
-
-    Other columns alone don't settle it: 3,4 may be a list, and 1.5 a version.
-    """
-    marks = set(shown.values())
-    if column.is_int and not (marks or separator):  # a text cell of Excel, whose number cells show no mark
-        return "."
-    if marks == {"."} and (column.is_int or separator != ";"):
-        return "."
-    has_no_lists = any(not (other.is_new and other.may_be_lists) for other in shown)
-    is_confirmed = column.is_int or has_no_lists or "," in column.marks["?"][1]
-    return "," if marks == {","} and separator != "," and is_confirmed else None
-
-
-def _own_mark(column: CellSurvey, *, is_excel: bool) -> str | None:
-    found = column.marks.keys() - {"?"}
-    if len(found) == 2 and is_excel:
-        (line, cell), (other_line, other) = column.marks["."], column.marks[","]
-        raise FileError(
-            f"{column.name} has a decimal point in line {line} ({cell}) and a decimal comma in line {other_line} "
-            f"({other}). Give the decimal mark of the file",
-            "decimal",
-            ",",
-        )
-    return "." if "." in found else "," if found else None

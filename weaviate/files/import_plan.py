@@ -21,7 +21,8 @@ from weaviate.files.column_names import (
     is_unnamed,
     renaming_notes,
 )
-from weaviate.files.column_survey import CellSurvey, ColumnSurvey, decimal_marks
+from weaviate.files.column_survey import CellSurvey, ColumnSurvey
+from weaviate.files.decimal_marks import DecimalMarks
 from weaviate.files.exported_schema import adapted
 from weaviate.files.import_report import FileError, Note, RepeatedKeys
 from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS, FileOptions
@@ -127,7 +128,7 @@ class ImportPlan:
         self.targets: dict[str, list[Target]] = {}
         self.strings: dict[str, CellSurvey] = {}
         """The columns whose strings are read by their types: all of CSV and Excel, and elsewhere those of numbers."""
-        self.decimals: dict[str, str] = {}
+        self.decimals = DecimalMarks(source, request.options.get("decimal"), is_update=request.patches)
         self.refused_index: set[str] = set()
         """Levels of an index that the class can't take."""
         self.inferred: set[str] = set()
@@ -137,8 +138,6 @@ class ImportPlan:
         """True if rows with the same `id` are one object, because the class has them so."""
         self.is_hidden = False
         """True if the class may exist though the client can't read it."""
-        self.sees_one_row = request.patches and source.is_stream
-        """True for an update from a generator. It reads no row ahead, so 1.250 may be followed by 12,5."""
         self.detects = source.is_sheet or (source.has_cells and bool(request.options.get("detect_types")))
         renamed = request.roles.renamed
         self.classes = adapted(source.classes, request.class_name, request.tenant, renamed) if source.classes else []
@@ -199,17 +198,9 @@ class ImportPlan:
         self.derives_uuids = key is not None and key.first is not None and not is_uuid(key.first)
         self.strings = {name: found for name in self.columns if (found := self._strings_of(name))}
         cells = list(self.strings.values())
-        self.decimals = self._decimal_marks(cells) | self.decimals
+        self.decimals.decide(cells)
         self.drops_database_null = self._has_database_nulls(cells)
         self.targets = {name: self._find_targets(name) for name in self.columns}
-
-    def _decimal_marks(self, cells: list[CellSurvey]) -> dict[str, str]:
-        decimal = self.request.options.get("decimal")
-        if self.sees_one_row and not decimal:
-            cells = [each for each in cells if each.marks.keys() != {"?"}]
-        # Programs look in `failed` for the rows of an update that could not be read, and expect the others to be done.
-        fails_rows = self.request.patches and not self.source.is_file
-        return decimal_marks(cells, decimal, self.source.separator, skips_unclear=fails_rows)
 
     def _strings_of(self, name: str) -> CellSurvey | None:
         column = self.columns[name]
@@ -303,7 +294,7 @@ class ImportPlan:
             if definition and column.values and column.values.needs_strings:
                 definition["description"] = MIXED
             if column.cells and self.detects:
-                detected = column.cells.data_type(self.decimals.get(name, "."))
+                detected = column.cells.data_type(self.decimals.of(name))
                 if detected.endswith("[]") and not (self.request.options.get("detect_types") or self._is_export()):
                     detected = "text"  # Excel has no lists, so an export writes them as JSON
                 is_instants = detected == "text" and definition == {"dataType": ["date"]}
@@ -382,8 +373,7 @@ class ImportPlan:
             if self._is_left_out(name) and column.first is not None:
                 text = f"{name} is the index of pandas, which is left out. To keep it"
                 notes.append(Note(text, "rename", {name: "name"}))
-            elif name in self.strings and name in self.decimals and not self.request.options.get("decimal"):
-                notes += filter(None, [self.strings[name].note_on_thousands(self.decimals[name])])
+        notes += self.decimals.notes.values()
         hashes = (name for name, target in kept.items() if target.data_type == "blobHash" and self.classes)
         notes += (Note(f"hashes in {name} are left out, because a blobHash takes only blobs") for name in hashes)
         new = self.new_properties()
@@ -406,7 +396,7 @@ class ImportPlan:
             return Note(f"{name} has values of several types, which are stored as text")
         if target.name in self.properties:
             return None
-        if target.data_type == "number" and self.source.separator == "," == self.decimals.get(name):
+        if target.data_type == "number" and self.source.separator == "," == self.decimals.of(name):
             note = Note(f"{name} is read with decimal commas. If it has lists, keep it as a text", "decimal", ".")
             return None if self.request.options.get("decimal") else note
         is_like_vector = "embed" in name.lower() or name.lower() in {"values", "vec", "emb"}

@@ -318,6 +318,8 @@ class RowImport:
     def _read(self, destination: Destination, part: Part) -> None:
         reader = destination.reader
         read = ReadPart(destination, part, reader.read(part), self._numbers_of(part))
+        for note in destination.plan.decimals.notes.values():
+            self.say(note)
         if not destination.class_name:
             unknown = ValueError("the class is unknown: give --class")
             read.entries = [(row if isinstance(row, Exception) else unknown, "", None) for row in part.rows]

@@ -15,9 +15,7 @@ from weaviate._core.definitions import ABOUT, NAMED_VECTOR
 from weaviate._core.objects import ColumnVector
 from weaviate._core.uuids import CONTENT, are_canonical, derived_uuid, is_uuid, random_uuid_stream, read_uuid
 from weaviate.connect.encoding import encode_json
-from weaviate.files.cell_formats import decimal_mark
 from weaviate.files.column_names import UUID_COLUMN, is_pandas_index, property_name
-from weaviate.files.column_survey import unclear_marks
 from weaviate.files.exported_schema import retargeted, without_hash
 from weaviate.files.import_plan import ASSIGNED, MIXED
 from weaviate.files.sources import ROW_ERRORS
@@ -25,16 +23,18 @@ from weaviate.files.spreadsheet import TypedCell
 from weaviate.files.value_types import with_strings
 from weaviate.files.values import (
     DATABASE_NULL,
-    NUMBER_TYPES,
     TEXT_TYPES,
     VECTOR,
+    NestedReader,
+    Notation,
     always_fits,
-    cell_reader,
     checked,
+    converter,
     expected_type,
     fit_test,
+    has_fields,
     references,
-    value_reader,
+    shortened,
 )
 from weaviate.types import is_object
 
@@ -54,9 +54,6 @@ _Steps: TypeAlias = "tuple[tuple[str, Reader | None], ...]"
 KEY_ADVICE = 'add the key or column id, or name another with uuid="isbn" (--uuid isbn)'
 
 _LEFT_OUT: _Steps = (("", lambda _: None),)
-_CLEAR_NUMBER = "the option decimal (--decimal), because the first rows do not show the decimal mark"
-_SHOWN_LETTERS = 100
-_NUMBER_LISTS = {"int[]": frozenset({int}), "number[]": frozenset({int, float})}
 
 
 class RowReader:
@@ -101,9 +98,16 @@ class RowReader:
         self._computes_uuids = self._has_content_uuids or plan.derives_uuids or ASSIGNED in plan.columns
         self._plain_vector = self.vector_columns.get("")
         self._nested = request.row_names.nested & set(self.properties.values()) if request.row_names else set[str]()
+        self._fields = {
+            target.name: NestedReader(target.definition, self._notation(name), is_file=self._is_file)
+            for name, target in plan.property_targets().items()
+            if target.name in plan.properties and target.name not in inferred
+            if target.definition and has_fields(target.definition)
+        }
+        self._has_inner_values = bool(self.references or self._nested or self._fields)
         has_columns = all(name in plan.columns for _, name in self._required)
         self._is_plain = has_columns and not (
-            self._computes_uuids or self._compute or self.references or self._shared or self._nested
+            self._computes_uuids or self._compute or self._shared or self._has_inner_values
         )
         self.older: dict[int, list[str]] = {}
         self.wants_older = False
@@ -171,7 +175,7 @@ class RowReader:
         uuid = values.pop(UUID_COLUMN, uuid)
         if self._computes_uuids:
             uuid = self._uuid(row, values, uuid, position)
-        if self.references or self._nested:
+        if self._has_inner_values:  # only now, because the uuids of the content have these values as they were given
             self._read_inner_values(values)
         return values, uuid or self._without_key(), vector
 
@@ -179,6 +183,8 @@ class RowReader:
         for name in self.references.keys() & values.keys():
             values[name] = self._references(values[name], self.references[name])
         values |= self._plan.fitted({name: values[name] for name in self._nested & values.keys()})
+        for name in self._fields.keys() & values.keys():
+            values[name] = self._fields[name].read(values[name], name)
 
     def values(self, row: JsonObject) -> JsonObject:
         """Return the values of a row by their targets: properties, `id` and vectors."""
@@ -218,7 +224,7 @@ class RowReader:
 
     def _reason(self, name: str, value: Any, error: ValueError) -> str:
         is_whole = name == self._plan.names.uuid and not self._is_file  # as all calls that take a uuid say it
-        return str(error) if is_whole else f"{name} is {_short(value)}, expected {error}"
+        return str(error) if is_whole else f"{name} is {shortened(value)}, expected {error}"
 
     def _find_steps(self, name: str, kind: type) -> _Steps:
         """Return the place and the reader for each target of a column's values of one Python type."""
@@ -236,14 +242,10 @@ class RowReader:
             return self._key_reader(name)
         if self._has_cells:
             read = self._converter(name, target, kind)
-            if not self._plan.source.is_cut:
-                return read
-            return self._checked_marks(name, target, self._checked_cells(name, target, read))
+            return self._checked_cells(name, target, read) if self._plan.source.is_cut else read
         as_text = None if str in kind.__mro__ else self._text_writer(name, target)
         if target.name in self._inferred:
             return self._checked_values(name, target, kind, as_text)
-        if str in kind.__mro__ and name in self._plan.strings:
-            return self._checked_marks(name, target, self._converter(name, target, kind))
         is_known = target.name in self._plan.properties or target.data_type == VECTOR
         return as_text or (self._converter(name, target, kind) if is_known else None)
 
@@ -274,48 +276,32 @@ class RowReader:
         data_type = target.data_type if target.definition else None
         if target.name in self._inferred and data_type != "text":
             if plan.detects and data_type:
-                read = checked(
-                    partial(cells.fits, data_type, plan.decimals.get(name, ".")), expected_type(data_type), read
-                )
+                read = checked(partial(cells.fits, data_type, plan.decimals.of(name)), expected_type(data_type), read)
             else:
                 fits = fit_test(target.definition, keeps_digits=True)
                 read = checked(lambda cell: cell == DATABASE_NULL or fits(cell), expected_type(data_type), read)
         return read
 
-    def _checked_marks(self, name: str, target: Target, read: Reader | None) -> Reader | None:
-        """Return the reader for a column of numbers whose decimal mark the survey did not find."""
-        plan, cells = self._plan, self._plan.strings.get(name)
-        if not (cells and cells.is_number and target.data_type in NUMBER_TYPES) or name in plan.decimals:
-            return read
-        columns = list(plan.strings.values())
-        unclear = {".", ","} if plan.sees_one_row else unclear_marks(cells, columns, plan.source.separator)
-        return checked(lambda cell: unclear.isdisjoint(cell) or decimal_mark(cell) in {"", "."}, _CLEAR_NUMBER, read)
-
     def _converter(self, name: str, target: Target, kind: type) -> Reader | None:
         """Return the reader that converts values to the data type of their property."""
         plan, data_type = self._plan, target.data_type
-        decimal = "." if kind is TypedCell else plan.decimals.get(name) or plan.request.options.get("decimal") or "."
-        order = plan.request.options.get("date_order")
+        is_exported = bool(self._is_file and plan.source.classes)
         if str in kind.__mro__:
             if data_type == "blobHash" and plan.source.classes:
                 return without_hash
             if data_type is None or data_type in TEXT_TYPES:
                 return _without_database_null if plan.drops_database_null else None
-            return cell_reader(data_type, decimal, order)
-        if (
-            self._is_file
-            and plan.source.classes
-            and target.definition
-            and data_type in {"text[]", "object", "object[]"}
-        ):
+        elif is_exported and target.definition and data_type in {"text[]", "object", "object[]"}:
             return partial(with_strings, target.definition)  # tables take every list of beacons for references
-        if data_type is None or data_type == VECTOR or not _may_need_conversion(kind, data_type, is_file=self._is_file):
+        if data_type is None:
             return None
-        read = value_reader(data_type, decimal, order)
-        if read and kind is list and not self._is_file and data_type in _NUMBER_LISTS:
-            fitting = _NUMBER_LISTS[data_type]
-            return lambda items: items if fitting.issuperset(map(type, items)) else read(items)
-        return read
+        notation = self._notation(name)
+        if kind is TypedCell:
+            notation = Notation(date_order=notation.date_order)
+        return converter(data_type, kind, notation, is_file=self._is_file)
+
+    def _notation(self, name: str) -> Notation:
+        return Notation(partial(self._plan.decimals.reader, name), self._plan.request.options.get("date_order"))
 
     def _references(self, value: Any, classes: list[str]) -> list[Any]:
         found, exported = references(value, classes), self._plan.source.classes
@@ -490,14 +476,6 @@ def _content_names(kept: dict[str, str | None], *, is_file: bool) -> dict[str, s
     }
 
 
-def _may_need_conversion(kind: type, data_type: str, *, is_file: bool) -> bool:
-    if kind is float:
-        return data_type == "int"
-    if kind is int:  # programs get a warning for integers that are rounded, as from all other calls
-        return is_file or data_type == "boolean"
-    return kind is list and data_type in {"int[]", "number[]", "boolean[]", "date[]"}
-
-
 def _missing_key() -> str:
     raise ValueError(f"the row has no uuid: {KEY_ADVICE}")
 
@@ -511,12 +489,6 @@ def _given_uuid(value: Any) -> str:
 
 def _without_database_null(cell: str) -> str | None:
     return None if cell == DATABASE_NULL else cell
-
-
-def _short(value: Any) -> str:
-    """Return a value for an error message."""
-    text = repr(value)
-    return text if len(text) <= _SHOWN_LETTERS else f"{text[:_SHOWN_LETTERS]}..."
 
 
 def content_uuid(properties: JsonObject, class_name: str, tenant: str | None) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import ast
 import re
+from dataclasses import dataclass, replace
 from functools import partial
 from io import StringIO
 from tokenize import NAME, NUMBER, STRING, TokenError, generate_tokens
@@ -16,6 +17,7 @@ from weaviate._core.definitions import properties_by_name
 from weaviate.files.cell_formats import (
     LARGEST_INT,
     TooLargeError,
+    UnclearNumberError,
     exact_int,
     is_instant,
     loses_digits,
@@ -58,23 +60,114 @@ _EXPECTED = {
     VECTOR: "a vector such as [0.1, 0.9]",
 }
 _TOO_LARGE = "at most 9007199254740992 (2^53), because servers round larger numbers: use a property of type text"
+_CLEAR_NUMBER = "the option decimal (--decimal), because the decimal mark is unclear"
 _ORDER = ", or the order of day and month: dmy or mdy as date_order (--date-order)"
 _LONGEST_KEY = 2**63
+_SHOWN_LETTERS = 100
+_NUMBER_LISTS = {"int[]": frozenset({int}), "number[]": frozenset({int, float})}
 _NUMPY_SCALAR = re.compile(r"np\.(?:float|u?int)\d+\(([^()]*)\)")
 _NUMBERS = re.compile(r"\[[-+.\deE\s]*\]", re.ASCII)
 
 
-def cell_reader(data_type: str, decimal: str = ".", date_order: str | None = None) -> Reader:
+def _with_point(data_type: str, _is_inner: bool) -> Reader:
+    return read_int if data_type == "int" else read_float
+
+
+@dataclass(frozen=True, slots=True)
+class Notation:
+    """How the strings of a column are written. `numbers` returns a reader for a data type and `is_inner`.
+
+    `is_inner`: the strings are in lists or objects.
+    """
+
+    numbers: Callable[[str, bool], Reader] = _with_point
+    date_order: str | None = None
+    is_inner: bool = False
+
+    @property
+    def inner(self) -> Notation:
+        """The notation of items and fields."""
+        return replace(self, is_inner=True)
+
+
+def cell_reader(data_type: str, notation: Notation) -> Reader:
     """Return the function that reads strings for a property that is not of `TEXT_TYPES`."""
-    return partial(_read_cell, _parser(data_type, decimal, date_order), data_type)
+    return partial(_read_cell, _parser(data_type, notation), data_type)
 
 
-def value_reader(data_type: str, decimal: str = ".", date_order: str | None = None) -> Reader | None:
+def value_reader(data_type: str, notation: Notation) -> Reader | None:
     """Return the function that reads values that have a type, or None if they are stored as they are."""
     if data_type in TEXT_TYPES:
         return None
-    read_item = value_reader(data_type[:-2], decimal, date_order) if data_type.endswith("[]") else None
-    return partial(_read_value, cell_reader(data_type, decimal, date_order), read_item, data_type)
+    read_item = value_reader(data_type[:-2], notation.inner) if data_type.endswith("[]") else None
+    return partial(_read_value, cell_reader(data_type, notation), read_item, data_type)
+
+
+def converter(data_type: str, kind: type, notation: Notation, *, is_file: bool) -> Reader | None:
+    """Return the function that converts the values of one Python type, or None if they are stored as they are."""
+    if issubclass(kind, str):
+        return None if data_type in TEXT_TYPES else cell_reader(data_type, notation)
+    if not _may_need_conversion(kind, data_type, is_file=is_file):
+        return None
+    read = value_reader(data_type, notation)
+    if read and kind is list and not is_file and data_type in _NUMBER_LISTS:
+        fitting = _NUMBER_LISTS[data_type]
+        return lambda items: items if fitting.issuperset(map(type, items)) else read(items)
+    return read
+
+
+def _may_need_conversion(kind: type, data_type: str, *, is_file: bool) -> bool:
+    if kind is float:
+        return data_type == "int"
+    if kind is int:  # programs get a warning for integers that are rounded, as from all other calls
+        return is_file or data_type == "boolean"
+    return kind is list and data_type in {"int[]", "number[]", "boolean[]", "date[]"}
+
+
+class NestedReader:
+    """Converts the fields of an `object` or `object[]` as those of a row are converted. It changes no given dict."""
+
+    def __init__(self, definition: JsonObject, notation: Notation, *, is_file: bool) -> None:
+        self._notation, self._is_file = notation.inner, is_file
+        fields = properties_by_name(definition)
+        self._types: dict[str, str] = {name: item["dataType"][0] for name, item in fields.items()}
+        self._readers: dict[tuple[str, type], Reader | None] = {}
+        self._nested = {
+            name: NestedReader(item, notation, is_file=is_file) for name, item in fields.items() if has_fields(item)
+        }
+
+    def read(self, value: Any, path: str) -> Any:
+        """Return a value with converted fields. Raises `ValueError` with the path of one that can't be read."""
+        if is_list(value):
+            return [self.read(item, path) for item in value]
+        if not is_object(value):
+            return value
+        converted: JsonObject = {}
+        for name, given in value.items():
+            read = self._reader(name, given.__class__)
+            try:
+                field = given if read is None else read(given)
+            except ValueError as error:
+                raise ValueError(f"{path}.{name} is {shortened(given)}, expected {error}") from None
+            if field is not None or given is None:
+                converted[name] = self._nested[name].read(field, f"{path}.{name}") if name in self._nested else field
+        return converted
+
+    def _reader(self, name: str, kind: type) -> Reader | None:
+        if name in self._types and (name, kind) not in self._readers:
+            self._readers[name, kind] = converter(self._types[name], kind, self._notation, is_file=self._is_file)
+        return self._readers.get((name, kind))
+
+
+def has_fields(definition: JsonObject) -> bool:
+    """Return True for a property with nested ones whose values may need to be converted."""
+    return any(item["dataType"][0] not in TEXT_TYPES for item in definition.get("nestedProperties") or ())
+
+
+def shortened(value: Any) -> str:
+    """Return a value for an error message."""
+    text = repr(value)
+    return text if len(text) <= _SHOWN_LETTERS else f"{text[:_SHOWN_LETTERS]}..."
 
 
 def _read_cell(parse: Reader, data_type: str, cell: str) -> Any:
@@ -82,6 +175,8 @@ def _read_cell(parse: Reader, data_type: str, cell: str) -> Any:
         return parse(cell)
     except TooLargeError:
         raise ValueError(_TOO_LARGE) from None
+    except UnclearNumberError:
+        raise UnclearNumberError(_CLEAR_NUMBER) from None
     except (ValueError, KeyError, SyntaxError, TypeError, ArithmeticError, RecursionError, MemoryError):
         text = cell.strip().lower()
         if not text or text in NULLS:
@@ -98,16 +193,16 @@ def _expected(data_type: str) -> str:
     return f"{data_type} as JSON" if data_type in PRIMITIVE_TYPES else "a uuid, or a JSON list of beacons"
 
 
-def _parser(data_type: str, decimal: str, date_order: str | None) -> Reader:
+def _parser(data_type: str, notation: Notation) -> Reader:
+    if data_type in NUMBER_TYPES:
+        return notation.numbers(data_type, notation.is_inner)
     if data_type.endswith("[]"):
-        return partial(_read_list, value_reader(data_type.removesuffix("[]"), ".", date_order))
+        return partial(_read_list, value_reader(data_type.removesuffix("[]"), notation.inner))
     if data_type == "phoneNumber":
         return lambda cell: {"input": cell.strip()} if cell.strip().startswith("+") else read_structure(cell)
     parsers: dict[str, Reader] = {
         "boolean": lambda cell: _BOOLEANS[cell.strip().lower()],
-        "date": partial(read_date, order=date_order) if date_order else read_date,
-        "int": read_int if decimal == "." else partial(read_int, decimal=decimal),
-        "number": read_float if decimal == "." else partial(read_float, decimal=decimal),
+        "date": partial(read_date, order=notation.date_order) if notation.date_order else read_date,
         VECTOR: partial(_read_list, None),
     }
     if data_type in parsers:
@@ -221,10 +316,18 @@ def checked(test: Test, expected: str, read: Reader | None = None) -> Reader:
 
     def check(value: Any) -> Any:
         if not test(value):
-            raise ValueError(expected)
+            raise ValueError(_CLEAR_NUMBER if read and _is_unclear(read, value) else expected)
         return read(value) if read else value
 
     return check
+
+
+def _is_unclear(read: Reader, value: Any) -> bool:
+    try:
+        read(value)
+    except ValueError as error:
+        return isinstance(error, UnclearNumberError)
+    return False
 
 
 def always_fits(kind: type, data_type: str | None, *, keeps_digits: bool) -> bool:

@@ -1,0 +1,113 @@
+"""A number with two meanings, such as 1.250, never changes by 1,000 in an update, and never in silence in an import."""
+
+import pandas
+import pytest
+
+from tests.unit.files.test_all_sources import IDS, written
+from weaviate.util import generate_uuid5
+
+A = IDS[0]
+FIELDS = [{"name": "page", "dataType": ["int"]}, {"name": "weight", "dataType": ["number"]}]
+UNCLEAR = [
+    ("stock", "12.000", 12000),
+    ("stock", "1,000", 1),
+    ("price", "1.250", 1250),
+    ("sizes", ["12.000"], [12000]),
+    ("weights", ["1,250"], [1.25]),
+    ("weights", '["1,250"]', [1.25]),
+    ("meta", {"page": "12.000"}, {"page": 12000}),
+    ("parts", [{"weight": "1,250"}], [{"weight": 1.25}]),
+]
+
+
+@pytest.fixture
+def shop(books):
+    books.create(stock="int", price="number", sizes="int[]", weights="number[]")
+    for name, kind in ("meta", "object"), ("parts", "object[]"):
+        books.client.schema.property.create("Book", {"name": name, "dataType": [kind], "nestedProperties": FIELDS})
+    books.load([{"id": A}])
+    return books
+
+
+def update(books, rows, **options):
+    return books.client.batch.update_objects("Book", rows, **options)
+
+
+@pytest.mark.parametrize("form", [list, iter, pandas.DataFrame])
+@pytest.mark.parametrize(("name", "given", "with_commas"), UNCLEAR)
+def test_an_update_fails_the_row_until_the_mark_is_given(shop, form, name, given, with_commas):
+    with pytest.warns(UserWarning, match=f"1 of 1 .* not updated.*{name}.* expected the option decimal"):
+        update(shop, form([{"id": A, name: given}]))
+    assert shop.column(name) == [None]
+
+    update(shop, form([{"id": A, name: given}]), decimal=",")
+    assert shop.column(name) == [with_commas]
+
+
+@pytest.mark.parametrize(("name", "given", "with_commas"), UNCLEAR)
+def test_an_update_by_a_filter_fails_each_match_until_the_mark_is_given(shop, name, given, with_commas):
+    with pytest.warns(UserWarning, match="1 of 1 .* not updated"):
+        update(shop, {name: given}, all_objects=True)
+    assert shop.column(name) == [None]
+
+    update(shop, {name: given}, all_objects=True, decimal=",")
+    assert shop.column(name) == [with_commas]
+
+
+@pytest.mark.parametrize("form", ["csv", "jsonl", "parquet", "xlsx"])
+def test_an_update_from_a_file_stops_before_its_first_row(shop, form):
+    rows = [{"id": A, "stock": "950"}, {"id": A, "stock": "12.000"}]
+
+    with pytest.raises(ValueError, match=r"stock is 12\.000.*Give the decimal mark"):
+        update(shop, written(rows, form, shop.folder))
+
+    assert shop.column("stock") == [None]
+
+
+def test_a_column_with_both_marks_settles_nothing(shop):
+    with pytest.warns(UserWarning, match="2 of 3 objects were not updated"):
+        update(shop, [{"id": A, "price": price} for price in ("2.5", "12,5", "1.250")])
+
+    assert shop.column("price") == [2.5]
+
+
+def test_a_file_with_commas_between_its_cells_has_decimal_points(shop, caplog):
+    update(shop, shop.file("a.csv", f"id,price\n{A},1.125\n"))
+
+    assert shop.column("price") == [1.125]
+    assert "price is 1.125 in line 2, which is read as 1.125" in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("name", "given", "stored"),
+    [("stock", "12.000", 12), ("weights", ["1,250"], [1250]), ("sizes", ["12.000"], [12])],
+)
+def test_an_import_reads_what_releases_did_and_says_so(shop, name, given, stored, caplog):
+    shop.load([{"id": A, name: given}])
+
+    assert shop.column(name) == [stored]
+    assert f"{name} is " in caplog.text
+    assert "decimal=','" in caplog.text
+
+
+def test_a_list_in_a_file_with_decimal_commas_may_have_points(shop):
+    shop.load(shop.file("a.csv", f"id;weights\n{A};['1.5', 1.125]\n"), decimal=",")
+
+    assert shop.column("weights") == [[1.5, 1.125]]
+
+
+def test_nested_values_are_converted_like_others_and_the_given_ones_stay(shop):
+    row = {"id": A, "meta": {"page": 3.0, "weight": "NA"}, "parts": [{"page": "4", "weight": "0.5"}]}
+
+    update(shop, [row])
+
+    assert shop.contents()[A][0] == {"meta": {"page": 3}, "parts": [{"page": 4, "weight": 0.5}]}
+    assert row["parts"] == [{"page": "4", "weight": "0.5"}]
+
+
+def test_nested_values_count_as_given_in_the_uuid_of_the_content(shop):
+    path = shop.file("a.jsonl", '{"meta": {"page": 3.0}}')
+
+    shop.load(path, uuid="content")
+
+    assert generate_uuid5('[["meta",{"page":3.0}]]', "Book//") in shop.objects()

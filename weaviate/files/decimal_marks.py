@@ -1,0 +1,160 @@
+"""Decides what a number with two meanings does, such as 1.200 or 1,200: in every source, also in lists and objects."""
+
+from __future__ import annotations
+
+from functools import partial
+from typing import TYPE_CHECKING
+
+from weaviate.files.cell_formats import UnclearNumberError, decimal_mark, read_float, read_int
+from weaviate.files.import_report import FileError, Note
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Sequence
+
+    from weaviate.files.column_survey import CellSurvey
+    from weaviate.files.sources import Source
+
+
+class DecimalMarks:
+    """The decimal mark of each column: the one of the user, or the one that its own cells or other columns show.
+
+    Without any of these, an import assumes a point where releases did. An update does not, because it overwrites.
+
+    `notes`: how numbers were read that the user may mean in the other way. Reading rows adds to them.
+    """
+
+    def __init__(self, source: Source, given: str | None, *, is_update: bool) -> None:
+        self._source, self._separator, self._given, self._is_update = source, source.separator, given, is_update
+        self._marks: dict[str, str] = {}
+        self._shown: dict[CellSurvey, str] = {}
+        self._suggests_commas = False
+        self.notes: dict[str, Note] = {}
+
+    def of(self, name: str) -> str:
+        """Return the mark of a column."""
+        return self._given or self._marks.get(name, ".")
+
+    def decide(self, columns: Sequence[CellSurvey]) -> None:
+        """Find the marks of the columns that have none yet. Raises `FileError` if one is unclear."""
+        if self._given:
+            return
+        has_points = any("." in column.marks and column.is_number for column in columns)
+        for column in columns:
+            may_be_texts = has_points or (self._separator == "," and column.may_be_lists)
+            if column.is_new and "," in column.marks and may_be_texts:
+                _check_commas(column, columns)
+                column.keep_text()
+        numbers = [column for column in columns if column.marks and column.is_number]
+        self._shown = {column: mark for column in numbers if (mark := self._own_mark(column))}
+        self._suggests_commas = "," in self._shown.values() or (self._separator == ";" and not has_points)
+        for column in numbers:
+            if column in self._shown:
+                self._marks.setdefault(column.name, self._shown[column])
+            elif column.name not in self._marks and "?" in column.marks:
+                self._decide_unclear(column)
+
+    def _own_mark(self, column: CellSurvey) -> str | None:
+        found = column.marks.keys() - {"?"}
+        if len(found) == 2 and self._separator == ";":
+            (line, cell), (other_line, other) = column.marks["."], column.marks[","]
+            raise FileError(
+                f"{column.name} has a decimal point in line {line} ({cell}) and a decimal comma in line {other_line} "
+                f"({other}). Give the decimal mark of the file",
+                "decimal",
+                ",",
+            )
+        if len(found) == 2 and self._is_update:
+            return None
+        return "." if "." in found else "," if found else None
+
+    def _decide_unclear(self, column: CellSurvey) -> None:
+        cell, quoted = column.marks["?"][1], column.quoted("?")
+        mark = None if len(column.marks) > 1 else self._mark_for(cell, is_int=column.is_int)
+        if mark:
+            self._marks[column.name] = mark
+            self._note(column.name, cell, quoted, mark, is_int=column.is_int)
+        # Programs look in `failed` for the rows of an update that could not be read, and expect the others to be done.
+        elif self._source.is_file or not self._is_update:
+            raise FileError(
+                f"{column.name} is {quoted}: is the {cell[-4]} a decimal mark, or is this more than thousand? "
+                f"Give the decimal mark of the {'file' if self._source.is_file else 'rows'}",
+                "decimal",
+                "," if self._suggests_commas else ".",
+            )
+
+    def _mark_for(self, cell: str, *, is_int: bool) -> str | None:
+        """Return the mark for a number with two meanings whose column shows none, or None if it is unclear."""
+        if self._is_update and self._source.is_stream:  # it reads no row ahead, so 1.250 may be followed by 12,5
+            return None
+        if mark := self._mark_of_other_columns(cell, is_int=is_int):
+            return mark
+        may_be_point = "." in cell and not self._suggests_commas
+        if self._is_update:  # commas between cells speak for a point, and exports are such files
+            return "." if may_be_point and self._separator == "," and not is_int else None
+        is_alone = is_int and not (self._shown or self._separator)  # as in Excel, whose number cells show no mark
+        return "." if may_be_point or is_alone else None
+
+    def _mark_of_other_columns(self, cell: str, *, is_int: bool) -> str | None:
+        """Return the mark that all other numbers have, if the separator or an `int` property confirms it.
+
+        Other columns alone don't settle it: 3,4 may be a list, and 1.5 a version.
+        """
+        marks = set(self._shown.values())
+        if marks == {"."} and (is_int or self._separator != ";"):
+            return "."
+        has_no_lists = any(not (other.is_new and other.may_be_lists) for other in self._shown)
+        is_confirmed = is_int or has_no_lists or "," in cell
+        return "," if marks == {","} and self._separator != "," and is_confirmed else None
+
+    def _note(self, name: str, cell: str, quoted: str, mark: str, *, is_int: bool) -> None:
+        """Say how a number is read, unless an import takes 1.200 for a fraction."""
+        text = f"{name} is {quoted}, which is read as {read_float(cell, mark):g}"
+        if mark not in cell:
+            self.notes.setdefault(name, Note(f"{text}. If it is a fraction", "decimal", cell[-4]))
+        elif is_int or self._is_update:
+            other = "," if mark == "." else "."
+            self.notes.setdefault(name, Note(f"{text}. If it is a thousand times that", "decimal", other))
+
+    def reader(self, name: str, data_type: str, is_inner: bool) -> Callable[[str], float]:
+        """Return the function that reads the strings of a column as `int` or `number`.
+
+        `is_inner`: the strings are in lists or objects, which no survey looks at.
+        """
+        read = read_int if data_type == "int" else read_float
+        mark = self._given or self._marks.get(name)
+        if mark and not is_inner:
+            return read if mark == "." else partial(read, decimal=mark)
+        find = self._mark_of_inner if is_inner else self._mark_of_unseen
+        is_int = data_type == "int"
+        return lambda cell: read(cell, find(name, cell.strip(), is_int) if "." in cell or "," in cell else ".")
+
+    def _mark_of_unseen(self, name: str, cell: str, is_int: bool) -> str:
+        """Return the mark of a string in a column for which the survey found none."""
+        shown = decimal_mark(cell)
+        if shown == "," or (shown == "?" and self._mark_for(cell, is_int=is_int) != "."):
+            raise UnclearNumberError(cell)
+        if shown == "?":
+            self._note(name, cell, cell, ".", is_int=is_int)
+        return "."
+
+    def _mark_of_inner(self, name: str, cell: str, is_int: bool) -> str:
+        shown = decimal_mark(cell)
+        if self._given:
+            return "." if shown == "." else self._given  # lists in the cells of any file are JSON
+        if shown == "," or (shown == "?" and self._is_update):
+            raise UnclearNumberError(cell)
+        if shown == "?":
+            self._note(name, cell, cell, ".", is_int=is_int)
+        return "."
+
+
+def _check_commas(column: CellSurvey, columns: Sequence[CellSurvey]) -> None:
+    """Raise `FileError` for a column such as 1,99 and 2,49 if no number of the file has a point."""
+    cells = (cell for other in columns if other.is_number for _, cell in other.marks.values())
+    if column.has_mostly_commas and not any("." in cell for cell in cells):
+        raise FileError(
+            f"{column.name} is {column.quoted(',')}: is this a number or a list? Give the decimal mark of the file, "
+            "'.' to keep it as a text, or",
+            "decimal",
+            ",",
+        )
