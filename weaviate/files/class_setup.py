@@ -15,7 +15,9 @@ from weaviate._server import catalog, schema_calls
 from weaviate._server.error_texts import is_name_taken, is_not_in_schema
 from weaviate.connect import operations
 from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.files.column_names import ALL_NAMED
 from weaviate.files.import_report import Note
+from weaviate.files.values import named_vectors
 from weaviate.types import is_mapping
 
 if TYPE_CHECKING:
@@ -86,6 +88,7 @@ def _vector_settings(plan: ImportPlan) -> JsonObject:
     first = {vector: plan.columns[name].first for vector, name in plan.vector_columns().items()}
     if is_mapping(first.get(UNNAMED)):
         first |= first.pop(UNNAMED)
+    first |= named_vectors(first.pop(ALL_NAMED, None))
     named = {name: _named_vector(value) for name, value in first.items() if name != UNNAMED}
     has_unnamed = first.get(UNNAMED) is not None and DEFAULT_VECTOR not in named  # exports have that one twice
     unnamed = {"vectorIndexType": "hnsw", "vectorizer": "none"} if has_unnamed else {}

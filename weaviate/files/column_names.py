@@ -22,6 +22,9 @@ UUID_COLUMN = "id"
 KEPT_ID = "sourceId"
 """The property that keeps the column `id` if it has no uuids."""
 
+ALL_NAMED = "*"
+"""In place of the name of a vector, for the column `vectors`, whose values have vectors by their names."""
+
 UUID_NAMES = ("id", "_id")
 _VECTOR = "vector"
 _PANDAS_INDEX = re.compile(r"column 1|Unnamed: 0|__index_level_\d+__")
@@ -144,6 +147,10 @@ class ColumnNames:
     def is_renamed(self, name: str) -> bool:
         return name in self._roles.renamed
 
+    def is_free(self, name: str) -> bool:
+        """Return True for a column that is not the key, not renamed, and no property of the class."""
+        return name != self.uuid and not self.is_renamed(name) and self.property_of(name) not in self.properties
+
     def property_of(self, name: str) -> str | None:
         """Return the property that holds a column, or None if no property can have such a name."""
         if name in self._roles.renamed:
@@ -159,7 +166,7 @@ class ColumnNames:
         """Return the property of the class that a new one may stand for, such as wordCount for word_count."""
         plain = {known.replace("_", "").casefold(): known for known in self.properties}
         close = get_close_matches(name.replace("_", "").casefold(), plain, 1, 0.8)
-        return plain[close[0]] if close else None
+        return plain[close[0]] if close and plain[close[0]] != name else None
 
 
 def is_unnamed(name: str) -> bool:

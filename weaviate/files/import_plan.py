@@ -1,4 +1,4 @@
-"""Decides what happens with each column of a source, and what the user must know about it."""
+"""Decides what happens with each column of a source."""
 
 from __future__ import annotations
 
@@ -7,10 +7,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, NamedTuple, cast
 
-from weaviate._core.arguments import CANONICAL_UUID, get_valid_uuid
-from weaviate._core.definitions import ABOUT, NAMED_VECTOR, omit, properties_by_name
+from weaviate._core.arguments import CANONICAL_UUID, DEFAULT_VECTOR, get_valid_uuid
+from weaviate._core.definitions import ABOUT, NAMED_VECTOR, has_only_default_vector, properties_by_name
 from weaviate._core.uuids import CONTENT, is_uuid
 from weaviate.files.column_names import (
+    ALL_NAMED,
     KEPT_ID,
     UUID_COLUMN,
     UUID_NAMES,
@@ -19,20 +20,20 @@ from weaviate.files.column_names import (
     check_names,
     is_pandas_index,
     is_unnamed,
-    renaming_notes,
 )
 from weaviate.files.column_survey import CellSurvey, ColumnSurvey
 from weaviate.files.decimal_marks import DecimalMarks
 from weaviate.files.exported_schema import adapted
-from weaviate.files.import_report import FileError, Note, RepeatedKeys
+from weaviate.files.import_report import FileError, RepeatedKeys
 from weaviate.files.sources import ASSIGNED_ID, ROW_ERRORS, FileOptions
 from weaviate.files.value_types import ValueType
-from weaviate.files.values import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES, VECTOR
+from weaviate.files.values import DATABASE_NULL, NUMBER_TYPES, TEXT_TYPES, VECTOR, named_vectors
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
     from collections.abc import Collection
 
+    from weaviate._server.catalog import ClassLookUp
     from weaviate.classes.row_names import RowNames
     from weaviate.files.sources import IfExists, Source, UuidSource, VectorSource
     from weaviate.types import ClassName, JsonObject
@@ -66,6 +67,8 @@ class ImportRequest:
 
     row_names: RowNames | None = None
     """For a typed class, what maps and checks the names of rows."""
+    is_strict: bool = False
+    """True with `validation="schema"`."""
 
     def __post_init__(self) -> None:
         for name, source in dict[str, object](uuid=self.uuid, vector=self.vector).items():
@@ -122,7 +125,7 @@ class Target(NamedTuple):
 class ImportPlan:
     """The targets of each column, for one class and tenant. Show rows to `column`, then call `decide`."""
 
-    def __init__(self, source: Source, request: ImportRequest, definition: JsonObject | None) -> None:
+    def __init__(self, source: Source, request: ImportRequest, found: ClassLookUp) -> None:
         self.source, self.request = source, request
         self.columns: dict[str, ColumnSurvey] = {}
         self.targets: dict[str, list[Target]] = {}
@@ -136,12 +139,17 @@ class ImportPlan:
         self.derives_uuids = self.drops_database_null = False
         self.merges_rows = False
         """True if rows with the same `id` are one object, because the class has them so."""
-        self.is_hidden = False
+        self.is_hidden = found.definition is None and found.may_exist
         """True if the class may exist though the client can't read it."""
+        self.creates_class = not found.may_exist
+        """True if the class was not found before the first row. Updates always look for it."""
+        is_checked = request.is_strict or request.row_names is not None
+        self.is_closed = request.patches and is_checked and found.definition is not None
+        """True for an update that refuses the properties that the class lacks."""
         self.detects = source.is_sheet or (source.has_cells and bool(request.options.get("detect_types")))
         renamed = request.roles.renamed
         self.classes = adapted(source.classes, request.class_name, request.tenant, renamed) if source.classes else []
-        self.use_class(definition)
+        self.use_class(found.definition)
         for name in self._names():
             self.column(name)
 
@@ -260,12 +268,16 @@ class ImportPlan:
     def _find_targets(self, name: str) -> list[Target]:
         column, names = self.columns[name], self.names
         vectors = names.vectors_of(name)
-        if vectors and (self.request.vector is not None or _is_vector(column.first)):
+        if vectors and (self.request.vector is not None or is_vector(column.first)):
             return [Target(NAMED_VECTOR + vector, VECTOR) for vector in vectors]
+        if self._has_named_vectors(name):
+            return [Target(NAMED_VECTOR + ALL_NAMED, VECTOR)]
+        if self.is_twin(name):
+            return []
         if name == ASSIGNED:
             return [Target(name, "uuid")]
         found = [Target(UUID_COLUMN, "uuid")] if name == names.uuid else []
-        if name.partition(".")[0] == ABOUT or name in self.refused_index or self._is_left_out(name):
+        if name.partition(".")[0] == ABOUT or name in self.refused_index or self.is_left_out(name):
             return found
         if self.request.patches and self._is_unused_key(name):
             return found
@@ -273,13 +285,37 @@ class ImportPlan:
             found.append(self._property(name))
         return found
 
+    def _has_named_vectors(self, name: str) -> bool:
+        """Return True for a column `vectors` as in whole objects. Other imports have always stored it as a property."""
+        is_meant = self.request.patches or bool((self.definition or {}).get("vectorConfig"))
+        if not (is_meant and name == "vectors" and self.request.vector is None and self.names.is_free(name)):
+            return False
+        first = self.columns[name].first
+        return first is None or is_named_vectors(first)
+
+    def is_twin(self, name: str) -> bool:
+        """Return True for a column in which an export has the vector `default`, if the user takes another one."""
+        named = NAMED_VECTOR + DEFAULT_VECTOR
+        if name not in {"vector", named} or self.names.vectors_of(name) or not self.names.is_free(name):
+            return False
+        if name == named:
+            return bool(self.names.vectors_of("vector")) and is_vector(self.columns[name].first)
+        definition = self.definition or next(iter(self.classes), None)
+        return (named in self.columns or has_only_default_vector(definition)) and is_vector(self.columns[name].first)
+
     def _is_unused_key(self, name: str) -> bool:
         """Return True for a key that an update stores nowhere. An `id` that `sourceId` can't take fails no row."""
-        column, known = self.columns[name], self.properties.get(self.names.property_of(name) or "")
+        column, target = self.columns[name], self.names.property_of(name)
+        known = self.properties.get(target or "")
+        if column.is_key and known is None:
+            is_unasked = target == KEPT_ID and not self.names.is_renamed(name)
+            if not self.request.creates or self.is_closed or (is_unasked and not self.creates_class):
+                return True
         if not self.names.is_spare_id(name):
-            return column.is_key and not (self.request.creates or known)
+            return False
         is_misfit = known is not None and known["dataType"][0] not in TEXT_TYPES and is_uuid(column.first)
-        return not self.request.creates or KEPT_ID in self.columns or is_misfit
+        is_unwanted = known is None and not self.creates_class
+        return not self.request.creates or KEPT_ID in self.columns or is_misfit or is_unwanted
 
     def _holds_uuids(self, name: str) -> bool:
         """Return True if the class has a property for the column with the uuids. `sourceId` is for other keys."""
@@ -303,7 +339,7 @@ class ImportPlan:
             return Target(target, "text" if self.source.has_cells else None)
         return Target(target, definition["dataType"][0], {"name": target, **definition})
 
-    def _is_left_out(self, name: str) -> bool:
+    def is_left_out(self, name: str) -> bool:
         """Return True for columns without a name that are empty, and for the index that pandas makes up."""
         if self.names.is_renamed(name) or name in self.properties or not (is_unnamed(name) or is_pandas_index(name)):
             return False
@@ -351,87 +387,9 @@ class ImportPlan:
         source = self.source
         return source.is_like_export and source.names[0] == UUID_COLUMN and is_uuid(self.columns[UUID_COLUMN].first)
 
-    # What the user must know
-
     def described(self) -> list[str]:
         """Return one line for each column: where it goes, and the data type."""
         return [f"{name} -> {', '.join(map(_place, targets)) or 'left out'}" for name, targets in self.targets.items()]
-
-    def notes(self) -> list[Note]:
-        """Return what the user must know before the first row is stored."""
-        kept = self.property_targets()
-        others = {name: target.name for name, target in kept.items() if name != self.names.uuid}
-        others = omit(others, *self.request.roles.in_python)
-        notes = [*self.source.notes, *renaming_notes(others), *self.notes_on_index()]
-        if self.derives_uuids and (key := self.names.uuid) in kept:
-            text = f"{key} has no uuids: they are derived from its values, which are stored as {kept[key].name}"
-            if self.request.uuid or self.merges_rows:
-                notes.append(Note(f"{text}. Rows with the same {key} are one object"))
-            else:
-                notes.append(Note(f"{text}. To make rows with the same {key} one object", "uuid", key))
-        for name, column in self.columns.items():
-            if self._is_left_out(name) and column.first is not None:
-                text = f"{name} is the index of pandas, which is left out. To keep it"
-                notes.append(Note(text, "rename", {name: "name"}))
-        notes += self.decimals.notes.values()
-        hashes = (name for name, target in kept.items() if target.data_type == "blobHash" and self.classes)
-        notes += (Note(f"hashes in {name} are left out, because a blobHash takes only blobs") for name in hashes)
-        new = self.new_properties()
-        has_vectors = self.request.vector is not None or bool(self.vector_columns())
-        notes += filter(
-            None, (self._note_on_new(name, target, has_vectors=has_vectors) for name, target in new.items())
-        )
-        return notes + self._notes_on_nulls(kept) + (self._notes_on_types(new) if self.source.is_file else [])
-
-    def notes_on_index(self) -> list[Note]:
-        """Return a note for each level of an index that is left out."""
-        names = sorted(self.refused_index)
-        return [Note(f"the index {it!r} is left out. For another property", "rename", {it: "name"}) for it in names]
-
-    def _note_on_new(self, name: str, target: Target, *, has_vectors: bool) -> Note | None:
-        column = self.columns[name]
-        if column.values and column.values.has_long_integers and name != self.names.uuid:
-            return Note(f"{name}: stored as text, because servers round numbers above 2^53")
-        if column.values and column.values.needs_strings and name != self.names.uuid:
-            return Note(f"{name} has values of several types, which are stored as text")
-        if target.name in self.properties:
-            return None
-        if target.data_type == "number" and self.source.separator == "," == self.decimals.of(name):
-            note = Note(f"{name} is read with decimal commas. If it has lists, keep it as a text", "decimal", ".")
-            return None if self.request.options.get("decimal") else note
-        is_like_vector = "embed" in name.lower() or name.lower() in {"values", "vec", "emb"}
-        if is_like_vector and not has_vectors and column.first is not None and _is_vector(column.first):
-            return Note(f"{name} is stored as a property. If it is the vector", "vector", name)
-        return (
-            column.cells.advice(column.first) if column.cells and self.detects and target.data_type == "text" else None
-        )
-
-    def _notes_on_nulls(self, kept: Mapping[str, Target]) -> list[Note]:
-        notes: dict[str, Note] = {}
-        for name, target in kept.items():
-            cells = self.columns[name].cells
-            for null, line in cells.null_lines.items() if cells and target.data_type == "text" else ():
-                text = f"{name} has {null} in line {line}, which is"
-                if null == DATABASE_NULL and self.drops_database_null:
-                    notes.setdefault(null, Note(f"{text} read as no value. If it is a text", "null", ""))
-                else:
-                    notes.setdefault(null, Note(f"{text} stored as a text. If it means no value", "null", null))
-        return list(notes.values())
-
-    def _notes_on_types(self, columns: Mapping[str, Target]) -> list[Note]:
-        new = {to.name or "": to.data_type for to in columns.values() if to.name not in self.properties}
-        unexpected = [to.name or "" for name, to in columns.items() if name != self.names.uuid and to.name in new]
-        missing = ""
-        if self.definition is not None and unexpected:
-            similar = {name: self.names.resembling(name) for name in unexpected}
-            listed = [f"{name} (did you mean {known}?)" if known else name for name, known in similar.items()]
-            missing = f"{self.request.class_name} has no property {', '.join(listed)}. "
-        if new and self.detects:
-            types = ", ".join(f"{name} {data_type}" for name, data_type in new.items())
-            return [Note(f"{missing}Data types of new properties: {types}")]
-        if unexpected and self.source.has_cells:
-            return [Note(f"{missing}New properties are texts. To find numbers, dates and booleans", "detect_types")]
-        return [Note(f"{missing}The server adds what is missing")] if missing else []
 
 
 def _place(target: Target) -> str:
@@ -444,14 +402,22 @@ def _is_whole(value: Any) -> bool:
     return type(value) is int or (isinstance(value, float) and value.is_integer())
 
 
-def _is_vector(value: Any) -> bool:
+def is_named_vectors(value: Any) -> bool:
+    """Return True for vectors by their names, also as JSON."""
+    try:
+        return is_vector(named_vectors(value))
+    except ValueError:
+        return False
+
+
+def is_vector(value: Any) -> bool:
     """Return True if the first value of a column called `vector` is one. It can also be a property."""
     if isinstance(value, str):
         return value.lstrip().startswith("[") or value in {DATABASE_NULL, "NULL", "NaN", "nan"}
     if isinstance(value, float):
         return math.isnan(value)  # a missing vector, in a row of pandas
     if is_mapping(value):
-        return all(map(_is_vector, value.values()))
+        return all(map(is_vector, value.values()))
     if is_list_or_tuple(value):
         return not (value and isinstance(value[0], (str, bool, dict)))
     is_array = hasattr(value, "tolist") or hasattr(value, "numpy")

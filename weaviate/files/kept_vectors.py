@@ -106,6 +106,11 @@ class KeptVectors:
             rest = omit(body, "vector", "vectors") | {"properties": dict.fromkeys(blanks)}
             yield from update_object(rest | vectors, {}, level, typed)
 
+    def changes_source(self, values: JsonObject, stored: JsonObject) -> bool:
+        """Return True if a computed vector of a stored object is made of something that these values change."""
+        changed = self._changed(values, stored)
+        return any(self._is_source(name, values[name], vector) for name in changed for vector in self.computed)
+
     def _blank(self, name: str, vectors: Collection[str], after: JsonObject) -> Any:
         """Return the value that takes a removed text out of vectors.
 

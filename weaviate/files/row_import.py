@@ -28,10 +28,12 @@ from weaviate.files.exported_schema import needed_classes, read_classes
 from weaviate.files.import_plan import ImportPlan, ImportRequest
 from weaviate.files.import_report import CompactCounter, FileError, Note, ReplacedRows, Tally
 from weaviate.files.object_source import PART_ROWS, ObjectSource, RowGroups, detached
+from weaviate.files.plan_notes import notes_of, notes_on_index
 from weaviate.files.records import check_options, open_file
 from weaviate.files.row_reader import KEY_ADVICE, Destination, ReadPart, RowReader
 from weaviate.files.sources import PART_BYTES, ROW_ERRORS, SURVEYED_ROWS, Part, Source, size_of, survey_rows
 from weaviate.files.table_sources import TableSource, open_table
+from weaviate.files.twin_vectors import TwinVectors
 from weaviate.files.uuid_look_up import UuidLookUp
 
 if TYPE_CHECKING:
@@ -74,7 +76,8 @@ class RowImport:
             raise TypeError("objects must be a list or another iterable of objects, one dict was given: use [object]")
         check_options(request.options)
         self.objects: Any = objects
-        self.request = replace(request, row_names=row_names(request.given_class, connection))
+        names = row_names(request.given_class, connection)
+        self.request = replace(request, row_names=names, is_strict=connection.validation == "schema")
         self.is_command = is_command
         self.is_file = isinstance(objects, (str, os.PathLike))
         self.tally = Tally()
@@ -91,6 +94,7 @@ class RowImport:
         look_up = UuidLookUp(connection, level)
         self._older = OlderUuids(look_up, self.say)
         self._existing = ExistingRows(look_up) if request.if_exists == "skip" else None
+        self._twins = TwinVectors(look_up, self.say)
         self._first_of_repeated: dict[str, JsonObject] = {}
         self._unplanned: deque[Part] = deque()
         self._unresolved: deque[tuple[ReadPart, dict[int, list[str]]]] = deque()
@@ -143,7 +147,7 @@ class RowImport:
         if schema := options.get("schema"):
             classes = read_classes(Path(schema).read_bytes(), str(schema))
             self.source.classes = needed_classes(classes, self.request.class_name)
-        plan = ImportPlan(self.source, self.request, definition)
+        plan = ImportPlan(self.source, self.request, self._class)
         self.source.survey(plan.column)
         plan.decide()
         plan.check()
@@ -210,7 +214,12 @@ class RowImport:
             is_first = len(self._unplanned) == 1 and len(destination.seen) <= PART_ROWS
             return is_first or self._is_due(part)
         self._read(destination, part)
-        return bool(self._unresolved) and self._is_due(part)
+        return bool(self._unresolved) and (self._is_prompt or self._is_due(part))
+
+    @property
+    def _is_prompt(self) -> bool:
+        """True for an update from a generator, whose rows don't wait for later ones."""
+        return self.request.patches and self.source.is_stream
 
     def _is_due(self, part: Part) -> bool:
         """Count rows that wait, and return True if these are enough. A plan takes time for each of its columns."""
@@ -244,6 +253,7 @@ class RowImport:
         yield from self._older.restore(self._unresolved)
         if self._existing:
             yield from self._skip(self._existing)
+        yield from self._twins.drop_outdated([read for read, _ in self._unresolved])
         while self._unresolved:
             self._count(self._unresolved.popleft()[0])
         self._waiting = self._waiting_bytes = 0
@@ -289,15 +299,14 @@ class RowImport:
             raise FileError(f"rows need a key to be skipped if they exist: {KEY_ADVICE}. Without one", "uuid", CONTENT)
         plan.fix_types()
         if destination.class_name:
-            for note in plan.notes():
+            for note in notes_of(plan):
                 self.say(note)
-            is_closed = self.request.patches and plan.definition and not isinstance(self.request.given_class, str)
             plan.is_hidden = plan.definition is None and destination.may_have_objects
-            if not is_closed:
+            if not plan.is_closed:
                 plan.fitted({to.name or "": plan.columns[name].first for name, to in plan.new_properties().items()})
-            if not (self.is_dry or is_closed):  # an update refuses what a typed class lacks
+            if not (self.is_dry or plan.is_closed):
                 yield from set_up(plan, self.say)
-                for note in plan.notes_on_index():
+                for note in notes_on_index(plan):
                     self.say(note)
         destination.follow_plan()
 
@@ -311,7 +320,7 @@ class RowImport:
             key = (class_name_of(shard[0]), shard[1] or request.tenant)
         if key not in self._others:
             own = ImportRequest(key[0], CONTENT if request.uuid == CONTENT else None, None, key[1])
-            plan = ImportPlan(self.source, own, None)
+            plan = ImportPlan(self.source, own, ClassLookUp(None, may_exist=False))
             self._others[key] = Destination(plan, knows_class=False, may_have_objects=False)
         return self._others[key]
 
@@ -325,7 +334,7 @@ class RowImport:
             read.entries = [(row if isinstance(row, Exception) else unknown, "", None) for row in part.rows]
         if destination.renumbers:
             self._renumber(read, reader.older)
-        if reader.older or self._unresolved or self._existing:
+        if reader.older or self._unresolved or self._existing or self._twins.may_be_in(read):
             if self.source.is_stream or self.request.has_functions:  # only the last row of a part may be no copy
                 read.entries[-1:] = [(detached(it), uuid, detached(vector)) for it, uuid, vector in read.entries[-1:]]
             self._unresolved.append((read, reader.older))

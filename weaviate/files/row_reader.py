@@ -15,7 +15,7 @@ from weaviate._core.definitions import ABOUT, NAMED_VECTOR
 from weaviate._core.objects import ColumnVector
 from weaviate._core.uuids import CONTENT, are_canonical, derived_uuid, is_uuid, random_uuid_stream, read_uuid
 from weaviate.connect.encoding import encode_json
-from weaviate.files.column_names import UUID_COLUMN, is_pandas_index, property_name
+from weaviate.files.column_names import ALL_NAMED, UUID_COLUMN, is_pandas_index, property_name
 from weaviate.files.exported_schema import retargeted, without_hash
 from weaviate.files.import_plan import ASSIGNED, MIXED
 from weaviate.files.sources import ROW_ERRORS
@@ -33,6 +33,7 @@ from weaviate.files.values import (
     expected_type,
     fit_test,
     has_fields,
+    named_vectors,
     references,
     shortened,
 )
@@ -171,6 +172,8 @@ class RowReader:
             vector = values.pop(NAMED_VECTOR, None)
         elif self._vectors:
             vectors = {name: values.pop(place) for name, place in self._vectors.items() if place in values}
+            if ALL_NAMED in vectors:
+                vectors = vectors.pop(ALL_NAMED) | vectors
             vector = vectors[""] if vectors.keys() == {""} else vectors or None
         uuid = values.pop(UUID_COLUMN, uuid)
         if self._computes_uuids:
@@ -240,6 +243,8 @@ class RowReader:
     def _reader(self, name: str, target: Target, kind: type) -> Reader | None:
         if target.name in {UUID_COLUMN, ASSIGNED}:
             return self._key_reader(name)
+        if target.name == NAMED_VECTOR + ALL_NAMED:
+            return named_vectors
         if self._has_cells:
             read = self._converter(name, target, kind)
             return self._checked_cells(name, target, read) if self._plan.source.is_cut else read

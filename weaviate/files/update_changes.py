@@ -3,8 +3,9 @@
 * None removes a property, and an empty cell of a table leaves it as it is;
 * so does a field of a pydantic model that was not set, and one of a typed object that was not changed;
 * a key is written to an object that exists only if the class has it as a property, and an `id` beside it never;
-* a number with two meanings, such as "1,250", stops only a file. Elsewhere it fails its row.
-  A generator is not read ahead, so there "1.250" fails too, unless the first row shows the decimal mark.
+* `sourceId` is written only if the class has it, or if the update creates the class;
+* a property that the class lacks is reported, and refused for a typed class or with `validation="schema"`;
+* a number with two meanings, such as "1,250", needs more evidence: see `DecimalMarks`.
 """
 
 from __future__ import annotations
@@ -13,7 +14,8 @@ from collections import deque
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from weaviate._core.definitions import ABOUT, omit, properties_by_name, section
+from weaviate._core.definitions import ABOUT, UNNAMED, has_only_default_vector, omit, properties_by_name, section
+from weaviate._core.hints import did_you_mean
 from weaviate._core.objects import ColumnVector, vector_fields, vectors_of
 from weaviate._query.conditions import conditions
 from weaviate._server.error_texts import is_tenant_missing
@@ -24,14 +26,17 @@ from weaviate.data import object_origin, objects
 from weaviate.data.object_reader import ObjectReader
 from weaviate.data.user_models import is_pydantic, model_properties
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
+from weaviate.files.column_names import ALL_NAMED
+from weaviate.files.import_report import Note
 from weaviate.files.kept_vectors import KeptVectors
 from weaviate.files.object_source import ObjectSource, detached
 from weaviate.files.records import JsonSource
 from weaviate.files.sources import ROW_ERRORS
+from weaviate.files.values import named_vectors
 from weaviate.types import is_list_or_tuple, is_mapping
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Mapping
+    from collections.abc import Iterator, Mapping
 
     from weaviate._server.patience import Patience
     from weaviate.classes.record import Model
@@ -78,7 +83,8 @@ class Changes:
     def __init__(self, rows: RowImport, tenant: str | None, level: str | None) -> None:
         self._request, self._tenant, self._level = rows.request, tenant, level
         self._removes_none = isinstance(rows.source, (ObjectSource, JsonSource))
-        self._definition = definition = rows.main.plan.definition
+        self._plan, self._say = rows.main.plan, rows.say
+        self._definition = definition = self._plan.definition
         self._known = properties_by_name(definition or {})
         is_hidden = definition is None and rows.main.may_have_objects
         self.vectors = KeptVectors(rows.request.class_name, None if is_hidden else definition or {"properties": []})
@@ -122,12 +128,16 @@ class Changes:
             raise values
         if typed:
             own = uuid if callable(request.uuid) else None
-            return Change(number, *objects.update_body(typed, request.class_name, own, vector, tenant), typed)
+            change = Change(number, *objects.update_body(typed, request.class_name, own, vector, tenant), typed)
+            self._check_names(change.whole_body["properties"], is_closed=request.is_strict)
+            return change
         values = detached(values)
         references = {name: _beacons(name, it) for name, it in values.items() if self._is_reference(read, name, it)}
         creation = objects.object_body(values | references, request.class_name, uuid, _listed(vector), tenant)
         properties, vectors = self._patched(read, read.part.rows[position], item, creation)
-        self._check_names(properties)
+        self._check_names(properties, is_closed=self._plan.is_closed)
+        if self._plan.is_closed and request.creates and not request.is_strict:  # a new object gets defaults too
+            self._check_names(creation["properties"], is_closed=False)
         if self._definition is not None and "vector" in properties.keys() - self._known.keys():
             raise TypeError(f"vector must be a list of numbers or an array, {properties['vector']!r:.80} was given")
         body = omit(creation, "vector", "vectors") | {
@@ -153,11 +163,13 @@ class Changes:
         skipped = [place for name, place in places.items() if name in unset or name in only_created]
         properties = omit(removed | creation["properties"], *skipped)
         # The result of a query has the vector that the vectorizer made of the old text.
-        echoed = self.vectors.computed if ABOUT in row else ()
-        columns = reader.vector_columns.items()
-        left_out = [
-            name for name, column in columns if column in unset or (name in echoed and column.startswith(ABOUT))
-        ]
+        echoed = {*self.vectors.computed} if ABOUT in row else set[str]()
+        if echoed and has_only_default_vector(self._definition):
+            echoed.add(UNNAMED)
+        left_out: list[str] = []
+        for name, column in reader.vector_columns.items():
+            if column in unset or (name in echoed and column.startswith(ABOUT)):
+                left_out += named_vectors(row[column]) if name == ALL_NAMED else [name]
         return properties, omit(vectors_of(creation), *left_out)
 
     def _is_reference(self, read: ReadPart, name: str, value: Any) -> bool:
@@ -166,13 +178,26 @@ class Changes:
             return name in read.destination.reader.references and is_list_or_tuple(value)
         return is_list_or_tuple(value) and any(is_mapping(item) and "beacon" in item for item in value)
 
-    def _check_names(self, names: Collection[str]) -> None:
-        """Auto-schema would add a misspelled or a Python name to a typed class for good."""
-        if self._definition is not None and not isinstance(self._request.given_class, str):
-            for name in names:
-                if name not in self._known:
-                    known = ", ".join(self._known)
-                    raise ValueError(f"{self._request.class_name} has no property {name!r}, it has {known}")
+    def _check_names(self, properties: JsonObject, *, is_closed: bool) -> None:
+        """Report or refuse what the class lacks, because auto-schema would add a misspelled name for good."""
+        if self._definition is None or self._plan.creates_class:
+            return
+        for path, known in _unknown_names(properties, self._known):
+            is_nested = "." in path
+            if path in self._plan.inferred and not self._plan.is_closed:
+                continue  # a note on the plan has named it
+            hint = did_you_mean(path.rpartition(".")[2], known) or "."
+            problem = f"{self._request.class_name} has no property {path!r}{hint}"
+            if is_closed and (self._request.is_strict or not is_nested):
+                raise ValueError(f"{problem} Correct the name, leave the field out, or add the property to the class")
+            self._say(Note(f"{problem} The server adds what is missing"))
+
+    def _creation(self, change: Change) -> JsonObject:
+        """Return the body for an upsert that finds no object. It may have more than the patch, such as defaults."""
+        body = _creation_body(change)
+        if self._request.is_strict:
+            self._check_names(body["properties"], is_closed=True)
+        return body
 
     def apply(self, change: Change) -> Flow[bool]:
         """Patch an object, and return True if it had to be created. Repeating it has no further effect."""
@@ -184,7 +209,7 @@ class Changes:
         else:
             return False
         try:
-            yield from objects.create_object(_creation_body(change), self._level, change.typed)
+            yield from objects.create_object(self._creation(change), self._level, change.typed)
         except ObjectAlreadyExistsException:  # another client was faster
             yield from self.vectors.patch(change.body, change.references, self._level, change.typed)
             return False
@@ -202,10 +227,23 @@ class Changes:
             response.status_code == 422 and creates_tenants and "tenant" in body
         )
         if is_missing and self._request.creates:
-            _creation_body(change)
+            self._creation(change)
         else:
             expect(response, f"Update object {body['id']}{', which does not exist' if is_missing else ''}", 204)
         return is_missing
+
+
+def _unknown_names(
+    values: Mapping[str, Any], known: Mapping[str, JsonObject], prefix: str = ""
+) -> Iterator[tuple[str, list[str]]]:
+    """Yield the path of each value that has no property, with the names that exist in its place."""
+    for name, value in values.items():
+        if name not in known:
+            if value is not None or not prefix:
+                yield f"{prefix}{name}", list(known)
+        elif nested := properties_by_name(known[name]):
+            for item in filter(is_mapping, value if is_list_or_tuple(value) else [value]):
+                yield from _unknown_names(item, nested, f"{prefix}{name}.")
 
 
 def _creation_body(change: Change) -> JsonObject:

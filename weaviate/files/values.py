@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ast
+import math
 import re
 from dataclasses import dataclass, replace
 from functools import partial
@@ -27,7 +28,7 @@ from weaviate.files.cell_formats import (
     read_int,
 )
 from weaviate.files.value_types import ValueType
-from weaviate.types import is_list, is_list_or_tuple, is_object
+from weaviate.types import is_list, is_list_or_tuple, is_mapping, is_object
 
 if TYPE_CHECKING:
     from collections.abc import Callable
@@ -274,6 +275,16 @@ def _with_commas(text: str) -> str:
     except TokenError:
         raise ValueError(text) from None
     return "".join(parts).strip()
+
+
+def named_vectors(value: Any) -> JsonObject:
+    """Return vectors by their names, which may be JSON. Names without a vector are left out."""
+    vectors = _read_cell(read_structure, "object", value) if isinstance(value, str) else value
+    if vectors is None or (isinstance(vectors, float) and math.isnan(vectors)):
+        return {}
+    if not is_mapping(vectors):
+        raise ValueError('vectors by their names, such as {"title": [0.1, 0.9]}')
+    return {name: vector for name, vector in vectors.items() if vector is not None}
 
 
 def references(value: Any, classes: list[str]) -> list[Any]:

@@ -1,0 +1,102 @@
+"""What the user must know about the plan of an import or an update."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from weaviate._core.arguments import DEFAULT_VECTOR
+from weaviate._core.definitions import NAMED_VECTOR, omit
+from weaviate.files.column_names import renaming_notes
+from weaviate.files.import_plan import is_named_vectors, is_vector
+from weaviate.files.import_report import Note
+from weaviate.files.values import DATABASE_NULL
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
+
+    from weaviate.files.import_plan import ImportPlan, Target
+
+
+def notes_of(plan: ImportPlan) -> list[Note]:
+    """Return what the user must know before the first row is stored."""
+    kept = plan.property_targets()
+    others = {name: target.name for name, target in kept.items() if name != plan.names.uuid}
+    others = omit(others, *plan.request.roles.in_python)
+    notes = [*plan.source.notes, *renaming_notes(others), *notes_on_index(plan)]
+    if plan.derives_uuids and (key := plan.names.uuid) in kept:
+        text = f"{key} has no uuids: they are derived from its values, which are stored as {kept[key].name}"
+        if plan.request.uuid or plan.merges_rows:
+            notes.append(Note(f"{text}. Rows with the same {key} are one object"))
+        else:
+            notes.append(Note(f"{text}. To make rows with the same {key} one object", "uuid", key))
+    for name, column in plan.columns.items():
+        if plan.is_left_out(name) and column.first is not None:
+            text = f"{name} is the index of pandas, which is left out. To keep it"
+            notes.append(Note(text, "rename", {name: "name"}))
+        elif plan.is_twin(name) and NAMED_VECTOR + DEFAULT_VECTOR not in plan.columns:
+            text = f"{name} is left out, because exports have the vector {DEFAULT_VECTOR} there. To keep it"
+            notes.append(Note(text, "rename", {name: "name"}))
+    notes += plan.decimals.notes.values()
+    hashes = (name for name, target in kept.items() if target.data_type == "blobHash" and plan.classes)
+    notes += (Note(f"hashes in {name} are left out, because a blobHash takes only blobs") for name in hashes)
+    new = plan.new_properties()
+    has_vectors = plan.request.vector is not None or bool(plan.vector_columns())
+    notes += filter(None, (_note_on_new(plan, name, target, has_vectors=has_vectors) for name, target in new.items()))
+    tells_types = not plan.is_closed if plan.request.patches else plan.source.is_file
+    return notes + _notes_on_nulls(plan, kept) + (_notes_on_types(plan, new) if tells_types else [])
+
+
+def notes_on_index(plan: ImportPlan) -> list[Note]:
+    """Return a note for each level of an index that is left out."""
+    names = sorted(plan.refused_index)
+    return [Note(f"the index {it!r} is left out. For another property", "rename", {it: "name"}) for it in names]
+
+
+def _note_on_new(plan: ImportPlan, name: str, target: Target, *, has_vectors: bool) -> Note | None:
+    column = plan.columns[name]
+    if column.values and column.values.has_long_integers and name != plan.names.uuid:
+        return Note(f"{name}: stored as text, because servers round numbers above 2^53")
+    if column.values and column.values.needs_strings and name != plan.names.uuid:
+        return Note(f"{name} has values of several types, which are stored as text")
+    if target.name in plan.properties:
+        return None
+    if target.data_type == "number" and plan.source.separator == "," == plan.decimals.of(name):
+        note = Note(f"{name} is read with decimal commas. If it has lists, keep it as a text", "decimal", ".")
+        return None if plan.request.options.get("decimal") else note
+    if name == "vectors" and not has_vectors and is_named_vectors(column.first):
+        return Note(f"{name} is stored as a property. If it has named vectors", "vector", name)
+    is_like_vector = "embed" in name.lower() or name.lower() in {"values", "vec", "emb"}
+    if is_like_vector and not has_vectors and column.first is not None and is_vector(column.first):
+        return Note(f"{name} is stored as a property. If it is the vector", "vector", name)
+    return column.cells.advice(column.first) if column.cells and plan.detects and target.data_type == "text" else None
+
+
+def _notes_on_nulls(plan: ImportPlan, kept: Mapping[str, Target]) -> list[Note]:
+    notes: dict[str, Note] = {}
+    for name, target in kept.items():
+        cells = plan.columns[name].cells
+        for null, line in cells.null_lines.items() if cells and target.data_type == "text" else ():
+            text = f"{name} has {null} in line {line}, which is"
+            if null == DATABASE_NULL and plan.drops_database_null:
+                notes.setdefault(null, Note(f"{text} read as no value. If it is a text", "null", ""))
+            else:
+                notes.setdefault(null, Note(f"{text} stored as a text. If it means no value", "null", null))
+    return list(notes.values())
+
+
+def _notes_on_types(plan: ImportPlan, columns: Mapping[str, Target]) -> list[Note]:
+    new = {to.name or "": to.data_type for to in columns.values() if to.name not in plan.properties}
+    unexpected = [to.name or "" for name, to in columns.items() if name != plan.names.uuid and to.name in new]
+    if plan.request.patches and not plan.creates_class:  # it also names a key, and what only an export's class has
+        unexpected = [to.name or "" for to in columns.values()]
+    missing = ""
+    if plan.definition is not None and unexpected:
+        similar = {name: plan.names.resembling(name) for name in unexpected}
+        listed = [f"{name} (did you mean {known}?)" if known else name for name, known in similar.items()]
+        missing = f"{plan.request.class_name} has no property {', '.join(listed)}. "
+    if new and plan.detects:
+        types = ", ".join(f"{name} {data_type}" for name, data_type in new.items())
+        return [Note(f"{missing}Data types of new properties: {types}")]
+    if unexpected and plan.source.has_cells:
+        return [Note(f"{missing}New properties are texts. To find numbers, dates and booleans", "detect_types")]
+    return [Note(f"{missing}The server adds what is missing")] if missing else []

@@ -1,0 +1,113 @@
+"""Keeps the old embedding in an edited export from being stored with a new text.
+
+An export has a sole vector named `default` in two columns, `vectors.default` and its twin `vector`. A program that
+drops only the first wants new embeddings. But v3 programs give their own vectors as `vector` too, so only the stored
+object tells the two apart.
+"""
+
+from __future__ import annotations
+
+from array import array
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.arguments import DEFAULT_VECTOR, get_vector
+from weaviate._core.definitions import UNNAMED, has_only_default_vector, section, vectorizers
+from weaviate._core.objects import vectors_of
+from weaviate._core.uuids import is_uuid
+from weaviate._server.objects import Pager
+from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.files.column_names import UUID_COLUMN
+from weaviate.files.import_report import Note
+from weaviate.files.kept_vectors import KeptVectors
+from weaviate.files.sources import ROW_ERRORS
+from weaviate.types import is_mapping
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Sequence
+
+    from weaviate.connect.flow import Flow
+    from weaviate.files.row_reader import Destination, ReadPart
+    from weaviate.files.uuid_look_up import UuidLookUp
+    from weaviate.types import JsonObject
+
+_PAGE = 500
+
+_ENOUGH = 100
+"""If so many objects get another vector than they have, and none its own, the vectors come from no export."""
+
+
+class TwinVectors:
+    """Leaves out a row's `vector` if its object has the same one for another text."""
+
+    def __init__(self, look_up: UuidLookUp, say: Callable[[Note], None]) -> None:
+        self._look_up, self._say = look_up, say
+        self._equal = self._different = 0
+        self._can_read = True
+
+    def may_be_in(self, read: ReadPart) -> bool:
+        """Return True if `drop_outdated` has to see a part."""
+        return any(True for _ in self._positions(read))
+
+    def _positions(self, read: ReadPart) -> Iterator[int]:
+        """Yield the rows that have `vector` in place of a `default` that a vectorizer computes."""
+        plan, reader = read.destination.plan, read.destination.reader
+        is_unasked = plan.request.vector is None and UNNAMED in reader.vector_columns and reader.has_uuids
+        is_open = self._can_read and (self._equal or self._different < _ENOUGH)
+        if is_unasked and is_open and has_only_default_vector(plan.definition) and vectorizers(plan.definition or {}):
+            yield from (place for place, entry in enumerate(read.entries) if not _lacks_twin(entry[2]))
+
+    def drop_outdated(self, parts: Sequence[ReadPart]) -> Flow[None]:
+        """Compare rows with their objects, and say where that is not possible."""
+        rows = [(read, position) for read in parts for position in self._positions(read)]
+        for destination in dict.fromkeys(read.destination for read, _ in rows):
+            own = [(read, position) for read, position in rows if read.destination is destination]
+            stored = yield from self._read(destination, [read.entries[position][1] for read, position in own])
+            vectors = KeptVectors(destination.class_name, destination.plan.definition)
+            for read, position in own:
+                if found := stored.get(read.entries[position][1]):
+                    with suppress(*ROW_ERRORS):  # the row fails when it is sent
+                        self._compare(read, position, found, vectors)
+                elif (key := destination.plan.columns.get(UUID_COLUMN)) and is_uuid(key.first):
+                    self._say_unknown()
+
+    def _read(self, destination: Destination, uuids: list[str]) -> Flow[dict[str, JsonObject]]:
+        if not destination.may_have_objects or destination.plan.request.if_exists == "skip":
+            return {}
+        try:
+            existing = (yield from self._look_up.find([(destination, uuids)]))[destination]
+            pager = Pager(destination.class_name, destination.tenant, _PAGE)
+            return {item["id"]: item for item in (yield from pager.listed(sorted(existing), "vector"))}
+        except UnexpectedStatusCodeException as error:
+            if error.status_code != 403:
+                raise
+            self._can_read = False
+            self._say_unknown()
+            return {}
+
+    def _compare(self, read: ReadPart, position: int, stored: JsonObject, vectors: KeptVectors) -> None:
+        values, uuid, vector = read.entries[position]
+        old = vectors_of(stored).get(DEFAULT_VECTOR)
+        if old is None or array("f", old) != array("f", get_vector(vector)):
+            self._different += old is not None
+            return
+        self._equal += 1
+        removed = list(section(stored, "properties"))
+        if read.destination.plan.request.patches:
+            row, places = read.part.rows[position], read.destination.reader.properties
+            removed = [place for name, place in places.items() if place and name in row and row[name] is None]
+        if vectors.changes_source(dict.fromkeys(removed) | values, stored):
+            read.entries[position] = values, uuid, None
+            text = "vector has the old embeddings of texts that change, so these are embedded again. To store it anyway"
+            self._say(Note(text, "vector", "vector"))
+
+    def _say_unknown(self) -> None:
+        text = (
+            f"vector is stored as the vector {DEFAULT_VECTOR}, so these texts are not embedded. "
+            "If you have changed the texts of an export, drop that column too. Otherwise, name it"
+        )
+        self._say(Note(text, "vector", "vector"))
+
+
+def _lacks_twin(vector: Any) -> bool:
+    return vector is None or is_mapping(vector)
