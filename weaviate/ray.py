@@ -343,6 +343,7 @@ def _combined(results: Sequence[ImportResult]) -> ImportResult:
         [item for result in results for item in result.failed][:SAMPLES],
         sum(result.seconds for result in results),
         replaced=sum(result.replaced for result in results),
+        without_key=sum(result.without_key for result in results),
     )
 
 

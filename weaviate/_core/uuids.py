@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import os
 from hashlib import sha1
 from typing import TYPE_CHECKING, Any
@@ -68,6 +69,15 @@ def is_uuid(value: Any) -> bool:
         return isinstance(value, str) and len(value) >= 32 and bool(get_valid_uuid(value.strip()))
     except ValueError:
         return False
+
+
+def is_blank(key: Any) -> bool:
+    """Return True for what stands in for a missing key: None, an empty string, spaces, NaN, and NA of pandas."""
+    if isinstance(key, str):
+        return not key.strip()
+    if isinstance(key, float):
+        return math.isnan(key)
+    return key is None or type(key).__name__ in {"NAType", "NaTType"}
 
 
 def read_uuid(value: Any) -> str:

@@ -92,6 +92,8 @@ class ImportResult:
 
     `skipped` counts the rows of a file that are no objects, and `skipped_rows` has line and reason of the first 1,000.
     `replaced` counts the rows whose uuid a later row has too.
+    `without_key` counts the rows that got a random uuid because their key is blank, so each import stores them again.
+    `rows_without_key` has the indexes of the first 1,000.
     """
 
     read: int
@@ -101,6 +103,8 @@ class ImportResult:
     skipped: int = 0
     replaced: int = 0
     skipped_rows: tuple[SkippedRow, ...] = field(default=(), repr=False)
+    without_key: int = 0
+    rows_without_key: tuple[int, ...] = field(default=(), repr=False)
 
     @property
     def number_errors(self) -> int:
@@ -114,7 +118,7 @@ class ImportResult:
 
     def _repr_html_(self) -> str:
         title = f"Stored {self.stored:,} of {count_text(self.read)} in {self.seconds:.1f} s"
-        counts = {"skipped": self.skipped, "replaced": self.replaced}
+        counts = {"skipped": self.skipped, "replaced": self.replaced, "without a key": self.without_key}
         title += "".join(f", {count:,} {name}" for name, count in counts.items() if count)
         failed = [{"index": item.index, "uuid": item.uuid, "reason": item.reason} for item in self.failed[:MOST_ROWS]]
         return rows_html(f"{title}, {len(self.failed):,} failed", failed, len(self.failed))

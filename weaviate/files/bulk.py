@@ -365,5 +365,13 @@ class BulkImport:
         tally, seconds = self.rows.final_tally(), time.monotonic() - self._started
         stored = self.queue.accepted - tally.replaced
         return ImportResult(
-            tally.read, stored, self.queue.failed, seconds, tally.skipped, tally.replaced, tuple(tally.skipped_rows)
+            tally.read,
+            stored,
+            self.queue.failed,
+            seconds,
+            tally.skipped,
+            tally.replaced,
+            tuple(tally.skipped_rows),
+            tally.without_key,
+            tuple(tally.rows_without_key),
         )

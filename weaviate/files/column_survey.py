@@ -6,7 +6,7 @@ import re
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.uuids import is_uuid
+from weaviate._core.uuids import is_blank, is_uuid
 from weaviate.files.cell_formats import (
     LARGEST_INT,
     decimal_mark,
@@ -85,7 +85,8 @@ class ColumnSurvey:
     def add(self, values: Sequence[Any]) -> None:
         """Look at some values."""
         if self.first is None:
-            self._start(next((value for value in values if value is not None), None))
+            filled = (value for value in values if not (is_blank(value) if self.is_key else value is None))
+            self._start(next(filled, None))
         if self.values is not None:
             self.values.add(values)
         if self.test and not all(value is None or self.test(value) for value in values):
@@ -101,7 +102,9 @@ class ColumnSurvey:
         """Look at some cells of a CSV or Excel file."""
         if self.first is None:
             pairs = zip(lines, cells, strict=True)
-            filled = ((line, cell) for line, cell in pairs if cell.strip())
+            filled = (
+                (line, cell) for line, cell in pairs if cell.strip() and not (self.is_key and cell == DATABASE_NULL)
+            )
             self.first_line, first = next(filled, (0, None))
             self._start(first)
         if self.values is not None and not self.values.is_decided:

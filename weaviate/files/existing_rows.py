@@ -59,6 +59,9 @@ def _uuids(read: ReadPart) -> list[str]:
 # Keeps the uuids that released versions gave to rows, so that a repeated import stores nothing twice.
 
 
+UNREAD = Note("without the permission to read, rows that the class has under other uuids may be stored again")
+
+
 def repeat_uuid(uuid: str, earlier: int) -> str:
     """Return the uuid of a row whose `id` so many earlier rows have."""
     return derived_uuid(earlier + 1, f"{uuid}/")
@@ -75,10 +78,10 @@ class OlderUuids:
     def restore(self, parts: Sequence[tuple[ReadPart, dict[int, list[str]]]]) -> Flow[None]:
         """Give rows their older uuid if the class has it. Each part comes with the candidates by position."""
         rows = [(read, position, uuids) for read, older in parts for position, uuids in older.items()]
-        existing = yield from self._find([(read.destination, uuids) for read, _, uuids in rows])
+        existing = yield from self.find([(read.destination, uuids) for read, _, uuids in rows])
         rows = [row for row in rows if not existing.isdisjoint(row[2])]
         # If a row is there under today's uuid too, the other object may belong to another row.
-        current = yield from self._find([(read.destination, [read.entries[place][1]]) for read, place, _ in rows])
+        current = yield from self.find([(read.destination, [read.entries[place][1]]) for read, place, _ in rows])
         for read, position, uuids in rows:
             values, uuid, vector = read.entries[position]
             if uuid not in current:
@@ -92,7 +95,7 @@ class OlderUuids:
         under this uuid, and the second under its own.
         """
         seconds = {repeat_uuid(uuid, 1) for uuid in first_rows}
-        existing = yield from self._find([(destination, [*first_rows, *seconds])])
+        existing = yield from self.find([(destination, [*first_rows, *seconds])])
         plan = destination.plan
         if existing and existing.isdisjoint(seconds) and not plan.request.creates:
             return True
@@ -104,14 +107,15 @@ class OlderUuids:
                 return True
         return False
 
-    def _find(self, wanted: Sequence[tuple[Destination, Iterable[str]]]) -> Flow[set[str]]:
+    def find(self, wanted: Sequence[tuple[Destination, Iterable[str]]]) -> Flow[set[str]]:
+        """Return the uuids that exist. Without the permission to read, say so and return none."""
         try:
             found = yield from self._look_up.find(wanted if self._can_read else ())
         except UnexpectedStatusCodeException as error:
             if error.status_code != 403:
                 raise
             self._can_read = False
-            self._say(Note("without the permission to read, rows that an older version stored may be stored again"))
+            self._say(UNREAD)
             return set()
         return set[str]().union(*found.values())
 

@@ -165,6 +165,13 @@ class Tally:
     replaced: int = 0
     renumbered: int = 0
     skipped_rows: list[SkippedRow] = field(default_factory=list[SkippedRow])
+    without_key: int = 0
+    rows_without_key: list[int] = field(default_factory=list[int])
+
+    def lack_keys(self, rows: Sequence[int]) -> None:
+        """Count the rows with these indexes, which got a random uuid in place of a blank key."""
+        self.without_key += len(rows)
+        self.rows_without_key += rows[: LISTED_SKIPS - len(self.rows_without_key)]
 
     def skip(self, rows: Sequence[SkippedRow]) -> None:
         """Count rows as read and skipped."""
@@ -181,6 +188,11 @@ class Tally:
             f"skipped line{'s' * (len(some) > 1)} {', '.join(some[:5])}{' and more' * (len(some) > 5)}: {reason}"
             for reason, some in lines.items()
         ]
+        if self.without_key:
+            remarks.append(
+                f"rows whose key is empty, which got a random uuid and are stored again by each import: "
+                f"{self.without_key:,}. The first is row {self.rows_without_key[0] + 1:,}"
+            )
         if self.renumbered:
             remarks.append(f"rows that repeat the id of an earlier row, and got their own uuid: {self.renumbered:,}")
         if self.replaced:

@@ -27,6 +27,7 @@ from weaviate.files.existing_rows import ExistingRows, OlderUuids, repeat_uuid
 from weaviate.files.exported_schema import needed_classes, read_classes
 from weaviate.files.import_plan import ImportPlan, ImportRequest
 from weaviate.files.import_report import CompactCounter, FileError, Note, ReplacedRows, Tally
+from weaviate.files.key_spellings import KeySpellings
 from weaviate.files.object_source import PART_ROWS, ObjectSource, RowGroups, detached
 from weaviate.files.plan_notes import notes_of, notes_on_index
 from weaviate.files.records import check_options, open_file
@@ -35,6 +36,7 @@ from weaviate.files.sources import PART_BYTES, ROW_ERRORS, SURVEYED_ROWS, Part, 
 from weaviate.files.table_sources import TableSource, open_table
 from weaviate.files.twin_vectors import TwinVectors
 from weaviate.files.uuid_look_up import UuidLookUp
+from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -129,7 +131,7 @@ class RowImport:
         request = self.request
         if request.uuid == CONTENT or request.options or request.patches or self.source.index or self._existing:
             return True
-        if request.row_names:
+        if request.row_names or isinstance(request.uuid, str):
             return True
         vectors = self.request.roles.vectors or {}
         return not all(
@@ -214,7 +216,7 @@ class RowImport:
             is_first = len(self._unplanned) == 1 and len(destination.seen) <= PART_ROWS
             return is_first or self._is_due(part)
         self._read(destination, part)
-        return bool(self._unresolved) and (self._is_prompt or self._is_due(part))
+        return bool(self._unresolved) and (self._is_prompt or _awaits_check(destination) or self._is_due(part))
 
     @property
     def _is_prompt(self) -> bool:
@@ -250,6 +252,7 @@ class RowImport:
             while self._unplanned:
                 self._read(destination, self._unplanned[0])
                 self._unplanned.popleft()
+        yield from self._check_keys()
         yield from self._older.restore(self._unresolved)
         if self._existing:
             yield from self._skip(self._existing)
@@ -257,6 +260,17 @@ class RowImport:
         while self._unresolved:
             self._count(self._unresolved.popleft()[0])
         self._waiting = self._waiting_bytes = 0
+
+    def _check_keys(self) -> Flow[None]:
+        """Warn before the first write if the class has keys under uuids that no look-up finds."""
+        spellings, parts = self.main.spellings, [read for read, _ in self._unresolved if read.destination is self.main]
+        if spellings and spellings.sample and parts:
+            if text := (yield from spellings.check(parts, self._older)):
+                if self.is_command:
+                    self.say(Note(text))
+                else:
+                    warn_caller(text, UserWarning)
+            spellings.sample = []  # not before, so that no row is sent if the warning is an error
 
     def _skip(self, existing: ExistingRows) -> Flow[None]:
         """Leave out the rows that exist, and compute the vectors of the others."""
@@ -308,6 +322,11 @@ class RowImport:
                 yield from set_up(plan, self.say)
                 for note in notes_on_index(plan):
                     self.say(note)
+        is_derived = plan.derives_uuids or plan.request.uuid == CONTENT
+        if is_derived and destination.may_have_objects and destination.spellings is None:
+            spellings = KeySpellings(destination, self.say, only_seen=self._is_prompt)
+            yield from spellings.learn()
+            destination.spellings = spellings
         destination.follow_plan()
 
     def _destination_of(self, part: Part, shard: tuple[str, str | None]) -> Destination:
@@ -334,7 +353,11 @@ class RowImport:
             read.entries = [(row if isinstance(row, Exception) else unknown, "", None) for row in part.rows]
         if destination.renumbers:
             self._renumber(read, reader.older)
-        if reader.older or self._unresolved or self._existing or self._twins.may_be_in(read):
+        if reader.keyless:
+            self.tally.lack_keys([read.numbers[position] for position in reader.keyless])
+            reader.keyless = []
+        needs_look_up = reader.older or self._existing or _awaits_check(destination) or self._twins.may_be_in(read)
+        if needs_look_up or self._unresolved:
             if self.source.is_stream or self.request.has_functions:  # only the last row of a part may be no copy
                 read.entries[-1:] = [(detached(it), uuid, detached(vector)) for it, uuid, vector in read.entries[-1:]]
             self._unresolved.append((read, reader.older))
@@ -389,6 +412,10 @@ class RowImport:
         self.tally.failed += len(objects)
         if objects and not self.main.renumbers and (self.main.reader.has_uuids or self._others):
             self._replaced.add([self._key(*each) for each in objects if each[2]], -1)
+
+
+def _awaits_check(destination: Destination) -> bool:
+    return destination.spellings is not None and bool(destination.spellings.sample)
 
 
 def _with_vector(entry: Entry, compute: Callable[[Any], Any], item: Any) -> Entry:

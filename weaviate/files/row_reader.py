@@ -10,12 +10,12 @@ from itertools import repeat
 from types import NoneType
 from typing import TYPE_CHECKING, Any, TypeAlias
 
-from weaviate._core.arguments import CANONICAL_UUID, PRIMITIVE_TYPES, PROPERTY_NAME, get_valid_uuid
+from weaviate._core.arguments import CANONICAL_UUID, PRIMITIVE_TYPES, get_valid_uuid
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR
 from weaviate._core.objects import ColumnVector
-from weaviate._core.uuids import CONTENT, are_canonical, derived_uuid, is_uuid, random_uuid_stream, read_uuid
-from weaviate.connect.encoding import encode_json
-from weaviate.files.column_names import ALL_NAMED, UUID_COLUMN, is_pandas_index, property_name
+from weaviate._core.uuids import CONTENT, are_canonical, derived_uuid, is_blank, is_uuid, random_uuid_stream, read_uuid
+from weaviate.files.column_names import ALL_NAMED, UUID_COLUMN
+from weaviate.files.content_uuids import ContentUuids
 from weaviate.files.exported_schema import retargeted, without_hash
 from weaviate.files.import_plan import ASSIGNED, MIXED
 from weaviate.files.sources import ROW_ERRORS
@@ -23,6 +23,7 @@ from weaviate.files.spreadsheet import TypedCell
 from weaviate.files.value_types import with_strings
 from weaviate.files.values import (
     DATABASE_NULL,
+    NULLS,
     TEXT_TYPES,
     VECTOR,
     NestedReader,
@@ -40,9 +41,10 @@ from weaviate.files.values import (
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Iterator, Mapping, Sequence
+    from collections.abc import Collection, Mapping, Sequence
 
     from weaviate.files.import_plan import ImportPlan, Target
+    from weaviate.files.key_spellings import KeySpellings
     from weaviate.files.sources import Part
     from weaviate.files.values import Reader
     from weaviate.types import JsonObject
@@ -63,7 +65,8 @@ class RowReader:
     `inferred`: the properties to whose data types nothing is converted.
     `properties`: the property of each column. `vector_columns`: the column of each vector.
     `references`: the classes that each cross-reference leads to.
-    `older`: for rows of the last part, by their position, the other uuids that released versions gave them.
+    `older`: for rows of the last part, by their position, the other uuids that they may have. It needs `spellings`.
+    `keyless`: the positions of those that got a random uuid, because their key is blank.
     """
 
     def __init__(self, plan: ImportPlan, inferred: Collection[str] = ()) -> None:
@@ -85,11 +88,7 @@ class RowReader:
         self._plain_key = plan.names.uuid if not (plan.derives_uuids or plan.names.uuid in self.properties) else None
         self._random = random_uuid_stream()
         self._without_key = _missing_key if self._needs_key else self._random.__next__
-        self._index = {
-            *plan.source.index,
-            *(name for name in plan.columns if name.startswith("__") and is_pandas_index(name)),
-        }
-        self._content_names = _content_names(self.properties, is_file=self._is_file)
+        self._content = ContentUuids(plan, self.properties)
         self.references: dict[str, list[str]] = {
             name: item["dataType"]
             for name, item in plan.properties.items()
@@ -111,7 +110,8 @@ class RowReader:
             self._computes_uuids or self._compute or self._shared or self._has_inner_values
         )
         self.older: dict[int, list[str]] = {}
-        self.wants_older = False
+        self.keyless: list[int] = []
+        self.spellings: KeySpellings | None = None
 
     def read(self, part: Part) -> list[Entry]:
         """Return an entry for each row."""
@@ -171,16 +171,25 @@ class RowReader:
         if self._has_one_vector:
             vector = values.pop(NAMED_VECTOR, None)
         elif self._vectors:
-            vectors = {name: values.pop(place) for name, place in self._vectors.items() if place in values}
-            if ALL_NAMED in vectors:
-                vectors = vectors.pop(ALL_NAMED) | vectors
-            vector = vectors[""] if vectors.keys() == {""} else vectors or None
+            vector = self._pop_vectors(values)
         uuid = values.pop(UUID_COLUMN, uuid)
         if self._computes_uuids:
             uuid = self._uuid(row, values, uuid, position)
         if self._has_inner_values:  # only now, because the uuids of the content have these values as they were given
             self._read_inner_values(values)
-        return values, uuid or self._without_key(), vector
+        return values, uuid or self._in_place_of_key(position), vector
+
+    def _pop_vectors(self, values: JsonObject) -> Any:
+        vectors = {name: values.pop(place) for name, place in self._vectors.items() if place in values}
+        if ALL_NAMED in vectors:
+            vectors = vectors.pop(ALL_NAMED) | vectors
+        return vectors[""] if vectors.keys() == {""} else vectors or None
+
+    def _in_place_of_key(self, position: int) -> str:
+        uuid = self._without_key()
+        if self.has_uuids:
+            self.keyless.append(position)
+        return uuid
 
     def _read_inner_values(self, values: JsonObject) -> None:
         for name in self.references.keys() & values.keys():
@@ -242,7 +251,7 @@ class RowReader:
 
     def _reader(self, name: str, target: Target, kind: type) -> Reader | None:
         if target.name in {UUID_COLUMN, ASSIGNED}:
-            return self._key_reader(name)
+            return self._key_reader(name, kind)
         if target.name == NAMED_VECTOR + ALL_NAMED:
             return named_vectors
         if self._has_cells:
@@ -316,7 +325,20 @@ class RowReader:
 
     # Uuids
 
-    def _key_reader(self, name: str) -> Reader:
+    def _key_reader(self, name: str, kind: type) -> Reader:
+        """Return the reader for a key. It returns None for a blank one."""
+        read, plan = self._uuid_reader(name), self._plan
+        if kind is int:
+            return read
+        known = plan.properties.get(self.properties.get(name) or "")
+        nulls = {DATABASE_NULL.lower()} if plan.drops_database_null else set[str]()
+        if known and known["dataType"][0] not in TEXT_TYPES:
+            nulls |= NULLS
+        if nulls and str in kind.__mro__:
+            return lambda text: None if is_blank(text) or text.strip().lower() in nulls else read(text)
+        return lambda value: None if is_blank(value) else read(value)
+
+    def _uuid_reader(self, name: str) -> Reader:
         plan = self._plan
         if name == ASSIGNED or not plan.derives_uuids:
             return read_uuid if self._is_file else self._any_key if name in plan.source.index else _given_uuid
@@ -339,64 +361,24 @@ class RowReader:
         assigned: str | None = values.pop(ASSIGNED, key)
         if callable(self._plan.request.uuid):
             return key
-        key = assigned
         if self._has_content_uuids:
             return self._content_uuid(row, values, position)
-        if self.wants_older and key and self._plan.derives_uuids:
-            given = row.get(self._plan.names.uuid or "")
-            if type(given) is int and not -(2**63) <= given < 2**64:  # 0.3.0 read it as a float from JSON lines
-                self.older[position] = [derived_uuid(float(given), self._class_name)]
-            elif is_uuid(given) and read_uuid(given) != key:  # 0.2.0 took the uuids among other keys
-                self.older[position] = [read_uuid(given)]
-        return key
+        if self.spellings and assigned == key and (key or not self._needs_key):
+            self._keep_older(position, key, self.spellings.uuids_of(row.get(self._plan.names.uuid or "")))
+        return assigned
 
     def _content_uuid(self, row: JsonObject, values: JsonObject, position: int) -> str:
-        """Return the uuid of 0.3.0: from the values as they are read from a file, or as a program gave them."""
-        names, content = self._content_names, values
-        if self._steps_change_values() and not self._is_file:
-            content = {
-                place: row[name] for name, place in self.properties.items() if place and row.get(name) is not None
-            }
-        if names:
-            content = {names.get(place, place): value for place, value in content.items()}
-        uuid = content_uuid(content, self._class_name, self._tenant)
-        if self.wants_older:
-            for other in self._older_contents(row, content):
-                with suppress(*ROW_ERRORS):  # then no version stored it
-                    if (older := content_uuid(other, self._class_name, self._tenant)) != uuid:
-                        self.older.setdefault(position, []).append(older)
+        is_converted = len(self._steps) > len(self._unchanged)
+        content = self._content.content(row, values, is_converted=is_converted)
+        uuid = self._content.uuid(content)
+        if self.spellings:
+            names = self.spellings.other_names
+            self._keep_older(position, uuid, self._content.others(row, content, names, is_converted=is_converted))
         return uuid
 
-    def _steps_change_values(self) -> bool:
-        return len(self._steps) > len(self._unchanged)
-
-    def _older_contents(self, row: JsonObject, content: JsonObject) -> Iterator[JsonObject]:
-        """Yield what released versions took for the content of a row, where that may be something else."""
-        if self._index:  # 0.2.0 left out a named index, and 0.3.0 the unnamed one of a file
-            left_out = self._index | {self.properties.get(name) for name in self._index}
-            yield {name: value for name, value in content.items() if name not in left_out}
-            yield content | {name: row[name] for name in self._index if row.get(name) is not None}
-        if self._has_cells:
-            yield from self._older_cells(row, content)
-        elif self._is_file:  # 0.2.0 did not convert values that have a type
-            if self._steps_change_values() and any(
-                row.get(name) is not value for name, value in content.items() if name in row
-            ):
-                yield {name: row[name] for name in self.properties if row.get(name) is not None}
-        elif len(content) < len(row) and self._plan.source.had_nulls:  # 0.1.0 counted None
-            nulls = {name: None for name, value in row.items() if value is None and name in self.properties}
-            if nulls:
-                yield content | nulls
-
-    def _older_cells(self, row: JsonObject, content: JsonObject) -> Iterator[JsonObject]:
-        r"""Yield the content with \N as a string, as in 0.2.0, and as no value, as in 0.3.0."""
-        cells = self._plan.source.older_cells(row)
-        if cells or DATABASE_NULL in row.values():
-            cells |= {name: cell for name, cell in row.items() if cell == DATABASE_NULL}
-            places = {place: cells[name] for name, place in self.properties.items() if place and name in cells}
-            older = content | {self._content_names.get(place, place): cell for place, cell in places.items()}
-            yield older
-            yield {name: value for name, value in older.items() if value != DATABASE_NULL}
+    def _keep_older(self, position: int, uuid: str | None, candidates: Sequence[str]) -> None:
+        if others := [each for each in candidates if each != uuid]:
+            self.older[position] = others
 
     def readable(self, row: Any) -> Any:
         """Return a failed row as users know it. Cells that can be read are values, so that it can be imported again."""
@@ -428,6 +410,8 @@ class Destination:
         self.seen: set[Any] = set()
         self.renumbers = False
         """True if rows whose key repeats get their own uuids, because the user has not said that it is one."""
+        self.spellings: KeySpellings | None = None
+        """Set if uuids are derived, and the class may have the rows under other ones."""
 
     def covers(self, part: Part) -> bool:
         """Return True if the plan has a target for each value."""
@@ -448,7 +432,7 @@ class Destination:
         plan = self.plan
         sees_class = self.knows_class and (plan.definition is not None or not self.may_have_objects)
         self.reader = RowReader(plan, plan.inferred if sees_class else ())
-        self.reader.wants_older = self.may_have_objects
+        self.reader.spellings = self.spellings
         self.seen = set(plan.columns)
         self.planned = {name for name, it in plan.columns.items() if it.first is not None or plan.source.has_cells}
         self.renumbers = plan.derives_uuids and plan.request.uuid is None and not plan.merges_rows
@@ -472,15 +456,6 @@ def _has_strings(part: Part) -> bool:
     return str in {value.__class__ for row in part.rows if row.__class__ is dict for value in row.values()}
 
 
-def _content_names(kept: dict[str, str | None], *, is_file: bool) -> dict[str, str]:
-    """Return the properties whose column is spelled in another way, which uuids of the content have always included."""
-    return {
-        place: name
-        for name, place in kept.items()
-        if place and place != name and PROPERTY_NAME.fullmatch(name) and (not is_file or property_name(name) == place)
-    }
-
-
 def _missing_key() -> str:
     raise ValueError(f"the row has no uuid: {KEY_ADVICE}")
 
@@ -494,13 +469,3 @@ def _given_uuid(value: Any) -> str:
 
 def _without_database_null(cell: str) -> str | None:
     return None if cell == DATABASE_NULL else cell
-
-
-def content_uuid(properties: JsonObject, class_name: str, tenant: str | None) -> str:
-    """Return the same uuid for the same properties, class and tenant."""
-    try:
-        content = encode_json(sorted(properties.items()), "properties").decode()
-    except (TypeError, ValueError):
-        encode_json(properties, "properties")  # raises the same error with the name of the property
-        raise
-    return derived_uuid(content, f"{class_name}/{tenant or ''}/")

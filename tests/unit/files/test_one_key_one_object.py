@@ -1,0 +1,201 @@
+"""A key finds its object however it is spelled, or a warning comes first. A blank key is no key."""
+
+import asyncio
+
+import pytest
+
+import weaviate
+from tests.unit.cli.conftest import serving
+from tests.unit.files.test_all_sources import FORMS, IDS, written
+from weaviate.connect.transport import Response
+from weaviate.local.server import Server
+from weaviate.util import generate_uuid5
+
+WRITES = {
+    "import": lambda batch, rows, name, key: batch.import_objects(rows, name, uuid=key),
+    "skip": lambda batch, rows, name, key: batch.import_objects(rows, name, uuid=key, if_exists="skip"),
+    "upsert": lambda batch, rows, name, key: batch.update_objects(name, rows, uuid=key, upsert=True),
+    "update": lambda batch, rows, name, key: batch.update_objects(name, rows, uuid=key),
+}
+OTHER_UUIDS = "has objects whose uuids are not derived from sku"
+
+
+def rows_of(keys, title="new"):
+    return [{"sku": key, "title": title} for key in keys]
+
+
+@pytest.mark.parametrize("write", WRITES)
+@pytest.mark.parametrize("form", ["dicts", "generator", "csv"])
+@pytest.mark.parametrize(("first", "second"), [(101, 101.0), (101.0, 101), (101, "101.0")])
+def test_a_whole_number_is_one_key(books, write, form, first, second):
+    books.load(rows_of([first], "old"), uuid="sku")
+
+    WRITES[write](books.client.batch, written(rows_of([second]), form, books.folder), "Book", "sku")
+
+    title = "old" if write == "skip" else "new"
+    assert books.contents() == {generate_uuid5(first, "Book"): ({"sku": 101, "title": title}, None)}
+
+
+def test_a_few_objects_in_another_spelling_are_found_among_many(books):
+    books.load(rows_of(range(100)), uuid="sku")
+    books.load(rows_of([100.0]), uuid="sku")
+
+    books.load(rows_of(range(101)), uuid="sku")
+
+    assert len(books.objects()) == 101
+
+
+def test_texts_that_look_like_one_number_stay_two_keys(books):
+    books.load(rows_of(["1"]), uuid="sku")
+
+    with pytest.warns(UserWarning, match=OTHER_UUIDS):
+        books.load(rows_of(["1.0"]), uuid="sku")
+    books.load(rows_of(["1", "1.0"]), uuid="sku")
+
+    assert books.column("sku") == ["1", "1.0"]
+
+
+@pytest.mark.parametrize("write", WRITES)
+@pytest.mark.parametrize("key", ["sku", "content"])
+@pytest.mark.parametrize(("first", "second"), [("Book", "Shop"), ("Shop", "Book"), ("Shop", "Store")])
+def test_a_class_and_its_aliases_have_the_same_keys(books, write, key, first, second):
+    books.create(sku="text", title="text")
+    for alias in "Shop", "Store":
+        books.client.alias.create(alias, "Book")
+    books.client.batch.import_objects(rows_of("abcde"), first, uuid=key)
+    before = books.contents()
+
+    WRITES[write](books.client.batch, rows_of("abcde"), second, key)
+
+    assert books.contents() == before
+
+
+def test_rows_that_repeat_an_id_are_found_through_an_alias_with_asyncio():
+    rows = [{"id": number // 30, "line": number} for number in range(60)]
+
+    async def run():
+        async with weaviate.AsyncClient(":memory:") as client:
+            await client.batch.import_objects(rows, "Book")
+            await client.alias.create("Shop", "Book")
+            await client.batch.import_objects(rows, "Shop")
+            return [item async for item in client.data_object.iterate("Book")]
+
+    assert len(asyncio.run(run())) == 60
+
+
+@pytest.mark.parametrize("write", WRITES)
+@pytest.mark.parametrize("keys", [["a", "b"], ["new"]], ids=["known keys", "a new key first"])
+def test_a_copy_warns_before_the_first_write(books, write, keys):
+    books.client.batch.import_objects(rows_of("ab", "old"), "Former", uuid="sku")
+    books.load(books.client.data_object.export("Former"))
+    before = books.contents()
+
+    with pytest.raises(UserWarning, match=OTHER_UUIDS):  # warnings are errors in tests
+        WRITES[write](books.client.batch, rows_of(keys), "Book", "sku")
+
+    assert books.contents() == before
+
+
+@pytest.mark.parametrize(("kind", "key"), [("date", "2024-03-25"), ("int", "007"), ("number", "2.50")])
+def test_a_key_that_an_export_spells_in_another_way_warns(books, kind, key):
+    books.create(sku=kind)
+    books.load(rows_of([key]), uuid="sku")
+
+    with pytest.raises(UserWarning, match=OTHER_UUIDS):
+        books.load(books.client.data_object.export("Book").to_pandas().drop(columns="id"), uuid="sku")
+
+
+@pytest.mark.parametrize(
+    ("kind", "first", "later"),
+    [("date", "2024-03-25", "2024-03-26"), ("int", "007", "008"), ("text", " a ", "b"), ("text", "a", IDS[0])],
+)
+@pytest.mark.parametrize("form", ["dicts", "csv"])
+def test_repeated_and_later_imports_do_not_warn(books, form, kind, first, later):
+    books.create(sku=kind)
+
+    for keys in [first], [first, later], [first, later]:
+        books.load(written(rows_of(keys), form, books.folder), uuid="sku")
+
+    assert len(books.objects()) == 2
+
+
+def test_new_rows_beside_many_with_one_id_do_not_warn(books):
+    books.load([{"id": 1, "line": number} for number in range(100)])
+
+    assert books.load([{"id": 2, "line": 0}]).stored == 1
+
+
+def test_text_keys_cost_two_requests_and_a_refused_look_up_is_reported(caplog):
+    server, targets, refused = Server(), [], []
+
+    def respond(request):
+        targets.append(request.target.partition("?")[0].rpartition("/")[2])
+        return Response(403, {}, b"") if targets[-1] in refused else server.respond(request)
+
+    rows = rows_of("abcdefgh")
+    with serving(respond) as url, weaviate.Client(url) as client:
+        client.batch.import_objects(rows, "Book", uuid="sku")
+        assert not {"objects", "aliases"} & set(targets)
+        targets.clear()
+
+        client.batch.import_objects(rows, "Book", uuid="sku")
+        assert [each for each in targets if each != "nodes"] == ["Book", "objects", "aliases", "BatchObjects"]
+
+        refused.append("objects")
+        assert client.batch.import_objects(rows, "Book", uuid="sku").stored == 8
+        assert "without the permission to read" in caplog.text
+
+
+@pytest.mark.parametrize("form", FORMS)
+@pytest.mark.parametrize("keys", [["", "a", " ", None, "b"], [" ", IDS[0], "", None, IDS[1]]], ids=["texts", "uuids"])
+def test_rows_with_a_blank_key_are_stored_and_reported(books, form, keys, caplog):
+    result = books.load(written(rows_of(keys), form, books.folder), uuid="sku")
+
+    expected = {key if key in IDS else generate_uuid5(key, "Book") for key in keys[1::3]}
+    assert (result.stored, result.without_key, result.rows_without_key) == (5, 3, (0, 2, 3))
+    assert expected <= books.objects().keys()
+    assert "rows whose key is empty" in caplog.text
+
+
+@pytest.mark.parametrize(
+    ("rows", "uuid"),
+    [
+        ([{"title": "a"}, {"id": IDS[0]}], None),
+        ([{"id": float("nan")}, {"id": IDS[0]}], None),
+        ([{"title": "a"}, {"key": IDS[0]}], lambda row: row.get("key")),
+        (("a.csv", "pages,title\nNA,a\n7,b\n"), "pages"),
+        (("a.csv", f"id,title\n\\N,a\n{IDS[0]},b\n"), None),
+    ],
+)
+def test_other_forms_of_a_missing_key(books, rows, uuid):
+    books.create(pages="int")
+
+    result = books.load(books.file(*rows) if isinstance(rows, tuple) else rows, uuid=uuid)
+
+    assert (result.stored, result.rows_without_key) == (2, (0,))
+
+
+def test_rows_without_any_key_are_not_reported(books, caplog):
+    assert (books.load([{"title": "a"}]).without_key, caplog.text) == (0, "")
+
+
+def test_a_row_keeps_the_uuid_that_a_release_derived_from_its_empty_key(books):
+    uuid = books.client.data_object.create({"sku": "", "title": "old"}, "Book", generate_uuid5("", "Book"))
+
+    books.load(rows_of(["", "a"]), uuid="sku")
+
+    assert books.objects().keys() == {uuid, generate_uuid5("a", "Book")}
+
+
+@pytest.mark.filterwarnings("ignore:.* were not")
+@pytest.mark.parametrize("write", ["skip", "upsert", "update"])
+@pytest.mark.parametrize("form", [list, iter])
+@pytest.mark.parametrize("blank", ["", " ", None, float("nan")])
+def test_a_call_that_needs_keys_fails_a_blank_one_also_in_the_first_row(books, write, form, blank):
+    books.load([{"id": IDS[0], "title": "old"}])
+    rows = [{"id": key, "title": "new"} for key in (blank, IDS[0], blank)]
+
+    result = WRITES[write](books.client.batch, form(rows), "Book", None)
+
+    assert [(item.index, "the row has no uuid" in item.reason) for item in result.failed] == [(0, True), (2, True)]
+    assert (list(books.objects()), list(books.types())) == ([IDS[0]], ["title"])

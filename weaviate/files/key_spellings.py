@@ -1,0 +1,154 @@
+"""One key is one object, though its uuid depends on how the key and the class are spelled.
+
+101 comes back from an export as 101.0, and an alias is another name of its class. The uuids of new objects stay as
+released versions derive them. So rows are looked up under their other uuids, and where these are not known, as in a
+copy of a class, a sample of its objects shows that.
+"""
+
+from __future__ import annotations
+
+import re
+from contextlib import suppress
+from datetime import datetime
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.definitions import section
+from weaviate._core.uuids import derived_uuid, is_blank, is_uuid, read_uuid
+from weaviate._server.catalog import FIRST_WITH_ALIASES, is_hidden, read_aliases
+from weaviate._server.error_texts import is_tenant_missing
+from weaviate._server.objects import Pager
+from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.files.existing_rows import UNREAD
+from weaviate.files.values import NUMBER_TYPES, shortened
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterator, Sequence
+
+    from weaviate.connect.flow import Flow
+    from weaviate.files.existing_rows import OlderUuids
+    from weaviate.files.import_report import Note
+    from weaviate.files.row_reader import Destination, ReadPart
+
+_SAMPLED_OBJECTS = 20
+_WHOLE = re.compile(r"(0|-?[1-9]\d{0,14})(?:\.0+)?", re.ASCII)
+
+
+class KeySpellings:
+    """The uuids that a class may have for a key. Call `learn` first.
+
+    `only_seen`: try only the spellings that the sample has, because each row would cost a request.
+    `other_names`: those of the class beside the one of the call. `sample`: the uuid and the key of some objects.
+    """
+
+    def __init__(self, destination: Destination, say: Callable[[Note], None], *, only_seen: bool) -> None:
+        plan = destination.plan
+        self._destination, self._say, self._only_seen = destination, say, only_seen
+        self._column = plan.names.uuid or ""
+        self._property = plan.names.property_of(self._column) if self._column else None
+        known = plan.properties.get(self._property or "")
+        self._data_type: str | None = known["dataType"][0] if known else None
+        self._forms: list[tuple[str, bool]] = []
+        self.other_names: list[str] = []
+        self.sample: list[tuple[str, Any]] = []
+
+    def learn(self) -> Flow[None]:
+        """Read a few objects, and the names of the class."""
+        if self._column and not (yield from self._read_sample()):
+            return
+        name, definition = self._destination.class_name, self._destination.plan.definition
+        aliases: dict[str, str] = {}
+        try:
+            aliases = yield from read_aliases(FIRST_WITH_ALIASES)
+        except UnexpectedStatusCodeException as error:
+            if not is_hidden(error):
+                raise
+        own = (definition or {}).get("class") or aliases.get(name, name)
+        self.other_names = sorted({own, *(alias for alias, target in aliases.items() if target == own)} - {name})
+        self._forms = [(each, as_float) for each in (name, *self.other_names) for as_float in (False, True)]
+        if self._only_seen and self.sample:
+            self._forms = [
+                form for form in self._forms if any(self._derived(key, [form]) == [uuid] for uuid, key in self.sample)
+            ]
+
+    def _read_sample(self) -> Flow[bool]:
+        """Return False if there is no object to look for."""
+        try:
+            objects = yield from Pager(self._destination.class_name, self._destination.tenant, _SAMPLED_OBJECTS).page(
+                ""
+            )
+        except UnexpectedStatusCodeException as error:
+            if is_tenant_missing(str(error)):
+                return False
+            if not is_hidden(error) and error.status_code != 404:
+                raise
+            if error.status_code == 403:
+                self._say(UNREAD)
+            return error.status_code != 403
+        keys = ((item["id"], section(item, "properties").get(self._property or "")) for item in objects)
+        self.sample = [(uuid, key) for uuid, key in keys if not is_blank(key)]
+        return bool(objects)
+
+    def uuids_of(self, key: Any) -> list[str]:
+        """Return the uuids that the class may have for the key of a row. Its own one may be among them."""
+        if key is None or not self._forms:
+            return []
+        if isinstance(key, str) and self._destination.plan.source.is_file:
+            key = key.strip()
+        if type(key) is int and not -(2**63) <= key < 2**64:  # 0.3.0 read it as a float from JSON lines
+            return self._derived(float(key), self._forms) + self._derived(key, self._forms)
+        uuids = self._derived(key, self._forms)
+        return [read_uuid(key), *uuids] if is_uuid(key) else uuids  # 0.2.0 took the uuids among other keys
+
+    def _derived(self, key: Any, forms: Sequence[tuple[str, bool]]) -> list[str]:
+        """Return a uuid for each name of the class, and each spelling of a whole number. The texts 1 and 1.0 differ."""
+        is_number = not isinstance(key, str) or self._data_type in NUMBER_TYPES
+        if is_number and (whole := _WHOLE.fullmatch(str(key))):
+            return [derived_uuid(f"{whole[1]}.0" if as_float else whole[1], name) for name, as_float in forms]
+        return [derived_uuid(key, name) for name, as_float in forms if not as_float]
+
+    def check(self, parts: Sequence[ReadPart], older: OlderUuids) -> Flow[str | None]:
+        """Return a warning if the class has keys under uuids that the rows don't get. `parts`: the first rows."""
+        sampled = {uuid for uuid, _ in self.sample}
+        stored = {self._comparable(key): uuid for uuid, key in self.sample}
+        rows = list(self._keys(parts))
+        met = {
+            stored[key]: [uuid, *self.uuids_of(given)]
+            for given, value, uuid in rows
+            if (key := self._comparable(value)) in stored
+        }
+        suspects = dict(met)
+        # A stored date, or the number 7 for "007", does not tell how the rows spell it.
+        if all(set(self.uuids_of(given)) & set(self.uuids_of(value)) for given, value, _ in rows):
+            suspects = {uuid: self.uuids_of(key) for uuid, key in self.sample} | met
+        suspects = {uuid: candidates for uuid, candidates in suspects.items() if sampled.isdisjoint(candidates)}
+        existing = yield from older.find([(self._destination, candidates) for candidates in suspects.values()])
+        lost = [(uuid, key) for uuid, key in self.sample if uuid in suspects and existing.isdisjoint(suspects[uuid])]
+        if rows and (any(uuid in met for uuid, _ in lost) or 2 * len(lost) > len(self.sample)):
+            return self._warning(*lost[0])
+        return None
+
+    def _keys(self, parts: Sequence[ReadPart]) -> Iterator[tuple[Any, Any, str]]:
+        """Yield the key of each row as it is given and as it is stored, and its uuid."""
+        for read in parts:
+            for row, (values, uuid, _) in zip(read.part.rows, read.entries, strict=True):
+                if not (isinstance(values, Exception) or is_blank(given := row.get(self._column))):
+                    yield given, values.get(self._property, given), uuid
+
+    def _comparable(self, key: Any) -> object:
+        text = str(key).strip()
+        with suppress(ValueError):
+            if self._data_type == "date":
+                return datetime.fromisoformat(text)
+            if self._data_type in NUMBER_TYPES:
+                return float(text)
+        return whole[1] if (whole := _WHOLE.fullmatch(text)) else text
+
+    def _warning(self, uuid: str, key: Any) -> str:
+        name, creates = self._destination.class_name, self._destination.plan.request.creates
+        effect = "are stored a second time" if creates else "are not found"
+        return (
+            f"{name} has objects whose uuids are not derived from {self._column} as this call derives them, such as "
+            f"{uuid} with the {self._property} {shortened(key)}. Rows with such keys {effect}. This happens after a "
+            "copy from another class, or if keys are spelled in another way. Give each row the uuid of its object: "
+            f'for a copy, uuid=lambda row: generate_uuid5(row["{self._column}"], "FormerName").'
+        )
