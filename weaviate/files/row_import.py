@@ -216,7 +216,7 @@ class RowImport:
             is_first = len(self._unplanned) == 1 and len(destination.seen) <= PART_ROWS
             return is_first or self._is_due(part)
         self._read(destination, part)
-        return bool(self._unresolved) and (self._is_prompt or _awaits_check(destination) or self._is_due(part))
+        return bool(self._unresolved) and (self._is_prompt or self._is_due(part))
 
     @property
     def _is_prompt(self) -> bool:
@@ -356,7 +356,8 @@ class RowImport:
         if reader.keyless:
             self.tally.lack_keys([read.numbers[position] for position in reader.keyless])
             reader.keyless = []
-        needs_look_up = reader.older or self._existing or _awaits_check(destination) or self._twins.may_be_in(read)
+        awaits_check = destination.spellings and destination.spellings.sample
+        needs_look_up = reader.older or self._existing or awaits_check or self._twins.may_be_in(read)
         if needs_look_up or self._unresolved:
             if self.source.is_stream or self.request.has_functions:  # only the last row of a part may be no copy
                 read.entries[-1:] = [(detached(it), uuid, detached(vector)) for it, uuid, vector in read.entries[-1:]]
@@ -412,10 +413,6 @@ class RowImport:
         self.tally.failed += len(objects)
         if objects and not self.main.renumbers and (self.main.reader.has_uuids or self._others):
             self._replaced.add([self._key(*each) for each in objects if each[2]], -1)
-
-
-def _awaits_check(destination: Destination) -> bool:
-    return destination.spellings is not None and bool(destination.spellings.sample)
 
 
 def _with_vector(entry: Entry, compute: Callable[[Any], Any], item: Any) -> Entry:

@@ -79,4 +79,4 @@ def test_other_rows_are_not_looked_up():
         targets.clear()
         client.batch.import_objects([{"title": "b", "vector": [1.0]}], "Book", uuid="content")
 
-    assert [target for target in targets if not target.startswith("nodes")] == ["Book", "BatchObjects"]
+    assert [target for target in targets if not target.startswith("nodes")] == ["Book", "aliases", "BatchObjects"]
