@@ -110,7 +110,7 @@ class KeySpellings:
         """Return a warning if the class has keys under uuids that the rows don't get. `parts`: the first rows."""
         sampled = {uuid for uuid, _ in self.sample}
         stored = {self._comparable(key): uuid for uuid, key in self.sample}
-        rows = list(self._keys(parts))
+        rows = list(self._keys([read for read in parts if read.destination is self._destination]))
         met = {
             stored[key]: [uuid, *self.uuids_of(given)]
             for given, value, uuid in rows

@@ -96,6 +96,7 @@ class RowImport:
         look_up = UuidLookUp(connection, level)
         self._older = OlderUuids(look_up, self.say)
         self._existing = ExistingRows(look_up) if request.if_exists == "skip" else None
+        self._unchecked: KeySpellings | None = None
         self._twins = TwinVectors(look_up, self.say)
         self._first_of_repeated: dict[str, JsonObject] = {}
         self._unplanned: deque[Part] = deque()
@@ -263,14 +264,15 @@ class RowImport:
 
     def _check_keys(self) -> Flow[None]:
         """Warn before the first write if the class has keys under uuids that no look-up finds."""
-        spellings, parts = self.main.spellings, [read for read, _ in self._unresolved if read.destination is self.main]
-        if spellings and spellings.sample and parts:
-            if text := (yield from spellings.check(parts, self._older)):
-                if self.is_command:
-                    self.say(Note(text))
-                else:
-                    warn_caller(text, UserWarning)
-            spellings.sample = []  # not before, so that no row is sent if the warning is an error
+        parts = [read for read, _ in self._unresolved]
+        if self._unchecked is None or not parts:
+            return
+        text = yield from self._unchecked.check(parts, self._older)
+        if text and self.is_command:
+            self.say(Note(text))
+        elif text:
+            warn_caller(text, UserWarning)
+        self._unchecked = None  # not before, so that no row is sent if the warning is an error
 
     def _skip(self, existing: ExistingRows) -> Flow[None]:
         """Leave out the rows that exist, and compute the vectors of the others."""
@@ -327,6 +329,7 @@ class RowImport:
             spellings = KeySpellings(destination, self.say, only_seen=self._is_prompt)
             yield from spellings.learn()
             destination.spellings = spellings
+            self._unchecked = spellings if spellings.sample else self._unchecked
         destination.follow_plan()
 
     def _destination_of(self, part: Part, shard: tuple[str, str | None]) -> Destination:
@@ -356,8 +359,7 @@ class RowImport:
         if reader.keyless:
             self.tally.lack_keys([read.numbers[position] for position in reader.keyless])
             reader.keyless = []
-        awaits_check = destination.spellings and destination.spellings.sample
-        needs_look_up = reader.older or self._existing or awaits_check or self._twins.may_be_in(read)
+        needs_look_up = reader.older or self._existing or self._unchecked or self._twins.may_be_in(read)
         if needs_look_up or self._unresolved:
             if self.source.is_stream or self.request.has_functions:  # only the last row of a part may be no copy
                 read.entries[-1:] = [(detached(it), uuid, detached(vector)) for it, uuid, vector in read.entries[-1:]]

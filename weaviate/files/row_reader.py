@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from functools import partial
 from itertools import repeat
 from types import NoneType
-from typing import TYPE_CHECKING, Any, TypeAlias
+from typing import TYPE_CHECKING, Any, Protocol, TypeAlias
 
 from weaviate._core.arguments import CANONICAL_UUID, PRIMITIVE_TYPES, get_valid_uuid
 from weaviate._core.definitions import ABOUT, NAMED_VECTOR
@@ -44,7 +44,6 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Mapping, Sequence
 
     from weaviate.files.import_plan import ImportPlan, Target
-    from weaviate.files.key_spellings import KeySpellings
     from weaviate.files.sources import Part
     from weaviate.files.values import Reader
     from weaviate.types import JsonObject
@@ -57,6 +56,14 @@ _Steps: TypeAlias = "tuple[tuple[str, Reader | None], ...]"
 KEY_ADVICE = 'add the key or column id, or name another with uuid="isbn" (--uuid isbn)'
 
 _LEFT_OUT: _Steps = (("", lambda _: None),)
+
+
+class Spellings(Protocol):
+    """Knows the other uuids of a key, and the `other_names` of a class."""
+
+    other_names: list[str]
+
+    def uuids_of(self, key: Any) -> list[str]: ...
 
 
 class RowReader:
@@ -111,7 +118,7 @@ class RowReader:
         )
         self.older: dict[int, list[str]] = {}
         self.keyless: list[int] = []
-        self.spellings: KeySpellings | None = None
+        self.spellings: Spellings | None = None
 
     def read(self, part: Part) -> list[Entry]:
         """Return an entry for each row."""
@@ -410,7 +417,7 @@ class Destination:
         self.seen: set[Any] = set()
         self.renumbers = False
         """True if rows whose key repeats get their own uuids, because the user has not said that it is one."""
-        self.spellings: KeySpellings | None = None
+        self.spellings: Spellings | None = None
         """Set if uuids are derived, and the class may have the rows under other ones."""
 
     def covers(self, part: Part) -> bool:

@@ -106,7 +106,7 @@ def value_reader(data_type: str, notation: Notation) -> Reader | None:
 
 def converter(data_type: str, kind: type, notation: Notation, *, is_file: bool) -> Reader | None:
     """Return the function that converts the values of one Python type, or None if they are stored as they are."""
-    if issubclass(kind, str):
+    if str in kind.__mro__:
         return None if data_type in TEXT_TYPES else cell_reader(data_type, notation)
     if not _may_need_conversion(kind, data_type, is_file=is_file):
         return None
