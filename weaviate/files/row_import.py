@@ -268,7 +268,7 @@ class RowImport:
         if self._unchecked is None or not parts:
             return
         text = yield from self._unchecked.check(parts, self._older)
-        if text and self.is_command:
+        if text and (self.is_command or self.source.counter is not None):  # the tasks of Ray show no warnings
             self.say(Note(text))
         elif text:
             warn_caller(text, UserWarning)
