@@ -130,6 +130,7 @@ def test_a_number_in_a_vector_is_not_embedded_again_and_the_update_says_so(notes
 @pytest.mark.filterwarnings("ignore:.*were not stored")
 def test_a_text_that_is_too_long_fails_only_its_row_and_a_second_import_pays_only_for_new_rows(notes):
     notes.create()
+    notes.client.data_object.delete(A, "Note")  # it has the first row's key under another uuid
     rows = [{"views": number, "title": "overlong" if number in {7, 31} else f"t{number}"} for number in range(50)]
 
     first = notes.client.batch.import_objects(rows[:40], "Note", uuid="views")
@@ -137,3 +138,18 @@ def test_a_text_that_is_too_long_fails_only_its_row_and_a_second_import_pays_onl
 
     assert [item.index for item in first.failed] == [item.index for item in second.failed] == [7, 31]
     assert (second.skipped, second.stored, len(notes.provider.paid)) == (38, 10, 48)
+
+
+@pytest.mark.parametrize("is_update", [False, True])
+def test_the_second_column_of_an_export_does_not_keep_an_old_embedding(notes, is_update):
+    notes.create(default=["title"])
+    batch, frame = notes.client.batch, notes.client.data_object.export("Note", vectors=True).to_pandas()
+    edited = frame.drop(columns="vectors.default").assign(title="bread")
+
+    if is_update:
+        batch.update_objects("Note", edited)
+    else:
+        batch.import_objects(edited, "Note")
+
+    assert notes.provider.paid == [["bread"]]
+    assert notes.read()["vector"] == pytest.approx(embedding("bread"))

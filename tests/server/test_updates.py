@@ -158,3 +158,27 @@ def test_other_tenants_stay(client, make_class):
     client.with_options(tenant="anna").batch.update_objects(name, {"status": "archived"}, where=LIVE)
 
     assert [stored(client, name, tenant=tenant)[A]["status"] for tenant in ("anna", "ben")] == ["archived", "live"]
+
+
+def test_a_dataframe_of_an_export_finds_its_objects_and_keeps_nested_ints(client, make_class):
+    nested = [{"name": "page", "dataType": ["int"]}, {"name": "source", "dataType": ["text"]}]
+    name = make_class({"name": "meta", "dataType": ["object"], "nestedProperties": nested})
+    rows = [{"sku": sku, "meta": {"page": sku} if sku else {"source": "web"}} for sku in range(5)]
+    client.batch.import_objects(rows, name, uuid="sku")
+    before, frame = stored(client, name), client.data_object.export(name).to_pandas().drop(columns="id")
+
+    result = client.batch.update_objects(name, frame, uuid="sku", upsert=True)
+
+    assert (result.updated, stored(client, name)) == (5, before)
+
+
+@pytest.mark.since("1.30")
+def test_keys_of_a_new_tenant_and_named_vectors_of_a_row(client, make_class):
+    vectors = {"title": {"vectorizer": {"none": {}}, "vectorIndexType": "flat"}}
+    name = make_class(NUMBER, vectorConfig=vectors, multiTenancyConfig={"enabled": True, "autoTenantCreation": True})
+
+    client.batch.import_objects([{"number": 1, "vectors": {"title": [1, 0]}}], name, uuid="number", tenant="new")
+    client.batch.update_objects(name, [{"number": 1.0, "vectors": {"title": [0, 1]}}], uuid="number", tenant="new")
+
+    (found,) = client.data_object.iterate(name, include=["vector"], tenant="new")
+    assert (found["properties"], found["vectors"]) == ({"number": 1}, {"title": [0, 1]})
