@@ -2,7 +2,7 @@
 
 from datetime import UTC, datetime
 from functools import partial
-from uuid import uuid4
+from uuid import UUID, uuid4
 
 import pytest
 
@@ -104,6 +104,37 @@ def test_a_key_for_one_tenant_deletes_its_objects(admin, name):
         delete(where, tenant="ben")
     with pytest.raises(UnexpectedStatusCodeException, match="no such prop"):
         delete(where | {"path": ["m"]}, tenant="anna")
+
+
+@pytest.mark.parametrize("admin", [NEWEST, f"{NEWEST}_asyncio"], indirect=True)
+@pytest.mark.parametrize("has_references", [False, True])
+def test_a_key_for_one_tenant_lists_its_objects_as_the_root_key_does(admin, name, has_references):
+    notes, uuids = name.title(), [str(UUID(int=n << 124)) for n in range(5)]
+    properties = [{"name": "n", "dataType": ["int"]}, *[{"name": "next", "dataType": [notes]}] * has_references]
+    admin.schema.create_class({"class": notes, "properties": properties, "multiTenancyConfig": {"enabled": True}})
+    admin.schema.add_class_tenants(notes, ["anna", "ben"])
+    admin.batch.import_objects([{"id": uuids[n], "n": n, "vector": [0.1, n]} for n in range(5)], notes, tenant="anna")
+    if has_references:
+        admin.data_object.reference.add(uuids[0], "next", uuids[1], notes, notes, tenant="anna")
+    admin.roles.create(name, [Permissions.classes(notes, read=True), Permissions.data(notes, tenant="anna", **ALL)])
+    key = admin.users.create(name)
+    admin.users.assign_roles(name, name)
+    anna = admin.with_options(headers={"Authorization": f"Bearer {key}"})
+
+    def lists(objects):
+        exported = objects.export(notes, tenant="anna", vectors=True, batch_size=2).to_dicts()
+        return [
+            [*objects.iterate(notes, tenant="anna", include=["vector"], batch_size=2)],
+            [*objects.iterate(notes, tenant="anna", where={"path": ["n"], "operator": "LessThan", "valueInt": 2})],
+            sorted(exported, key=lambda item: item["id"]),
+            objects.get(class_name=notes, tenant="anna", limit=2, offset=1, sort={"properties": "n"})["objects"],
+        ]
+
+    assert (found := lists(anna.data_object)) == lists(admin.data_object)
+    assert [*map(len, found)] == [5, 2, 5, 2]
+    assert anna.batch.update_objects(notes, {"n": 9}, all_objects=True, tenant="anna").updated == 5
+    with pytest.raises(UnexpectedStatusCodeException, match="403"):
+        next(anna.data_object.iterate(notes, tenant="ben"))
 
 
 def test_a_role_is_changed_and_deleted(admin, name):

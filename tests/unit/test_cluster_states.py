@@ -25,15 +25,28 @@ JOBS = {
 }
 
 
-class Node(LocalTransport):
-    """A node of a class with three replicas. It has the first `count` objects, and `leader` has all."""
+PAID = [{"id": uuid, "status": "paid"} for uuid in IDS]
 
-    def __init__(self, count=8, leader=None):
+
+def forbidden(permission, more=""):
+    return answer(403, {"error": [{"message": f"rbac: forbidden action: no permission to {permission} {more}"}]})
+
+
+class Node(LocalTransport):
+    """A node of a class with three replicas. It has the first `count` objects, and `leader` has all.
+
+    `refused` has the starts of the requests that the client's role may not send.
+    """
+
+    def __init__(self, count=8, leader=None, factor=3):
         super().__init__(production_schema=True)
         self.leader, self.lines, self.clock, self.loading_until, self.healthy = leader or self, [], Clock(), 0, 3
+        self.refused = ()
         self.owner = weaviate.Client(":memory:", transport=self)
         properties = [{"name": name, "dataType": ["text"]} for name in ("status", "remark")]
-        self.owner.schema.create_class({"class": "Note", "replicationConfig": {"factor": 3}, "properties": properties})
+        self.owner.schema.create_class(
+            {"class": "Note", "replicationConfig": {"factor": factor}, "properties": properties}
+        )
         for uuid in IDS[:count]:
             self.owner.data_object.create({"status": "old"}, "Note", uuid)
         self.client = weaviate.Client(URL, transport=self)
@@ -42,19 +55,41 @@ class Node(LocalTransport):
 
     def send(self, request, deadline):
         self.lines.append(line := f"{request.method} {request.target}")
-        if self.clock() < self.loading_until and re.match("/v1/(objects|nodes/)", request.target):
-            return answer(404)
+        if line.startswith(self.refused):
+            return forbidden("do that", "[[Domain: aliases, Collection: Note, Alias: Memo]]" * ("aliases" in line))
+        if self.clock() < self.loading_until and (response := self.while_loading(request)):
+            return response
         if line.startswith("GET /v1/nodes/Note"):
-            node = {"status": "HEALTHY", "shards": [{"name": "shard", "vectorIndexingStatus": "READY"}]}
-            return answer(200, {"nodes": [node] * self.healthy})
-        if self.leader is not self and line == "DELETE /v1/batch/objects?consistency_level=ALL":
+            shards = [{"name": "shard", "vectorIndexingStatus": "READY"}]
+            nodes = [{"name": f"node{n}", "status": "HEALTHY", "shards": shards} for n in range(self.healthy)]
+            return answer(200, {"nodes": nodes})
+        if self.leader is not self and re.search("consistency_level=(ALL|QUORUM)|^HEAD [^?]*$", line):
+            return self.with_other_replicas(line, request, deadline)
+        return super().send(request, deadline)
+
+    def with_other_replicas(self, line, request, deadline):
+        if self.healthy < (3 if "=ALL" in line else 2):
+            return answer(500, {"error": [{"message": "cannot achieve consistency level"}]})
+        if line.startswith("DELETE"):
             assert json.loads(request.content)["dryRun"]
+        if line.startswith(("DELETE", "HEAD")):
             return self.leader.send(request, deadline)
-        if self.leader is not self and (
-            read := re.fullmatch(r"GET /v1/objects/Note/(.*)\?consistency_level=ALL", line)
-        ):
+        if read := re.match(r"GET /v1/objects/Note/(.*)\?", line):
             self.owner.batch.import_objects([{"id": read[1], "status": "old"}], "Note")
         return super().send(request, deadline)
+
+    def while_loading(self, request):
+        """Answer as a starting node does, behind a load balancer that passes new objects to a ready one."""
+        if request.method != "POST" and re.match("/v1/(objects|nodes/|schema/Memo)", request.target):
+            return answer(404)
+        if request.target == "/v1/graphql" or request.target.endswith("/Search"):
+            name = "Memo" if b"Memo" in request.content else "Note"
+            return answer(500, {"code": "unknown", "message": f"could not find class {name} in schema"})
+        return None
+
+    def statuses(self):
+        self.loading_until, self.refused = 0, ()
+        return [item["properties"]["status"] for item in self.owner.data_object.iterate("Note")]
 
 
 @pytest.mark.parametrize("job", JOBS)
@@ -64,14 +99,158 @@ def test_a_level_above_one_finds_what_the_listing_replica_lacks(job, level, foun
 
 
 @pytest.mark.parametrize("job", JOBS)
-def test_a_replica_that_stays_away_is_an_error_and_no_short_result(job):
+@pytest.mark.parametrize(
+    ("level", "healthy", "message"), [("ALL", 2, "not all 3 replicas"), ("QUORUM", 1, "fewer than 2 of the 3 replicas")]
+)
+def test_too_few_replicas_are_an_error_and_no_short_result(job, level, healthy, message):
+    node = Node(3, leader=Node())
+    node.healthy = healthy
+
+    with pytest.raises(WeaviateBaseError, match=f"{message} of Note answer"):
+        JOBS[job](node.client, level)
+
+    assert 100 < sum(node.clock.slept) < 180
+
+
+@pytest.mark.parametrize("job", JOBS)
+def test_two_replicas_of_three_are_a_quorum(job):
     node = Node(3, leader=Node())
     node.healthy = 2
 
-    with pytest.raises(WeaviateBaseError, match="not all 3 replicas of Note answer"):
-        JOBS[job](node.client, "QUORUM")
+    assert (JOBS[job](node.client, "QUORUM"), sum(node.clock.slept)) == (8, 0)
 
-    assert 100 < sum(node.clock.slept) < 180
+
+def test_a_replica_that_returns_during_an_iteration_is_compared_before_its_pages_count():
+    node = Node(leader=Node())
+    node.healthy = 2
+    objects = node.client.data_object.iterate("Note", consistency_level="QUORUM", batch_size=2)
+    first = [next(objects), next(objects)]
+
+    node.healthy = 3
+    node.owner.data_object.delete(IDS[2], "Note")
+
+    assert [item["id"] for item in (*first, *objects)] == IDS
+
+
+@pytest.mark.parametrize("job", JOBS)
+@pytest.mark.parametrize("level", ["QUORUM", "ALL"])
+@pytest.mark.parametrize(
+    ("refused", "permission", "found"), [("GET /v1/nodes", "read_nodes", 8), ("DELETE", "delete_data", 3)]
+)
+def test_without_a_permission_to_compare_replicas_jobs_go_on_and_warn_once(job, level, refused, permission, found):
+    node = Node(3, leader=Node())
+    node.refused = refused
+
+    with pytest.warns(UserWarning, match=f"needs the permission {permission}") as warned:
+        assert [JOBS[job](node.client, level) for _ in range(2)] == [found, found]
+
+    assert len(warned) == 1
+
+
+def test_without_the_permission_for_nodes_one_replica_is_still_no_quorum():
+    node = Node(0, leader=Node(0))
+    node.refused, node.healthy = "GET /v1/nodes", 1
+
+    with pytest.raises(WeaviateBaseError, match="consistency level"):
+        JOBS["iterate"](node.client, "QUORUM")
+
+
+@pytest.mark.parametrize("refused", [(), "DELETE", ("POST /v1/graphql", "POST /v1/grpc-web/weaviate.v1.Weaviate/S")])
+@pytest.mark.parametrize(("level", "skipped"), [("ONE", 3), (None, 7), ("QUORUM", 7), ("ALL", 7)])
+def test_an_import_skips_what_other_replicas_have(refused, level, skipped):
+    node = Node(3, leader=Node(7))
+    node.refused = refused
+
+    result = node.client.batch.configure(consistency_level=level).import_objects(PAID, "Note", if_exists="skip")
+
+    assert (result.skipped, result.stored) == (skipped, 8 - skipped)
+
+
+@pytest.mark.parametrize(("factor", "look_ups"), [(1, ["POST"]), (3, ["POST", "DELETE", "HEAD"])])
+def test_new_rows_are_looked_up_in_bulk(factor, look_ups):
+    node = Node(3, factor=factor)
+
+    node.client.batch.import_objects(PAID, "Note", if_exists="skip")
+
+    assert [line.split()[0] for line in node.lines] == ["GET", *look_ups, "POST"]
+
+
+@pytest.mark.parametrize("name", ["Note", "Memo"])
+@pytest.mark.parametrize("refused", [(), ("GET /v1/nodes", "GET /v1/aliases")])
+class TestAStartingNode:
+    @pytest.fixture
+    def node(self, refused):
+        node = Node(7)
+        node.owner.alias.create("Memo", "Note")
+        node.loading_until, node.refused = node.clock() + 20, refused
+        return node
+
+    def test_makes_no_import_replace_what_it_should_skip(self, node, name):
+        node.client.batch.import_objects(PAID, name, if_exists="skip")
+
+        assert node.statuses() == ["old"] * 7 + ["paid"]
+
+    def test_makes_no_upsert_create_what_exists(self, node, name):
+        result = node.client.batch.update_objects(name, PAID, upsert=True, parallel=1)
+
+        assert (result.updated, result.created) == (7, 1)
+
+    def test_ends_no_iteration(self, node, name):
+        assert len([*node.client.data_object.iterate(name)]) == 7
+
+    def test_ends_no_export(self, node, name):
+        assert len(node.client.data_object.export(name).to_dicts()) == 7
+
+
+def test_without_queries_an_import_does_not_believe_a_starting_node_either():
+    node = Node(7)
+    node.loading_until = node.clock() + 20
+    node.refused = ("POST /v1/graphql", "POST /v1/grpc-web/weaviate.v1.Weaviate/Search")
+
+    node.client.batch.import_objects(PAID, "Note", if_exists="skip")
+
+    assert node.statuses() == ["old"] * 7 + ["paid"]
+
+
+class WithoutAliases(Node):
+    """A starting node that refuses objects by an alias with `reason`."""
+
+    reason = ""
+
+    def while_loading(self, request):
+        if request.target.startswith("/v1/batch/objects"):
+            return answer(200, [{"result": {"errors": {"error": [{"message": self.reason}]}, "status": "FAILED"}}])
+        return answer(404) if "/grpc-web/" in request.target else super().while_loading(request)
+
+
+@pytest.mark.parametrize(
+    "reason",
+    [
+        "auto-schema: create collection: rpc error: code = Internal desc = alias name Memo already exists",
+        "auto-schema: create collection: rbac: authorization, forbidden action: user 'app' has insufficient permissions",
+        "class 'Memo' not present in schema",
+    ],
+)
+def test_a_block_waits_for_a_node_that_lacks_its_alias(reason):
+    node = WithoutAliases(0)
+    node.owner.alias.create("Memo", "Note")
+    node.loading_until, node.reason = node.clock() + 20, reason
+
+    with node.client.batch as batch:
+        batch.add_data_object({"status": "paid"}, "Memo")
+
+    assert node.statuses() == ["paid"]
+
+
+def test_an_alias_whose_class_was_deleted_takes_no_wait():
+    node = Node(0)
+    node.owner.alias.create("Memo", "Note")
+    node.owner.schema.delete_class("Note")
+
+    with pytest.raises(UnexpectedStatusCodeException, match="The class Memo does not exist"):
+        next(node.client.data_object.iterate("Memo"))
+
+    assert node.clock.slept == []
 
 
 @pytest.mark.parametrize("job", JOBS)

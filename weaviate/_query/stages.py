@@ -161,13 +161,13 @@ class QueryApi:
         rows = yield from self._rows(query.with_where(where).with_limit(limit), tenant, as_written=True)
         return dict(zip(uuids_of(rows), rows, strict=True))
 
-    def among(self, name: str, tenant: str | None, uuids: Sequence[str], *, consistent: bool = False) -> Flow[set[str]]:
-        """Return the uuids that a class has. With `consistent`, only those on which all replicas agree."""
+    def among(self, name: str, tenant: str | None, uuids: Sequence[str], *, level: str = "") -> Flow[set[str]]:
+        """Return the uuids that one replica has. With a `level`, only those on which so many replicas agree."""
         found: set[str] = set()
         while some := list(uuids[: self._uuids_at_once]):
             query = GetQuery[Any](name, None, None).with_additional("id").with_where(by_uuids(some))
-            if consistent:
-                query.with_additional("isConsistent").with_consistency_level("ALL")
+            if level:
+                query.with_additional("isConsistent").with_consistency_level(level)
             try:
                 rows = yield from self._rows(query.with_limit(len(some)), tenant, as_written=True)
             except WeaviateGraphQLError as error:
@@ -175,7 +175,7 @@ class QueryApi:
                     raise
                 self._uuids_at_once = lower
             else:
-                found.update(uuids_of(row for row in rows if not consistent or row["_additional"]["isConsistent"]))
+                found.update(uuids_of(row for row in rows if not level or row["_additional"]["isConsistent"]))
                 uuids = uuids[len(some) :]
         return found
 

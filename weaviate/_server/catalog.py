@@ -7,12 +7,15 @@ can move at any time.
 from __future__ import annotations
 
 from dataclasses import dataclass
+from functools import partial
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from weaviate._core.arguments import SingleRow, release_numbers
 from weaviate._core.definitions import multi_vector_names
 from weaviate._core.hints import did_you_mean
+from weaviate._server.error_texts import class_of_hidden_alias
 from weaviate.connect import operations
+from weaviate.connect.flow import intercept
 from weaviate.connect.operations import decode_object, expect, object_or_none, unexpected_status
 from weaviate.connect.startup import META, READY
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError
@@ -21,10 +24,10 @@ if TYPE_CHECKING:
     from collections.abc import Collection, Hashable, Iterable, Mapping
 
     from weaviate.connect.base_connection import BaseConnection
-    from weaviate.connect.flow import Flow
-    from weaviate.connect.operations import Operation
+    from weaviate.connect.flow import Flow, FlowStep
     from weaviate.connect.server_apis import ServerApis
     from weaviate.connect.transport import Response
+    from weaviate.exceptions import HasStatusAndBody
     from weaviate.types import JsonObject
 
 T = TypeVar("T")
@@ -32,6 +35,15 @@ T = TypeVar("T")
 FIRST_WITH_ALIASES = (1, 32)
 
 _MOST_ENTRIES = 256
+
+
+class ClassNotLoadedError(UnexpectedStatusCodeException):
+    """A node that is starting did not find what it was asked for. Jobs wait for it."""
+
+    @classmethod
+    def of(cls, name: str, response: HasStatusAndBody) -> ClassNotLoadedError:
+        """Return the error for the response of such a node."""
+        return cls(f"Use class {name}, which a node has not loaded yet", response)
 
 
 # Classes. Status 404 means that a class is missing. A role, or a proxy, may also hide it from a client.
@@ -56,6 +68,8 @@ def read_class(name: str, *, suggest: bool = True) -> Flow[JsonObject]:
     """`find_class`, but a missing class is an error. With `suggest`, it names the most similar class."""
     response = yield operations.schema_objects_get.build(name)
     if suggest:
+        if response.status_code == 404 and (definition := (yield from _behind_alias(name)).definition):
+            return definition
         return decode_object(response, (yield from reading_context(name, response)))
     return decode_object(response, f"Get class {name}{', which does not exist' * (response.status_code == 404)}")
 
@@ -67,7 +81,7 @@ class ClassLookUp(NamedTuple):
     may_exist: bool
 
 
-def look_up_class(name: str) -> Flow[ClassLookUp]:
+def look_up_class(name: str, *, follows_alias: bool = True) -> Flow[ClassLookUp]:
     """`find_class` for calls that go on if the class is hidden."""
     try:
         definition = yield from find_class(name)
@@ -75,7 +89,20 @@ def look_up_class(name: str) -> Flow[ClassLookUp]:
         if not is_hidden(error):
             raise
         return ClassLookUp(None, may_exist=True)
+    if definition is None and follows_alias:
+        return (yield from _behind_alias(name))
     return ClassLookUp(definition, may_exist=definition is not None)
+
+
+def _behind_alias(name: str) -> Flow[ClassLookUp]:
+    """Ask the leader for the class of an alias. Each node resolves aliases itself, and a starting one has none:
+
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go#L66-L88
+    """
+    stored = _class_of_alias(name, (yield operations.aliases_get_alias.build(name)))
+    if stored is None:
+        return ClassLookUp(None, may_exist=False)
+    return (yield from look_up_class(stored, follows_alias=False))
 
 
 def visible_class(name: str) -> Flow[JsonObject | None]:
@@ -148,12 +175,19 @@ def read_aliases(version: tuple[int, ...]) -> Flow[dict[str, str]]:
 def resolve(name: str) -> Flow[str]:
     """Return the class that an alias leads to. Any other name is returned as it is."""
     response = yield operations.aliases_get_alias.build(name)
-    if response.status_code == 403:  # a role that may read the class learns its name from the definition
-        return ((yield from visible_class(name)) or {}).get("class") or name
+    stored = _class_of_alias(name, response)
+    if stored is None and response.status_code == 403:  # a role that may read the class learns it from the definition
+        stored = ((yield from look_up_class(name, follows_alias=False)).definition or {}).get("class")
+    return stored or name
+
+
+def _class_of_alias(name: str, response: Response) -> str | None:
+    if response.status_code == 403:
+        return class_of_hidden_alias(response.text)
     if response.status_code == 429 or response.status_code >= 500:
         raise unexpected_status(response, f"Check if {name} is an alias")
     found = object_or_none(response) if response.status_code == 200 else None
-    return (found or {}).get("class") or name
+    return (found or {}).get("class")
 
 
 def resolve_all(names: Iterable[str]) -> Flow[dict[str, str]]:
@@ -205,14 +239,27 @@ def is_loading(name: str) -> Flow[bool | None]:
         return True
 
 
-def send_when_loaded(name: str, operation: Operation[Any]) -> Flow[Response]:
-    """Send a request for a class. Status 404 means that something is missing: that of a starting node is raised."""
-    response = yield operation
+def check_loaded(name: str, response: Response) -> Flow[bool]:
+    """Raise the status 404 of a response if a node is starting.
+
+    Return True if the request has to be sent again, because such a node may have finished meanwhile.
+    """
     if response.status_code != 404 or (is_starting := (yield from is_loading(name))) is None:
-        return response
+        return False
     if is_starting:
-        raise unexpected_status(response, f"Use class {name}, which a node has not loaded yet")
-    return (yield operation)  # the node may have finished meanwhile
+        raise ClassNotLoadedError.of(name, response)
+    return True
+
+
+def send_when_loaded(name: str, step: FlowStep) -> Flow[Response]:
+    """Send a request for a class. Status 404 means that something is missing: that of a starting node is raised."""
+    response = yield step
+    return (yield step) if (yield from check_loaded(name, response)) else response
+
+
+def when_loaded(name: str, flow: Flow[T]) -> Flow[T]:
+    """Run a flow with `send_when_loaded` for each of its requests."""
+    return intercept(flow, partial(send_when_loaded, name))
 
 
 # What a client remembers

@@ -1,7 +1,7 @@
 """Recognize the server's errors. Servers give only a text, and that of a vectorizer has the words of its provider.
 
 Callers ask these predicates and read no text themselves. `tests/server/test_error_texts.py` provokes the errors on
-real servers, except that of `lacks_node`. `weaviate.connect` handles errors of the connection, such as overload.
+real servers, except those that take a cluster. `weaviate.connect` handles errors of the connection, such as overload.
 """
 
 from __future__ import annotations
@@ -72,9 +72,26 @@ def has_no_index(text: str) -> bool:
     return _has("non-existing index|(could not|cannot) find index for class", text)
 
 
-def is_class_missing(text: str) -> bool:
-    """Return True if a batch delete did not find its class. A starting node also says that of an alias that exists."""
-    return _has(r"failed to get class|could not find class \S+ in schema", text) and "forbidden action" not in text
+def is_class_missing(text: str, name: str = r"\S+") -> bool:
+    """Return True if a batch delete or a message did not find a class. A starting node also says that of an alias."""
+    is_missing = _has(rf"failed to get class: {name}(?!\w)|could not find class {name} in schema", text)
+    return is_missing and not is_forbidden(text)
+
+
+def is_forbidden(text: str) -> bool:
+    """Return True if the role of the client lacks a permission. GraphQL says that with status 200."""
+    return "forbidden action" in text
+
+
+def may_lack_alias(text: str) -> bool:
+    """Return True if a write did not find its class, and could not create it. A starting node says that of an alias."""
+    return _has(r"auto-schema: create collection: .*forbidden action|class \S+ not (found|present) in schema", text)
+
+
+def class_of_hidden_alias(text: str) -> str | None:
+    """Return the class that the refusal to read an alias names."""
+    found = re.search(r"Domain: aliases, Collection: (\w+), Alias: ", text)
+    return found[1] if found else None
 
 
 def lacks_node(text: str) -> bool:
@@ -215,6 +232,7 @@ _IMPLIED_STATUSES = {
 _NOT_READY = (
     "shard is not ready|is shutting down|already shut or dropped|leader not found|store not open"
     "|rate limit exceeded and will not refresh|wait for rate limit quota"
+    "|auto-schema: create collection: .*alias name .+ already exists"  # the leader has the alias, and this node not yet
 )
 _USED_UP = r"(?i)limit: 0\b|(per|/)[ _]?(day|month)|daily|monthly"
 _NO_CREDIT = r"(?i)quota|credit|balance"

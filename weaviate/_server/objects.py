@@ -11,7 +11,7 @@ from weaviate._core.marks import split_version
 from weaviate._core.objects import ObjectContent, differences
 from weaviate._core.uuids import uuid_before, uuid_number
 from weaviate._server.aliases import class_to_ask
-from weaviate._server.catalog import reading_context, visible_class
+from weaviate._server.catalog import ClassNotLoadedError, reading_context, visible_class
 from weaviate._server.error_texts import lower_limit
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
@@ -157,6 +157,8 @@ class Pager:
         if response.status_code != 200 and (lower := lower_limit(limit, response.text)):
             self.limit, self._grows = lower, False
             return (yield from self.page(after, include))
+        if response.status_code == 404 and (yield from visible_class(self.class_name)):  # a missing tenant gets 422
+            raise ClassNotLoadedError.of(self.class_name, response)
         context = yield from reading_context(self.class_name, response)
         objects: list[JsonObject] = decode_object(response, context).get("objects") or []
         if objects and objects[-1].get("id", after) == after:

@@ -9,10 +9,11 @@ from __future__ import annotations
 import logging
 import math
 import random
+from contextlib import suppress
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, TypeVar
 
-from weaviate._server.catalog import is_loading
+from weaviate._server.catalog import ClassNotLoadedError, is_loading, visible_class
 from weaviate._server.error_texts import LONG_WAITS, is_class_missing, waits_for
 from weaviate._server.replicas import ReplicasUnknownError
 from weaviate.config import Retry
@@ -145,7 +146,7 @@ class Patience:
         if waits := _waits_for(error):
             return (yield from self.wait_for(waits, attempts))
         if attempts.class_name and not self._is_in_process and _is_not_found(error):
-            if is_starting := (yield from is_loading(attempts.class_name)):
+            if is_starting := (yield from _is_starting(attempts.class_name, error)):
                 return (yield from self.wait_for(LONG_WAITS, attempts))
             attempts.class_name = None  # the node may have finished meanwhile, so the next answer counts
             return is_starting is not None
@@ -255,6 +256,8 @@ def seconds_before(number: int, retry: Retry) -> float:
 
 
 def _waits_for(error: BaseException) -> int:
+    if isinstance(error, ClassNotLoadedError):
+        return LONG_WAITS
     if isinstance(error, ReplicasUnknownError):
         return LONG_WAITS if error.may_pass else 0
     if isinstance(error, WeaviateGraphQLError):
@@ -269,6 +272,14 @@ def _may_pass(error: WeaviateBaseError) -> bool:
     if isinstance(error, UnexpectedStatusCodeException):
         return error.status_code not in {400, 401, 403}
     return not error.is_lasting if isinstance(error, WeaviateConnectionError) else getattr(error, "may_pass", False)
+
+
+def _is_starting(name: str, error: WeaviateBaseError) -> Flow[bool | None]:
+    """`is_loading` after an error. If that denies a class that the leader has, no permission for nodes is needed."""
+    with suppress(WeaviateBaseError):
+        if is_class_missing(str(error), name) and (yield from visible_class(name)):
+            return True
+    return (yield from is_loading(name))
 
 
 def _is_not_found(error: WeaviateBaseError) -> bool:

@@ -1,6 +1,7 @@
 """Find out if the replicas of a class agree, and let the server repair them.
 
-A list of objects comes from one replica, and a count from one or from the majority. Three requests ask all of them:
+A list of objects comes from one replica, and a count from one or from the majority. Three requests ask all of them,
+or at the level QUORUM a majority, which has each write that a majority has acknowledged:
 
 * The dry run of a batch delete at ALL finds the objects that any replica has:
   https://github.com/weaviate/weaviate/blob/v1.24.26/usecases/replica/finder.go#L130
@@ -11,8 +12,9 @@ A list of objects comes from one replica, and a count from one or from the major
 from __future__ import annotations
 
 from collections import Counter
+from functools import partial
 from itertools import product
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple, TypeAlias, TypeVar
 
 from weaviate._core.arguments import release_numbers
 from weaviate._core.definitions import has_tenants, replication_factor, section
@@ -23,12 +25,15 @@ from weaviate.connect.operations import decode_object
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
 
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
 T = TypeVar("T")
+
+DryRun: TypeAlias = "Callable[[JsonObject], Flow[JsonObject]]"
+"""Takes a filter, and returns the `results` of a verbose dry run. Raises `ComparisonRefusedError`."""
 
 _FIRST_THAT_ASKS_ALL = (1, 24, 26)
 """The oldest release whose dry run is known to ask all replicas."""
@@ -55,6 +60,10 @@ class ReplicasUnknownError(WeaviateBaseError):
         self.may_pass = may_pass
 
 
+class ComparisonRefusedError(ReplicasUnknownError):
+    """The client lacks a permission, or the server a feature, that the comparison of replicas needs."""
+
+
 class Replica(NamedTuple):
     """A shard on one node."""
 
@@ -62,6 +71,7 @@ class Replica(NamedTuple):
     status: str
     is_compressed: bool = False
     queue: int = 0
+    node: str = ""
 
 
 class Found(NamedTuple):
@@ -75,20 +85,26 @@ class Found(NamedTuple):
     is_cut: bool
 
 
-def read_replicas(name: str) -> Flow[list[Replica] | None]:
-    """Return the shards of a class on all healthy nodes, or None if the caller's role may not read them."""
+def read_replicas(name: str, *, only_healthy: bool = True) -> Flow[list[Replica] | None]:
+    """Return the shards of a class on all nodes that answer, or None if the caller's role may not read them.
+
+    A node that answers calls itself unhealthy for a while after it has lost contact with another one.
+    """
     if (nodes := (yield from read_nodes(name))) is None:
         return None
     # The request succeeds while nodes are down. Servers list these as UNAVAILABLE or TIMEOUT, without shards:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/nodes.go#L75-L94
-    shards: list[JsonObject] = [
-        item for node in nodes if node.get("status") == "HEALTHY" for item in node.get("shards") or ()
-    ]
     return [
         Replica(
-            item["name"], item["vectorIndexingStatus"], bool(item.get("compressed")), item.get("vectorQueueLength") or 0
+            item["name"],
+            item["vectorIndexingStatus"],
+            bool(item.get("compressed")),
+            item.get("vectorQueueLength") or 0,
+            node.get("name") or "",
         )
-        for item in shards
+        for node in nodes
+        if node.get("status") == "HEALTHY" or not only_healthy
+        for item in node.get("shards") or ()
     ]
 
 
@@ -97,34 +113,69 @@ def on_all_nodes(definition: JsonObject, version: str, comparison: Flow[T]) -> F
 
     A dry run leaves out nodes that are down, silently.
     """
-    name = definition["class"]
     if replication_factor(definition) == 1:
         return None
-    if release_numbers(version) < _FIRST_THAT_ASKS_ALL:
-        raise ReplicasUnknownError(f"the replicas of {name} can't be compared on Weaviate {version}: upgrade it")
-    yield from _check_nodes(definition)
+    check_version(definition["class"], version)
+    yield from check_nodes(definition, "ALL")
     try:
         result = yield from comparison
     except WeaviateBaseError:
-        yield from _check_nodes(definition)  # a node that left is the better explanation
+        yield from check_nodes(definition, "ALL")  # a node that left is the better explanation
         raise
-    yield from _check_nodes(definition)
+    yield from check_nodes(definition, "ALL")
     return result
 
 
-def _check_nodes(definition: JsonObject) -> Flow[None]:
+def check_version(name: str, version: str) -> None:
+    """Raise `ComparisonRefusedError` if the dry run of a server may ask only one replica."""
+    if release_numbers(version) < _FIRST_THAT_ASKS_ALL:
+        raise ComparisonRefusedError(f"the replicas of {name} can't be compared on Weaviate {version}: upgrade it")
+
+
+class Answering(NamedTuple):
+    """The nodes that have loaded replicas. `is_complete` is True if no replica is missing."""
+
+    nodes: frozenset[str]
+    is_complete: bool
+
+
+def check_nodes(definition: JsonObject, level: str, tenant: str | None = None) -> Flow[Answering]:
+    """Raise `ReplicasUnknownError` unless each shard, or that of a tenant, has enough replicas for QUORUM or ALL."""
     name, factor = definition["class"], replication_factor(definition)
+    needed = factor if level == "ALL" else factor // 2 + 1
     for seconds in _REPAIR_PAUSES:  # nodes create shards one after the other
         yield Pause(seconds)
-        replicas = yield from read_replicas(name)
+        replicas = yield from read_replicas(name, only_healthy=level == "ALL")
         if replicas is None:
-            raise ReplicasUnknownError(f"comparing the replicas of {name} needs the permission read_nodes (verbose)")
-        counts = Counter(each.shard for each in replicas if each.status != "LOADING")
-        if (counts or has_tenants(definition)) and all(count >= factor for count in counts.values()):
-            return
+            raise ComparisonRefusedError(f"comparing the replicas of {name} needs the permission read_nodes (verbose)")
+        loaded = [each for each in replicas if each.status != "LOADING" and tenant in {None, each.shard}]
+        fewest = min(Counter(each.shard for each in loaded).values(), default=0)
+        if fewest >= needed or (not loaded and has_tenants(definition)):  # inactive tenants are not listed
+            return Answering(frozenset(each.node for each in loaded), fewest >= factor)
+    amount = "not all" if needed == factor else f"fewer than {needed} of the"
     raise ReplicasUnknownError(
-        f"not all {factor} replicas of {name} answer: try again when all nodes are healthy", may_pass=True
+        f"{amount} {factor} replicas of {name} answer: try again when all nodes are healthy", may_pass=True
     )
+
+
+def check_level(name: str, tenant: str | None, level: str) -> Flow[None]:
+    """Raise unless enough replicas answer a read. This needs no permission for nodes, but asks only one shard."""
+    response = yield operations.objects_class_head.build(name, _FIRST_UUID, consistency_level=level, tenant=tenant)
+    if response.status_code >= 500:
+        raise ReplicasUnknownError(
+            f"too few replicas of {name} answer for {level}: try again when all nodes are healthy", may_pass=True
+        )
+
+
+def dry_run_by_rest(name: str, tenant: str | None, level: str, where: JsonObject) -> Flow[JsonObject]:
+    """With its first three arguments, this is a `DryRun`."""
+    body = {"dryRun": True, "output": "verbose", "match": {"class": name, "where": where}}
+    response = yield operations.batch_objects_delete.build(body=body, consistency_level=level, tenant=tenant)
+    if response.status_code == 403:
+        raise ComparisonRefusedError(
+            f"comparing the replicas of {name} needs the permission delete_data, for a dry run"
+        )
+    return section(decode_object(response, f"Find the objects on the replicas of {name}"), "results")
 
 
 class _Prefix(NamedTuple):
@@ -150,15 +201,18 @@ class _Prefix(NamedTuple):
 
 
 class MatchesOnAnyReplica:
-    """Finds the matches of a REST filter that any replica has, in parts that fit into the response to a dry run.
+    """Finds the matches of a filter that any replica has, in parts that fit into the response to a dry run.
 
     A response lists at most QUERY_MAXIMUM_RESULTS objects, and servers may stop counting one object later. So a full
     response is split by the next digit of the uuids. The methods raise `ReplicasUnknownError` if that does not help.
+    Without `dry_run`, the REST API asks all replicas.
     """
 
-    def __init__(self, name: str, tenant: str | None, where: JsonObject | None = None) -> None:
+    def __init__(
+        self, name: str, tenant: str | None, where: JsonObject | None = None, dry_run: DryRun | None = None
+    ) -> None:
         self._name = name
-        self._tenant = tenant
+        self._dry_run = dry_run or partial(dry_run_by_rest, name, tenant, "ALL")
         self._where = where
         self._waiting = [_Prefix()]
         self._largest_total = 0
@@ -221,14 +275,7 @@ class MatchesOnAnyReplica:
         return self._where or {"path": ["id"], "operator": "GreaterThanEqual", "valueText": _FIRST_UUID}
 
     def _find(self, prefix: _Prefix) -> Flow[Found]:
-        name = self._name
-        body = {"dryRun": True, "output": "verbose", "match": {"class": name, "where": self._filter(prefix)}}
-        response = yield operations.batch_objects_delete.build(body=body, consistency_level="ALL", tenant=self._tenant)
-        if response.status_code == 403:
-            raise ReplicasUnknownError(
-                f"comparing the replicas of {name} needs the permission delete_data, for a dry run"
-            )
-        results = section(decode_object(response, f"Find the objects on all replicas of {name}"), "results")
+        results = yield from self._dry_run(self._filter(prefix))
         objects: list[JsonObject] = results.get("objects") or []
         total: int = results.get("matches") or 0
         # A read-only shard counts its matches, but lists one error in their place:
@@ -239,14 +286,14 @@ class MatchesOnAnyReplica:
         return Found(total, uuids, is_full or lacks_uuids)
 
 
-def read_at_all(name: str, tenant: str | None, uuids: Sequence[str]) -> Flow[dict[str, str]]:
-    """Give all replicas the newest version of some objects. Return the reasons where that fails."""
+def repair_by_reading(name: str, tenant: str | None, uuids: Sequence[str], level: str) -> Flow[dict[str, str]]:
+    """Give the replicas that a level asks the newest version of some objects. Return the reasons where that fails."""
     failed = dict.fromkeys(uuids, "")
     for seconds in _REPAIR_PAUSES:
         if failed:
             yield Pause(seconds)
         for uuid in list(failed):
-            response = yield operations.objects_class_get.build(name, uuid, consistency_level="ALL", tenant=tenant)
+            response = yield operations.objects_class_get.build(name, uuid, consistency_level=level, tenant=tenant)
             if response.status_code in {200, 404}:
                 del failed[uuid]
             else:

@@ -23,6 +23,7 @@ from weaviate.batch.outcomes import (
     item_results,
     reference_of,
     rejected_items,
+    unloaded_classes,
 )
 from weaviate.batch.settings import DefaultRetries
 from weaviate.batch.silence import SilenceCheck
@@ -256,7 +257,8 @@ class Delivery:
         _doubt([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
         rejected = rejected_items(answers)
         halved = {item: rejected.pop(item) for item in self._rejections.refused_together(rejected)}
-        again = self._rejections.worth_repeating(rejected, chunk.rejections)
+        unloaded = yield from unloaded_classes(self._connection, rejected)
+        again = self._rejections.worth_repeating(rejected, chunk.rejections, unloaded)
         final = [answer for answer in answers if answer[0] not in again and answer[0] not in halved]
         if halved:
             following += replace(chunk, items=[*halved], rejections=chunk.rejections + 1).parts((len(halved) + 1) // 2)

@@ -4,16 +4,19 @@ from __future__ import annotations
 
 import threading
 from collections import Counter
+from contextlib import suppress
 from math import inf
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias, cast
 
 from weaviate._core.arguments import property_name_of, target_of
+from weaviate._server.catalog import visible_class
 from weaviate._server.error_texts import (
     LONG_WAITS,
     RACES,
     SHORT_WAITS,
     is_name_taken,
     is_refused_for_content,
+    may_lack_alias,
     waits_for,
 )
 from weaviate._server.objects import get_object, is_stored, object_exists
@@ -23,7 +26,7 @@ from weaviate.exceptions import WeaviateBaseError
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable, Mapping, Sequence
+    from collections.abc import Collection, Iterable, Mapping, Sequence
 
     from weaviate.batch.items import Item
     from weaviate.batch.settings import WeaviateErrorRetryConf
@@ -97,13 +100,16 @@ class Rejections:
         self._sizer, self._conf, self._may_wait = sizer, conf, may_wait
         self.waits = 0
 
-    def worth_repeating(self, rejected: Mapping[Item, str], earlier_rejections: int) -> dict[Item, int]:
+    def worth_repeating(
+        self, rejected: Mapping[Item, str], earlier_rejections: int, unloaded: Collection[str]
+    ) -> dict[Item, int]:
         """Return the rejected items to send again, each with the number of waits that its error is worth."""
         conf = self._conf
         again: dict[Item, int] = {}
         for item, reason in rejected.items():
             is_excluded = _is_excluded(reason, conf)
-            waits = 0 if is_excluded or not self._may_wait else waits_for(reason)
+            is_early = item.class_name in unloaded and may_lack_alias(reason)
+            waits = 0 if is_excluded or not self._may_wait else LONG_WAITS if is_early else waits_for(reason)
             if waits and self.waits >= waits:
                 self._sizer.hopeless.add((item.class_name, waits))
             if waits and (item.class_name, waits) not in self._sizer.hopeless:
@@ -136,6 +142,17 @@ def rejected_items(answers: Sequence[Answer]) -> dict[Item, str]:
     rejected = {item: reason for item, _, reason in answers if reason is not None}
     stored = {item.key: item.sequence for item, _, reason in answers if reason is None} if rejected else {}
     return {item: reason for item, reason in rejected.items() if stored.get(item.key, 0) <= item.sequence}
+
+
+def unloaded_classes(connection: BaseConnection, rejected: Mapping[Item, str]) -> Steps[set[str]]:
+    """Return the classes that exist although a node has not found them for an object, because it is starting."""
+    names = {item.class_name for item, reason in rejected.items() if item.kind == "object" and may_lack_alias(reason)}
+    unloaded: set[str] = set()
+    for name in sorted(names):
+        with suppress(WeaviateBaseError):
+            if (yield from connection.steps(visible_class(name))):
+                unloaded.add(name)
+    return unloaded
 
 
 def _is_excluded(reason: str, conf: WeaviateErrorRetryConf | None) -> bool:

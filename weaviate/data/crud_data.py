@@ -408,8 +408,8 @@ class DataObject:
         `batch_size`: the largest number of objects in a batch.
         `resume`: the `position` of an earlier export, to continue after its last batch.
         `progress`: show a progress bar, which needs the package `rich`. By default, only on a terminal.
-        `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first, or an error says why they
-        can't be. Otherwise the objects are those of one replica, which may be behind after a restart.
+        `consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first, or a warning names the
+        permission for that. Otherwise the objects are those of one replica, which may be behind after a restart.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")

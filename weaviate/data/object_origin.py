@@ -9,6 +9,7 @@ from weaviate._core.definitions import has_only_default_vector, section
 from weaviate._core.objects import as_array, with_each_vector, with_twin
 from weaviate._server.catalog import Catalog
 from weaviate._server.objects import found_object
+from weaviate.exceptions import UnexpectedStatusCodeException
 from weaviate.types import TypedClass, is_object
 from weaviate.warnings import Warnings
 
@@ -111,7 +112,14 @@ def list_as(
     class_name: ClassName | None, operation: Operation[Any], tenant: str | None, connection: BaseConnection
 ) -> Flow[Any]:
     """Return a page of objects, or None if the class does not exist. For a typed class, return a list of objects."""
-    page = found_object((yield operation), "List objects")
+    try:
+        page = found_object((yield operation), "List objects")
+    except UnexpectedStatusCodeException as error:
+        if error.status_code != 403 or tenant is None or class_name is None:
+            raise
+        from weaviate.data.tenant_list import list_by_query, unless_refused
+
+        page = yield from unless_refused(list_by_query(connection, operation.query), error)
     listed = yield from with_twins(with_tenant((page or {}).get("objects") or [], tenant, connection), connection)
     found = typed_page(class_name, listed, tenant, arrays=connection.returns_arrays)
     if isinstance(class_name, type):

@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, Unpack
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeVar, Unpack
 
-import orjson
-
-from weaviate._core.arguments import PRIMITIVE_TYPES, check_minimum, check_type, class_name_of
+from weaviate._core.arguments import check_minimum, check_type, class_name_of
 from weaviate._core.definitions import (
-    UNNAMED,
     expiry_filter,
     has_only_default_vector,
     properties_by_name,
@@ -18,32 +15,33 @@ from weaviate._core.definitions import (
 from weaviate._core.uuids import uuid_before, uuid_number, uuid_text
 from weaviate._server.catalog import is_hidden, read_class
 from weaviate._server.error_texts import lower_limit
-from weaviate._server.objects import Pager
 from weaviate._server.patience import Patience
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns, unpacked
+from weaviate.data.object_messages import can_search, search_objects
 from weaviate.data.object_origin import with_tenant, with_twins
+from weaviate.data.tenant_list import TenantPager
 from weaviate.data.uuid_ranges import END, UuidRange
 from weaviate.exceptions import (
     UnexpectedStatusCodeException,
     WeaviateGraphQLError,
 )
 from weaviate.search.filters import filter_message, uuid_filter
-from weaviate.search.replies import packed_vector, search
 
 if TYPE_CHECKING:
-    from collections.abc import Collection, Sequence
+    from collections.abc import Callable, Collection, Sequence
 
     from weaviate.classes.expressions import Condition
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
     from weaviate.data.match_finder import MatchFinder
+    from weaviate.data.reconciliation import Reconciliation
     from weaviate.gql.argument_checker import Where
-    from weaviate.search.replies import FoundObject
     from weaviate.types import AnyDict, ClassName, JsonObject
 
+T = TypeVar("T")
 
 _MOST_OBJECTS = 9_999
 """Servers return at most 10,000 objects by default (QUERY_MAXIMUM_RESULTS). The matches of a filter take one more."""
@@ -103,9 +101,16 @@ class ObjectReader:
         self.tenant = tenant
         self._fallback = Fallback()
         self._batch_size = min(size, _MOST_OBJECTS)
-        self._pager = Pager(self.name, tenant, batch_size if where is None else self._batch_size)
+        page_size = batch_size if where is None else self._batch_size
+        self._pager = TenantPager(connection, self.name, tenant, page_size, self._properties)
         self.patience = patience or Patience(connection, self.job, needs_response=True)
-        self._level = consistency_level
+        self._reconciliation: Reconciliation | None = None
+        if consistency_level is not None and consistency_level != "ONE":
+            from weaviate.data import reconciliation
+
+            self._reconciliation = reconciliation.Reconciliation(
+                connection, self.name, tenant, self._where, consistency_level
+            )
         self._rest = UuidRange()
 
     def include_vectors(self) -> None:
@@ -120,7 +125,7 @@ class ObjectReader:
 
     def read(self, part: UuidRange) -> Flow[Page]:
         """Return the first objects of a range, ordered by uuid. Waits for a restart."""
-        return self.patience.repeat(partial(self._read, part), self.name)
+        return self.patience.repeat(partial(self._read_reconciled, part), self.name)
 
     def next_page(self) -> Flow[list[JsonObject]]:
         """Return the objects behind those of the last call, and none at the end."""
@@ -131,12 +136,14 @@ class ObjectReader:
                 return page.objects
         return []
 
-    def _read(self, part: UuidRange) -> Flow[Page]:
+    def _read_reconciled(self, part: UuidRange) -> Flow[Page]:
         if self.columns is None:
             self.columns = yield from self._read_columns()
             self.patience.saw_response()
-        yield from self._reconcile()
-        columns, size = self.columns, self._batch_size
+        return (yield from self._reconciled(partial(self._read, part, self.columns)))
+
+    def _read(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page]:
+        size = self._batch_size
         try:
             if self._finder is None:
                 page = yield from self._read_all(part, columns)
@@ -146,7 +153,7 @@ class ObjectReader:
             # The matches of a filter take one more.
             if (maximum := lower_limit(size + 1, error)) and size > 1:
                 self._batch_size = max(maximum - 1, 1)
-                return (yield from self._read(part))
+                return (yield from self._read(part, columns))
             if isinstance(error, RefusedCall):
                 raise WeaviateGraphQLError([{"message": str(error)}], None) from None
             raise
@@ -172,13 +179,8 @@ class ObjectReader:
 
         return MatchFinder(self._connection, self.name, self.tenant, self._where, writes=self._writes)
 
-    def _reconcile(self) -> Flow[None]:
-        """At QUORUM and ALL, make the replicas equal once."""
-        if self._level in {"QUORUM", "ALL"}:
-            from weaviate.data.reconciliation import reconcile
-
-            yield from reconcile(self._connection, self.name, self.tenant, self._where)
-        self._level = None
+    def _reconciled(self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
+        return read_page() if self._reconciliation is None else self._reconciliation.read(read_page)
 
     def _read_columns(self) -> Flow[ArrowColumns]:
         """Read the definition of the class. Raises `ValueError` for unknown properties and vectors."""
@@ -233,7 +235,7 @@ class ObjectReader:
     def _search_by_filter(self, columns: ArrowColumns, where: JsonObject, limit: int) -> Flow[list[JsonObject] | None]:
         from weaviate.search.fields import translated
 
-        if not self._can_search(columns):
+        if not can_search(self._connection.apis, columns):
             return None
         return (yield from self._search(columns, limit=limit, filters=translated("where", where, filter_message)))
 
@@ -247,32 +249,13 @@ class ObjectReader:
         listed = yield from self._pager.listed(missing, include)
         return (searched or []) + (yield from self._complete(listed, columns, include))
 
-    def _can_search(self, columns: ArrowColumns) -> bool:
-        return self._connection.apis.has_messages and all(map(_is_whole_in_messages, columns.properties))
-
     def _search(self, columns: ArrowColumns, **which: Unpack[messages.SearchRequest]) -> Flow[list[JsonObject] | None]:
         """Return objects by a message. None if messages are off, or if they lack some values of the class."""
-        if not self._can_search(columns):
-            return None
-        message: messages.SearchRequest = {
-            "collection": self.name,
-            "tenant": self.tenant or "",
-            "uses127Api": True,
-            "properties": {"nonRefProperties": [item["name"] for item in columns.properties]},
-            "metadata": {
-                "uuid": True,
-                "creationTimeUnix": True,
-                "lastUpdateTimeUnix": True,
-                "vector": UNNAMED in columns.vectors,
-                "vectors": [name for name in columns.vectors if name != UNNAMED],
-            },
-        }
-        fallback, reply = yield from Fallback.attempt(self._connection.apis, search(message | which))
-        if reply is None:
+        place: messages.SearchRequest = {"collection": self.name, "tenant": self.tenant or ""}
+        fallback, found = yield from search_objects(self._connection.apis, self._stored_name, columns, place | which)
+        if fallback.failure is not None:
             self._fallback = fallback
-            return None
-        results: list[FoundObject] = reply["results"]
-        return None if _has_large_integers(results) else [_rest_object(self._stored_name, found) for found in results]
+        return found
 
     def _include(self, columns: ArrowColumns) -> str | None:
         """Return what the REST API has to include. Messages have vectors in less time."""
@@ -304,45 +287,6 @@ class ObjectReader:
         if not isinstance(self._vectors, bool) and "vectors" in item:
             item["vectors"] = {name: vector for name, vector in item["vectors"].items() if name in self._vectors}
         return item
-
-
-def _is_whole_in_messages(definition: JsonObject) -> bool:
-    """Return True if replies have a property as it is stored. They leave out the blobs in nested objects."""
-    nested = properties_by_name(definition).values()
-    return definition["dataType"][0] in PRIMITIVE_TYPES and all(
-        item["dataType"] != ["blob"] and _is_whole_in_messages(item) for item in nested
-    )
-
-
-def _has_large_integers(results: Sequence[FoundObject]) -> bool:
-    """Return True for integers beyond 2**53. Weaviate 1.39 has other digits in messages, and 2**63 - 1 is negative."""
-    try:
-        orjson.dumps([found.values for found in results], option=orjson.OPT_STRICT_INTEGER)
-    except TypeError:
-        return True
-    return False
-
-
-def _rest_object(class_name: str, found: FoundObject) -> JsonObject:
-    """Return an object as the REST API does, which leaves out what has no value. Vectors stay 32-bit floats."""
-    metadata = found.metadata
-    properties = {name: value for name, value in sorted(found.values.items()) if value is not None}
-    for name, kind in found.kinds.items():
-        if kind == "phoneValue":
-            properties[name] = {key: value for key, value in properties[name].items() if value}
-    item: JsonObject = {
-        "class": class_name,
-        "creationTimeUnix": metadata.get("creationTimeUnix", 0),
-        "id": metadata["id"],
-        "lastUpdateTimeUnix": metadata.get("lastUpdateTimeUnix", 0),
-        "properties": properties,
-        "vectorWeights": None,
-    }
-    if "vectorBytes" in metadata:
-        item["vector"] = metadata["vectorBytes"]
-    if metadata["vectors"]:
-        item["vectors"] = {vector["name"]: packed_vector(vector) for vector in metadata["vectors"]}
-    return item
 
 
 def _names(values: Any, argument: str) -> list[str]:
@@ -388,16 +332,17 @@ class Cursor(ObjectReader):
     def next_objects(self) -> Flow[list[JsonObject]]:
         """Return the next objects, and none at the end."""
         if self._where is None:
-            page = yield from self.patience.repeat(self._next_listed, self.name)
+            listed = partial(self._reconciled, partial(self._list, self._pager.after))
+            page = yield from self.patience.repeat(listed, self.name)
         else:
             page = yield from self._next_matches()
         if self._parts is not None:
             page = yield from self.patience.repeat(partial(with_twins, page, self._connection), self.name)
         return with_tenant(page, self.tenant, self._connection)
 
-    def _next_listed(self) -> Flow[list[JsonObject]]:
-        yield from self._reconcile()
-        return (yield from self._pager.next_page(self._parts))
+    def _list(self, after: str) -> Flow[list[JsonObject]]:
+        self._pager.after = after  # the page may be read again
+        return self._pager.next_page(self._parts)
 
     def _next_matches(self) -> Flow[list[JsonObject]]:
         try:

@@ -2,67 +2,206 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from functools import partial
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from weaviate._core.arguments import count_text
-from weaviate._core.definitions import has_tenants
+from weaviate._core.definitions import has_tenants, replication_factor
+from weaviate._core.uuids import uuid_text
 from weaviate._query.conditions import conditions
 from weaviate._query.stages import QueryApi
-from weaviate._server.catalog import look_up_class, read_class
-from weaviate._server.replicas import MatchesOnAnyReplica, ReplicasUnknownError, on_all_nodes, read_at_all
-from weaviate.exceptions import WeaviateGraphQLError
+from weaviate._server import replicas
+from weaviate._server.catalog import Catalog, look_up_class, read_class
+from weaviate._server.error_texts import has_no_index, is_class_missing
+from weaviate._server.replicas import Answering, ComparisonRefusedError, MatchesOnAnyReplica, ReplicasUnknownError
+from weaviate.connect.fallback import Fallback
+from weaviate.connect.message_api import RefusedCall, call
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
 from weaviate.gql.get import GetQuery
 from weaviate.gql.where import rest_where
+from weaviate.search.fields import translated
+from weaviate.search.filters import filter_message
+from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
-    from collections.abc import Sequence
+    from collections.abc import Callable, Sequence
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
+T = TypeVar("T")
 
-def reconcile(connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None) -> Flow[None]:
-    """Make the replicas of a class equal in the objects that match a filter on any of them.
+_UNKNOWN_NODES = Answering(frozenset(), is_complete=False)
 
-    Then it does not matter which one lists them. Raises `ReplicasUnknownError` if that is not possible.
+
+class _Compared(NamedTuple):
+    """A class whose replicas were made equal on some nodes only."""
+
+    definition: JsonObject
+    nodes: frozenset[str]
+
+
+class Reconciliation:
+    """Makes the replicas of a class equal in the objects that match a filter on any of them.
+
+    Then it does not matter which one lists them. At QUORUM, that includes all replicas if they answer, because a load
+    balancer may pick any. Otherwise a majority is compared, and again when a node returns. Threads may share it.
     """
-    found = yield from look_up_class(name)
-    if found.definition is None and found.may_exist:
-        raise ReplicasUnknownError(f"comparing the replicas of {name} needs the permission read_collections")
-    definition = found.definition or (yield from read_class(name))  # which raises
-    others = sorted({step for each in conditions(where) for step in each["path"][1::2]})
-    for other in others:
-        yield from reconcile(connection, other, tenant, None)
-    # A dry run finds nothing by a geo filter, and follows references on the replica that it runs on.
-    is_exact = not others and all(each["operator"] != "WithinGeoRange" for each in conditions(where))
-    tenant, matches = tenant if has_tenants(definition) else None, rest_where(where) if where and is_exact else None
-    comparison = repair_replicas(QueryApi(connection), definition["class"], tenant, matches)
-    if failed := (yield from on_all_nodes(definition, connection.server_version, comparison)):
-        raise ReplicasUnknownError(f"{unrepaired(name, len(failed))}. First: {': '.join(min(failed.items()))}")
+
+    def __init__(
+        self, connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None, level: str
+    ) -> None:
+        self._connection, self._name, self._tenant, self._where, self._level = connection, name, tenant, where, level
+        self._incomplete: list[_Compared] | None = None  # None until the comparison
+
+    def read(self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
+        """Return a page that comes from a compared replica. Raises `ReplicasUnknownError` if too few answer."""
+        while True:
+            if (incomplete := self._incomplete) is None:
+                incomplete = self._incomplete = yield from self._reconcile(self._name, self._where)
+            page = yield from read_page()
+            if not (yield from self._has_node_returned(incomplete)):
+                return page
+            if self._incomplete is incomplete:
+                self._incomplete = None
+
+    def _has_node_returned(self, incomplete: Sequence[_Compared]) -> Flow[bool]:
+        for definition, nodes in incomplete:
+            if not (yield from self._answering(definition)).nodes <= nodes:
+                return True
+        return False
+
+    def _reconcile(self, name: str, where: JsonObject | None) -> Flow[list[_Compared]]:
+        """Compare a class and those that its filter leads to. Return the ones of which a replica was missing."""
+        found = yield from look_up_class(name)
+        if found.definition is None and found.may_exist:
+            self._warn(name, f"comparing the replicas of {name} needs the permission read_collections")
+            return []
+        definition = found.definition or (yield from read_class(name))  # which raises
+        others = sorted({step for each in conditions(where) for step in each["path"][1::2]})
+        incomplete: list[_Compared] = []
+        for other in others:
+            incomplete += yield from self._reconcile(other, None)
+        # A dry run finds nothing by a geo filter, and follows references on the replica that it runs on.
+        is_exact = not others and all(each["operator"] != "WithinGeoRange" for each in conditions(where))
+        if replication_factor(definition) > 1:
+            try:
+                incomplete += yield from self._compare(definition, where if is_exact else None)
+            except ComparisonRefusedError as refusal:
+                self._warn(definition["class"], refusal.message)
+        return incomplete
+
+    def _compare(self, definition: JsonObject, where: JsonObject | None) -> Flow[list[_Compared]]:
+        name = definition["class"]
+        replicas.check_version(name, self._connection.server_version)
+        try:
+            before = yield from self._answering(definition)
+        except ComparisonRefusedError as refusal:
+            yield from self._repair(definition, where, self._level)
+            yield from replicas.check_level(name, self._tenant_of(definition), self._level)
+            self._warn(name, refusal.message, "Only the replicas that the server chose are compared")
+            return []
+        try:
+            yield from self._repair(definition, where, "ALL" if before.is_complete else self._level)
+        except WeaviateBaseError as error:
+            if (yield from self._answering(definition)) != before:
+                raise ReplicasUnknownError(f"a replica of {name} stopped or started: {error}", may_pass=True) from None
+            raise
+        if _UNKNOWN_NODES in {before, (yield from self._answering(definition))}:
+            yield from replicas.check_level(name, self._tenant_of(definition), self._level)
+        return [] if before.is_complete else [_Compared(definition, before.nodes)]
+
+    def _answering(self, definition: JsonObject) -> Flow[Answering]:
+        try:
+            return (yield from replicas.check_nodes(definition, self._level, self._tenant_of(definition)))
+        except UnexpectedStatusCodeException as error:
+            if error.status_code != 404 or self._level == "ALL":
+                raise
+            return _UNKNOWN_NODES  # servers list no nodes while one has not loaded the class
+
+    def _repair(self, definition: JsonObject, where: JsonObject | None, level: str) -> Flow[None]:
+        name, tenant = definition["class"], self._tenant_of(definition)
+        if failed := (yield from repair_replicas(self._connection, name, tenant, where, level)):
+            raise ReplicasUnknownError(f"{unrepaired(name, len(failed))}. First: {': '.join(min(failed.items()))}")
+
+    def _tenant_of(self, definition: JsonObject) -> str | None:
+        return self._tenant if has_tenants(definition) else None
+
+    def _warn(self, name: str, reason: str, effect: str = "The objects come from one replica") -> None:
+        warned = Catalog.of(self._connection).warned
+        if (name, reason) not in warned:
+            warned.add((name, reason))
+            warn_caller(f"{effect}, so some may be missing after the restart of a node: {reason}", UserWarning)
+
+
+def matches_on_replicas(
+    connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None, level: str
+) -> MatchesOnAnyReplica:
+    """Return the matches of a checked filter on any of the replicas that a level asks."""
+    return MatchesOnAnyReplica(name, tenant, where, partial(_dry_run, connection, name, tenant, level))
+
+
+def _dry_run(
+    connection: BaseConnection, name: str, tenant: str | None, level: str, where: JsonObject
+) -> Flow[JsonObject]:
+    """Ask the REST API, which refuses a key for one tenant, and then by a message."""
+    try:
+        return (yield from replicas.dry_run_by_rest(name, tenant, level, rest_where(where)))
+    except ComparisonRefusedError:
+        if tenant is None or not connection.apis.allows_messages:
+            raise
+        if (reply := (yield from _dry_run_by_message(connection, name, tenant, level, where))) is None:
+            raise
+    listed = [{"id": uuid_text(int.from_bytes(item["uuid"]))} for item in reply["objects"]]
+    return {"matches": reply["matches"], "objects": listed}
+
+
+def _dry_run_by_message(
+    connection: BaseConnection, name: str, tenant: str, level: str, where: JsonObject
+) -> Flow[JsonObject | None]:
+    """Return the reply, or None if messages don't arrive or are refused too."""
+    message: JsonObject = {
+        "collection": name,
+        "filters": translated("where", where, filter_message),
+        "dryRun": True,
+        "verbose": True,
+        "tenant": tenant,
+        "consistencyLevel": f"CONSISTENCY_LEVEL_{level}",
+    }
+    try:
+        return (yield from Fallback.attempt(connection.apis, call("BatchDelete", message)))[1]
+    except UnexpectedStatusCodeException as error:
+        if error.status_code != 403:
+            raise
+        return None
+    except RefusedCall as refusal:
+        raise WeaviateGraphQLError([{"message": str(refusal)}], None) from None
 
 
 def repair_replicas(
-    queries: QueryApi, name: str, tenant: str | None, where: JsonObject | None = None
+    connection: BaseConnection, name: str, tenant: str | None, where: JsonObject | None = None, level: str = "ALL"
 ) -> Flow[dict[str, str]]:
-    """Give all replicas the newest version of each match of a REST filter. Return the reasons where that fails."""
+    """Give the replicas the newest version of each match of a checked filter. Return the reasons where that fails."""
     failed: dict[str, str] = {}
-    matches = MatchesOnAnyReplica(name, tenant, where)
+    queries, matches = QueryApi(connection), matches_on_replicas(connection, name, tenant, where, level)
     while (part := (yield from matches.next_part())) is not None:
         if not all(part.uuids):
             raise ReplicasUnknownError(f"the replicas of {name} can't be compared while a shard is read-only")
-        unequal = set(part.uuids) - (yield from consistent_uuids(queries, name, tenant, part.uuids))
-        failed |= yield from read_at_all(name, tenant, sorted(unequal))
+        unequal = set(part.uuids) - (yield from consistent_uuids(queries, name, tenant, part.uuids, level))
+        failed |= yield from replicas.repair_by_reading(name, tenant, sorted(unequal), level)
     return failed
 
 
-def consistent_uuids(queries: QueryApi, name: str, tenant: str | None, uuids: Sequence[str]) -> Flow[set[str]]:
-    """Return those of the uuids of which all replicas have the same version.
+def consistent_uuids(
+    queries: QueryApi, name: str, tenant: str | None, uuids: Sequence[str], level: str = "ALL"
+) -> Flow[set[str]]:
+    """Return those of the uuids of which the replicas have the same version.
 
     This uses a filter, so it misses objects whose uuids a REST batch has indexed in mixed case or without hyphens.
     """
     try:
-        return (yield from queries.among(name, tenant, uuids, consistent=True))
+        return (yield from queries.among(name, tenant, uuids, level=level))
     except WeaviateGraphQLError as error:
         raise _not_comparable(name, error) from None
 
@@ -86,7 +225,8 @@ def consistent_after(queries: QueryApi, name: str, tenant: str | None, after: st
 
 
 def _not_comparable(name: str, error: WeaviateGraphQLError) -> ReplicasUnknownError:
-    return ReplicasUnknownError(f"the replicas of {name} can't be compared: {error}")
+    is_starting = is_class_missing(str(error), name) or has_no_index(str(error))
+    return ReplicasUnknownError(f"the replicas of {name} can't be compared: {error}", may_pass=is_starting)
 
 
 def unrepaired(name: str, count: int) -> str:

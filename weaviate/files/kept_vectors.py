@@ -21,6 +21,7 @@ from weaviate._core.definitions import (
     vectors_by_name,
 )
 from weaviate._core.objects import ObjectContent, differences, vector_fields, vectors_of
+from weaviate._server.catalog import when_loaded
 from weaviate._server.objects import get_object
 from weaviate.connect.encoding import encode_json
 from weaviate.data.objects import update_object
@@ -175,4 +176,5 @@ class KeptVectors:
 
 
 def _read(body: JsonObject, level: str | None) -> Flow[JsonObject | None]:
-    return get_object(body["id"], body["class"], include="vector", consistency_level=level, tenant=body.get("tenant"))
+    read = get_object(body["id"], body["class"], include="vector", consistency_level=level, tenant=body.get("tenant"))
+    return when_loaded(body["class"], read)

@@ -18,6 +18,7 @@ from weaviate._core.definitions import ABOUT, UNNAMED, has_only_default_vector, 
 from weaviate._core.hints import did_you_mean
 from weaviate._core.objects import ColumnVector, vector_fields, vectors_of
 from weaviate._query.conditions import conditions
+from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
@@ -42,8 +43,10 @@ if TYPE_CHECKING:
     from weaviate.classes.record import Model
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.exceptions import HasStatusAndBody
     from weaviate.files.row_import import RowImport
     from weaviate.files.row_reader import ReadPart
+    from weaviate.files.uuid_look_up import UuidLookUp
     from weaviate.types import JsonObject
 
 
@@ -80,8 +83,9 @@ class Change(NamedTuple):
 class Changes:
     """Makes changes of the rows of an import that has started, and applies them. `tenant`: the one of the call."""
 
-    def __init__(self, rows: RowImport, tenant: str | None, level: str | None) -> None:
+    def __init__(self, rows: RowImport, tenant: str | None, level: str | None, look_up: UuidLookUp) -> None:
         self._request, self._tenant, self._level = rows.request, tenant, level
+        self._look_up = look_up if rows.main.may_have_objects else None
         self._removes_none = isinstance(rows.source, (ObjectSource, JsonSource))
         self._plan, self._say = rows.main.plan, rows.say
         self._definition = definition = self._plan.definition
@@ -206,6 +210,7 @@ class Changes:
         except UnexpectedStatusCodeException as error:
             if not (self._request.creates and (error.status_code == 404 or is_tenant_missing(str(error)))):
                 raise
+            yield from self._check_missing(change.body, error.response)
         else:
             return False
         try:
@@ -227,10 +232,17 @@ class Changes:
             response.status_code == 422 and creates_tenants and "tenant" in body
         )
         if is_missing and self._request.creates:
+            yield from self._check_missing(body, response)
             self._creation(change)
         else:
             expect(response, f"Update object {body['id']}{', which does not exist' if is_missing else ''}", 204)
         return is_missing
+
+    def _check_missing(self, body: JsonObject, response: HasStatusAndBody) -> Flow[None]:
+        """Raise if status 404 came from a starting node. Such a node also lets a new object replace an existing one."""
+        place = body["class"], body.get("tenant"), body["id"]
+        if response.status_code == 404 and self._look_up and (yield from self._look_up.exists_after_all(*place)):
+            raise ClassNotLoadedError.of(body["class"], response)
 
 
 def _unknown_names(

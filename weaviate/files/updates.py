@@ -33,6 +33,7 @@ from weaviate.files.row_import import RowImport
 from weaviate.files.row_reader import ReadPart
 from weaviate.files.sources import ROW_ERRORS, FileOptions, size_of
 from weaviate.files.update_changes import Changes, Matches
+from weaviate.files.uuid_look_up import UuidLookUp
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.where import plain_where, where_node
 from weaviate.types import is_mapping, printable
@@ -239,7 +240,8 @@ class _Update:
         self.error: BaseException | None = None
         self.is_stopped = False
         self._connection, self._arguments, self._rows, self._start = connection, arguments, rows, start
-        self._changes = Changes(rows, arguments.tenant, arguments.consistency_level)
+        level = arguments.consistency_level
+        self._changes = Changes(rows, arguments.tenant, level, UuidLookUp(connection, level, patience))
         self._name = class_name_of(arguments.class_name)
         self._lanes = [_Lane() for _ in range(arguments.parallel)]
         self._pacer = Pacer()

@@ -1,67 +1,166 @@
-"""Finds out which objects of an import or an update exist."""
+"""Finds out which objects of an import or an update exist. "No" needs evidence, because a write follows from it.
+
+A query asks one replica, which may have missed writes. The dry run of a batch delete asks as many as the consistency
+level says, and so does HEAD for one object. A node that is starting refuses the first two, but answers HEAD with 404:
+https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/crud.go#L237-L248
+"""
 
 from __future__ import annotations
 
-from functools import cached_property
+import logging
+from contextlib import suppress
+from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
+from weaviate._core.definitions import replication_factor
+from weaviate._server.catalog import check_loaded, when_loaded
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._server.objects import get_object
+from weaviate._server.patience import Patience
+from weaviate._server.replicas import ComparisonRefusedError, check_level, check_version
 from weaviate.connect import operations
+from weaviate.connect.flow import concurrently
 from weaviate.connect.operations import expect
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Sequence
 
     from weaviate._query.stages import QueryApi
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
+    from weaviate.connect.transport import Response
     from weaviate.files.row_reader import Destination
     from weaviate.types import JsonObject
 
-_FEW = 3
+_UUIDS_PER_DRY_RUN = 1000
+_REQUESTS_AT_ONCE = 4
+
+_LOG = logging.getLogger("weaviate")
 
 
 class UuidLookUp:
-    """Asks which uuids a class has: many in one query, or one by one where queries fail."""
+    """Asks which uuids a class has, at the consistency level of the writes, and waits for a node that is starting.
 
-    def __init__(self, connection: BaseConnection, level: str | None) -> None:
+    `find` and `read` raise `UnexpectedStatusCodeException` without the permission to read.
+    """
+
+    def __init__(self, connection: BaseConnection, level: str | None, patience: Patience | None = None) -> None:
         self._connection = connection
         self._level = level
-        self._can_query = True
+        self._patience = patience or Patience(connection, "the import")
+        self._may_read = self._may_query = self._may_compare = True
 
     def find(self, wanted: Iterable[tuple[Destination, Iterable[str]]]) -> Flow[dict[Destination, set[str]]]:
-        """Return the uuids that exist. Raises `UnexpectedStatusCodeException` without the permission to read."""
+        """Return the uuids that exist."""
         found: dict[Destination, set[str]] = {}
         for destination, some in wanted:
             found.setdefault(destination, set()).update(some)
         for destination, uuids in found.items():
-            found[destination] = yield from self._existing(destination, sorted(uuids))
+            if uuids:
+                found[destination] = yield from self._existing(
+                    destination.class_name,
+                    destination.tenant,
+                    sorted(uuids),
+                    asks_replicas=self._has_replicas(destination),
+                )
         return found
 
     def read(self, destination: Destination, uuid: str) -> Flow[JsonObject | None]:
         """Return an object, or None if it does not exist."""
-        return get_object(uuid, destination.class_name, consistency_level=self._level, tenant=destination.tenant)
+        name = destination.class_name
+        get = partial(get_object, uuid, name, consistency_level=self._level, tenant=destination.tenant)
+        return self._patience.repeat(lambda: when_loaded(name, get()), name)
 
-    def _existing(self, destination: Destination, uuids: list[str]) -> Flow[set[str]]:
-        name, tenant, found = destination.class_name, destination.tenant, set[str]()
-        if self._can_query and len(uuids) > _FEW:
-            try:
-                return (yield from self._queries.among(name, tenant, uuids))
-            except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
-                if is_tenant_missing(str(error)):  # the first objects may create it
-                    return found
-                self._can_query = False
-        for uuid in uuids:
-            response = yield operations.objects_class_head.build(
-                name, uuid, consistency_level=self._level, tenant=tenant
-            )
-            if response.status_code == 422:  # there is no such tenant yet
-                break
-            if expect(response, f"Look for object {uuid}", 204, 404).status_code == 204:
-                found.add(uuid)
+    def exists_after_all(self, name: str, tenant: str | None, uuid: str) -> Flow[bool]:
+        """Return True if an object exists that a request at the level of the writes did not find.
+
+        That request has asked enough replicas, unless it reached a node that was starting. Without the permission to
+        read, its answer stands.
+        """
+        try:
+            if self._may_read and (yield from self._existing(name, tenant, [uuid], asks_replicas=False)):
+                return bool((yield from self._one_by_one(name, tenant, [uuid])))  # one replica may have missed a delete
+        except UnexpectedStatusCodeException as error:
+            if error.status_code != 403:
+                raise
+            self._may_read = False
+        return False
+
+    def _has_replicas(self, destination: Destination) -> bool:
+        """Return True if a write may need more than one replica. Without a level, servers take QUORUM."""
+        definition = destination.plan.definition
+        return self._level != "ONE" and (definition is None or replication_factor(definition) > 1)
+
+    def _existing(self, name: str, tenant: str | None, uuids: list[str], *, asks_replicas: bool) -> Flow[set[str]]:
+        found = None
+        try:
+            if self._may_query:
+                found = yield from self._patience.repeat(partial(self._queries.among, name, tenant, uuids), name)
+        except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
+            if is_tenant_missing(str(error)):  # the first objects may create it
+                return set()
+            self._may_query = getattr(error, "status_code", None) != 403
+        if found is None:
+            return (yield from self._one_by_one(name, tenant, uuids))
+        rest = [uuid for uuid in uuids if uuid not in found] if asks_replicas else []
+        for start in range(0, len(rest), _UUIDS_PER_DRY_RUN):
+            some = rest[start : start + _UUIDS_PER_DRY_RUN]
+            others = yield from self._on_replicas(name, tenant, some)
+            found |= (yield from self._one_by_one(name, tenant, some)) if others is None else others
         return found
+
+    def _on_replicas(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str] | None]:
+        """Return the uuids that enough replicas know of, or None if a dry run does not tell."""
+        try:
+            with suppress(WeaviateGraphQLError, UnexpectedStatusCodeException):
+                if self._may_compare:
+                    return (yield from self._patience.repeat(partial(self._dry_run, name, tenant, uuids), name))
+        except ComparisonRefusedError as refusal:
+            self._may_compare = False
+            _LOG.warning(
+                "Each new row of %s is looked up alone, which is slow, unless the consistency level is ONE: %s",
+                name,
+                refusal.message,
+            )
+        return None
+
+    def _dry_run(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str] | None]:
+        from weaviate._query.conditions import by_uuids
+        from weaviate.data.reconciliation import matches_on_replicas
+
+        check_version(name, self._connection.server_version)
+        level, found = self._level or "QUORUM", set[str]()
+        matches = matches_on_replicas(self._connection, name, tenant, by_uuids(uuids), level)
+        while (part := (yield from matches.next_part())) is not None:
+            if part.total and not all(part.uuids):  # a shard is read-only
+                return None
+            found.update(part.uuids)
+        yield from check_level(name, tenant, level)  # a dry run leaves out replicas that don't answer
+        return found.intersection(uuids)
+
+    def _one_by_one(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
+        return self._patience.repeat(partial(self._by_heads, name, tenant, uuids), name)
+
+    def _by_heads(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
+        first = yield from self._head(name, tenant, uuids[0])
+        if first.status_code == 422:  # there is no such tenant yet
+            return set()
+        missing = {uuids[0]: first} if first.status_code == 404 else {}
+        missing |= yield from self._missing(name, tenant, uuids[1:])
+        if missing and (yield from check_loaded(name, next(iter(missing.values())))):
+            missing = yield from self._missing(name, tenant, list(missing))
+        return {*uuids} - missing.keys()
+
+    def _missing(self, name: str, tenant: str | None, uuids: Sequence[str]) -> Flow[dict[str, Response]]:
+        """Return the response for each uuid that is not found."""
+        flows = [self._head(name, tenant, uuid) for uuid in uuids]
+        responses = (yield from concurrently(flows, _REQUESTS_AT_ONCE)) if flows else []
+        return {uuid: each for uuid, each in zip(uuids, responses, strict=True) if each.status_code != 204}
+
+    def _head(self, name: str, tenant: str | None, uuid: str) -> Flow[Response]:
+        response = yield operations.objects_class_head.build(name, uuid, consistency_level=self._level, tenant=tenant)
+        return expect(response, f"Look for object {uuid}", 204, 404, 422)
 
     @cached_property
     def _queries(self) -> QueryApi:

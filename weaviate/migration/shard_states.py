@@ -151,7 +151,7 @@ class Replicas:
         failed: dict[tuple[str | None, str], str] = {}
         for tenant in tenants or (yield from schema_calls.active_tenants(definition)):
             try:
-                reasons = yield from repair_replicas(self._queries, definition["class"], tenant)
+                reasons = yield from repair_replicas(self._connection, definition["class"], tenant)
                 failed |= {(tenant, uuid): reason for uuid, reason in reasons.items()}
             except ReplicasUnknownError:  # a shard that the user made read-only may need no repair
                 yield from self._check(definition, [tenant])

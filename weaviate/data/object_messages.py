@@ -1,0 +1,89 @@
+"""Read objects by a search message, in the form that the REST API has for them."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+import orjson
+
+from weaviate._core.arguments import PRIMITIVE_TYPES
+from weaviate._core.definitions import UNNAMED, properties_by_name
+from weaviate.connect.fallback import Fallback
+from weaviate.search.replies import packed_vector, search
+
+if TYPE_CHECKING:
+    from collections.abc import Sequence
+
+    from weaviate.connect.flow import Flow
+    from weaviate.connect.protobuf import messages
+    from weaviate.connect.server_apis import ServerApis
+    from weaviate.data.arrow_columns import ArrowColumns
+    from weaviate.search.replies import FoundObject
+    from weaviate.types import JsonObject
+
+
+def can_search(apis: ServerApis, columns: ArrowColumns) -> bool:
+    """Return False if messages are off, or if they lack some values of these columns."""
+    return apis.has_messages and all(map(_is_whole_in_messages, columns.properties))
+
+
+def search_objects(
+    apis: ServerApis, stored_name: str, columns: ArrowColumns, which: messages.SearchRequest
+) -> Flow[tuple[Fallback, list[JsonObject] | None]]:
+    """Return the objects that `which` asks for, or None if the REST API has to answer. Raises `RefusedCall`."""
+    if not can_search(apis, columns):
+        return Fallback(), None
+    message: messages.SearchRequest = {
+        "uses127Api": True,
+        "properties": {"nonRefProperties": [item["name"] for item in columns.properties]},
+        "metadata": {
+            "uuid": True,
+            "creationTimeUnix": True,
+            "lastUpdateTimeUnix": True,
+            "vector": UNNAMED in columns.vectors,
+            "vectors": [name for name in columns.vectors if name != UNNAMED],
+        },
+    }
+    fallback, reply = yield from Fallback.attempt(apis, search(message | which))
+    if reply is None or _has_large_integers(reply["results"]):
+        return fallback, None
+    return fallback, [_rest_object(stored_name, found) for found in reply["results"]]
+
+
+def _is_whole_in_messages(definition: JsonObject) -> bool:
+    """Return True if replies have a property as it is stored. They leave out the blobs in nested objects."""
+    nested = properties_by_name(definition).values()
+    return definition["dataType"][0] in PRIMITIVE_TYPES and all(
+        item["dataType"] != ["blob"] and _is_whole_in_messages(item) for item in nested
+    )
+
+
+def _has_large_integers(results: Sequence[FoundObject]) -> bool:
+    """Return True for integers beyond 2**53. Weaviate 1.39 has other digits in messages, and 2**63 - 1 is negative."""
+    try:
+        orjson.dumps([found.values for found in results], option=orjson.OPT_STRICT_INTEGER)
+    except TypeError:
+        return True
+    return False
+
+
+def _rest_object(class_name: str, found: FoundObject) -> JsonObject:
+    """Return an object as the REST API does, which leaves out what has no value. Vectors stay 32-bit floats."""
+    metadata = found.metadata
+    properties = {name: value for name, value in sorted(found.values.items()) if value is not None}
+    for name, kind in found.kinds.items():
+        if kind == "phoneValue":
+            properties[name] = {key: value for key, value in properties[name].items() if value}
+    item: JsonObject = {
+        "class": class_name,
+        "creationTimeUnix": metadata.get("creationTimeUnix", 0),
+        "id": metadata["id"],
+        "lastUpdateTimeUnix": metadata.get("lastUpdateTimeUnix", 0),
+        "properties": properties,
+        "vectorWeights": None,
+    }
+    if "vectorBytes" in metadata:
+        item["vector"] = metadata["vectorBytes"]
+    if metadata["vectors"]:
+        item["vectors"] = {vector["name"]: packed_vector(vector) for vector in metadata["vectors"]}
+    return item

@@ -1,0 +1,171 @@
+"""The list of a class for a key that may read only some tenants.
+
+The REST API lists objects only for a key that may read all tenants. Queries and single objects need no more than the
+tenant that they name: https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/query.go#L82
+"""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, Literal, TypeVar
+
+from weaviate._core.definitions import expiry_filter, omit, properties_by_name, vectors_by_name
+from weaviate._core.uuids import uuid_number
+from weaviate._server.catalog import ClassNotLoadedError, visible_class, when_loaded
+from weaviate._server.error_texts import is_forbidden, lower_limit
+from weaviate._server.objects import Pager, get_object
+from weaviate.connect.flow import concurrently
+from weaviate.connect.message_api import RefusedCall
+from weaviate.data.arrow_columns import ArrowColumns, unpacked
+from weaviate.data.object_messages import search_objects
+from weaviate.data.uuid_ranges import END, UuidRange
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping, Sequence
+
+    from weaviate.connect.connection import BaseConnection
+    from weaviate.connect.flow import Flow
+    from weaviate.connect.protobuf import messages
+    from weaviate.types import JsonObject
+
+T = TypeVar("T")
+
+_REQUESTS_AT_ONCE = 4
+
+
+class TenantPager(Pager):
+    """A pager that uses messages once the REST API has refused the list of a tenant.
+
+    Where a message lacks values, such as references, a query finds the uuids, and each object takes a request.
+    `properties` are those that the caller needs, None for all.
+    """
+
+    def __init__(
+        self,
+        connection: BaseConnection,
+        class_name: str,
+        tenant: str | None,
+        size: int | Literal["auto"],
+        properties: Sequence[str] | None,
+    ) -> None:
+        super().__init__(class_name, tenant, size)
+        self._connection, self._properties = connection, properties
+        self._refusal: UnexpectedStatusCodeException | None = None
+        self._definition: JsonObject | None = None
+
+    def page(self, after: str, include: str | None = None, *, most: int | None = None) -> Flow[list[JsonObject]]:
+        """Return the objects that follow a uuid. Only the last page is short."""
+        if (refusal := self._refusal) is None:
+            try:
+                return (yield from super().page(after, include, most=most))
+            except UnexpectedStatusCodeException as error:
+                if error.status_code != 403 or self.tenant is None:
+                    raise
+                self._definition = yield from visible_class(self.class_name)
+                refusal = self._refusal = error
+        limit = min(self.limit, most or self.limit)
+        try:
+            return (yield from unless_refused(self._by_queries(after, limit, include), refusal))
+        except (RefusedCall, WeaviateGraphQLError) as error:
+            if (lower := lower_limit(self.limit, error)) is None:
+                raise WeaviateGraphQLError([{"message": str(error)}], None) from None
+        self.limit = lower
+        return (yield from self.page(after, include, most=most))
+
+    def listed(self, uuids: Sequence[str], include: str | None) -> Flow[list[JsonObject]]:
+        """Return the objects with these uuids, which are in order. Deleted objects are missing."""
+        if self._refusal is None:
+            return super().listed(uuids, include)
+        return _get_each(self.class_name, self.tenant, uuids, include)
+
+    def _by_queries(self, after: str, limit: int, include: str | None) -> Flow[list[JsonObject]]:
+        if (whole := (yield from self._by_message(after, limit, include))) is not None:
+            return whole
+        objects: list[JsonObject] = []
+        while len(objects) < limit and (uuids := (yield from self._next_uuids(after, limit - len(objects)))):
+            objects += yield from self.listed(uuids, include)
+            after = uuids[-1]
+        return objects
+
+    def _by_message(self, after: str, limit: int, include: str | None) -> Flow[list[JsonObject] | None]:
+        definition = self._definition
+        if definition is None or expiry_filter(definition) or include not in {None, "vector"}:
+            return None
+        known = properties_by_name(definition)
+        properties = [item for name, item in known.items() if self._properties is None or name in self._properties]
+        columns = ArrowColumns(properties, list(vectors_by_name(definition)) if include else [])
+        which: messages.SearchRequest = {
+            "collection": self.class_name,
+            "tenant": self.tenant or "",
+            "after": after,
+            "limit": limit,
+        }
+        _, found = yield from search_objects(self._connection.apis, definition["class"], columns, which)
+        return found and unpacked(found)
+
+    def _next_uuids(self, after: str, limit: int) -> Flow[list[str]]:
+        """Return some of the uuids that follow one, without a gap. There are none only at the end."""
+        if not expiry_filter(self._definition or {}):
+            arguments = {"class": self.class_name, "tenant": self.tenant, "after": after, "limit": limit}
+            return (yield from _find_uuids(self._connection, arguments))
+        # Queries drop expired objects from a finished page, so that a cursor can't get past a page of them.
+        from weaviate._query.conditions import condition
+        from weaviate.data.match_finder import MatchFinder
+
+        anything = condition("id", "Like", valueText="*")
+        finder = MatchFinder(self._connection, self.class_name, self.tenant, anything, writes=False)
+        rest = UuidRange(uuid_number(after) + 1 if after else 0)
+        while rest.start < END:
+            found, end, step = yield from finder.next_matches(rest, max(self.limit - 1, 1), self._definition, None)
+            if found:
+                return sorted(found)[:limit]
+            rest = UuidRange(end, step=max(step, 1))
+        return []
+
+
+def list_by_query(connection: BaseConnection, arguments: Mapping[str, Any]) -> Flow[JsonObject]:
+    """Return what the REST API has for these arguments of a list."""
+    uuids = yield from _find_uuids(connection, arguments)
+    objects = yield from _get_each(arguments["class"], arguments["tenant"], uuids, arguments.get("include"))
+    return {"deprecations": [], "objects": objects} | ({"totalResults": len(objects)} if objects else {})
+
+
+def unless_refused(flow: Flow[T], refusal: UnexpectedStatusCodeException) -> Flow[T]:
+    """Run the queries for a list. If the key or the server rules them out too, raise the refusal of the list."""
+    try:
+        return (yield from flow)
+    except UnexpectedStatusCodeException as error:
+        if error.status_code in {403, 404, 405, 422} and not isinstance(error, ClassNotLoadedError):
+            raise refusal from error
+        raise
+    except (RefusedCall, WeaviateGraphQLError) as error:
+        if is_forbidden(str(error)):
+            raise refusal from error
+        raise
+
+
+def _find_uuids(connection: BaseConnection, arguments: Mapping[str, Any]) -> Flow[list[str]]:
+    from weaviate._query.look_ups import uuids_of  # other lists need no graphql-core
+    from weaviate._query.stages import QueryApi
+    from weaviate.gql.get import GetQuery
+
+    name = arguments["class"]
+    query = GetQuery[Any](name, None, None).with_additional("id").with_tenant(arguments["tenant"])
+    query.with_after(arguments.get("after") or None)
+    if arguments.get("limit"):
+        query.with_limit(arguments["limit"])
+    if arguments.get("offset"):
+        query.with_offset(arguments["offset"])
+    if arguments.get("sort"):
+        keys = zip(arguments["sort"].split(","), arguments["order"].split(","), strict=True)
+        query.with_sort([{"path": [key], "order": order} for key, order in keys])
+    answer = yield from QueryApi(connection).execute(query)
+    if answer.get("errors"):
+        raise WeaviateGraphQLError(answer["errors"], answer.get("data"))
+    return uuids_of(answer["data"]["Get"][name])
+
+
+def _get_each(name: str, tenant: str | None, uuids: Sequence[str], include: str | None) -> Flow[list[JsonObject]]:
+    flows = [when_loaded(name, get_object(uuid, name, include=include, tenant=tenant)) for uuid in uuids]
+    found = (yield from concurrently(flows, _REQUESTS_AT_ONCE)) if flows else []
+    return [omit(item, "tenant") for item in found if item is not None]
