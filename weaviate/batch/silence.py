@@ -17,7 +17,7 @@ from weaviate.connect.flow import Together
 from weaviate.exceptions import WeaviateBaseError
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Callable, Mapping, Sequence
 
     from weaviate.batch.items import Item
     from weaviate.batch.outcomes import Answer
@@ -51,17 +51,18 @@ class SilenceCheck:
         doubts = _in_doubt(answers)
         if not doubts or self._connect(self._end).apis.is_local_mode:  # local mode has an error for each item
             self._sizer.look_ups_in_vain = 0
-            return [_answer_with(answer, answer[2]) for answer in answers]
+            return _with_errors(answers, {})
         found: dict[Item, bool | None] = dict.fromkeys((yield from self._refused(answers)), False)
         if rest := [item for item in doubts if item not in found]:
             found |= yield from self._objects(rest, answers) if rest[0].kind == "object" else self._references(rest)
         missing = {item: reason for item, reason in doubts.items() if not found[item]}
         if not self._sizer.look_ups_in_vain and False not in found.values():
             # Mocks of a server make errors up, and answer no look-up. Nothing here points to a shard.
-            missing = {item: reason for item, reason in missing.items() if is_of_storage(reason)}
+            of_storage = set(filter(is_of_storage, set(missing.values())))
+            missing = {item: reason for item, reason in missing.items() if reason in of_storage}
         for item in missing:
             item.doubtful = item.doubtful or found[item] is None
-        return [_answer_with(answer, missing.get(answer[0], answer[2])) for answer in answers]
+        return _with_errors(answers, missing)
 
     def _refused(self, answers: Sequence[Answer]) -> Steps[list[Item]]:
         """Return the items that need no look-up: they follow a refusal of the only shard that they can be in."""
@@ -84,6 +85,8 @@ class SilenceCheck:
 
     def _objects(self, items: list[Item], answers: Sequence[Answer]) -> Steps[dict[Item, bool | None]]:
         """Look objects up. Of those with one uuid, the last one without an error decides for all."""
+        if not self._may_look_up(self._connect(self._end)):
+            return dict.fromkeys(items)
         last = {item.key: item for item, _, reason in answers if reason is None}
         keys = list(dict.fromkeys(item.key for item in items))
         found = yield Together([self._object(last[key]) for key in keys], LOOKUPS_AT_ONCE)
@@ -132,9 +135,15 @@ def _in_doubt(answers: Sequence[Answer]) -> dict[Item, str]:
     return {item: cause for item in silent if (cause := by_tenant.get(item.tenant) or of_all or last.get(item.key))}
 
 
-def _answer_with(answer: Answer, reason: str | None) -> Answer:
-    """Return the answer for an item with this error, and with advice if a full disk or memory may be the cause."""
-    item, result, given = answer
-    if reason is not None and lacks_resources(reason):
-        reason = with_advice(reason)
-    return answer if reason is None or reason == given else (item, failed_result(item, result, reason), reason)
+def _with_errors(answers: Sequence[Answer], missing: Mapping[Item, str]) -> list[Answer]:
+    """Return the answers with errors for missing items, and with advice where a full disk may be the cause."""
+    reasons = {reason for _, _, reason in answers if reason is not None}
+    texts = {reason: with_advice(reason) if lacks_resources(reason) else reason for reason in reasons}
+    corrected: list[Answer] = []
+    for item, result, given in answers:
+        reason = missing.get(item, given)
+        if reason is None or texts[reason] == given:
+            corrected.append((item, result, given))
+        else:
+            corrected.append((item, failed_result(item, result, texts[reason]), texts[reason]))
+    return corrected
