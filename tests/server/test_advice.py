@@ -68,6 +68,24 @@ def test_objects_and_classes(client, article):
         client.schema.property.create(article, {"name": "body", "dataType": ["Txt"]})
 
 
+def test_settings_that_need_a_copy(client, make_class):
+    name = make_class(TITLE)
+    changes = [
+        {"invertedIndexConfig": {"indexNullState": True}},
+        {"properties": [TITLE | {"tokenization": "field"}]},
+        {"shardingConfig": {"desiredCount": 2}},
+        {"vectorIndexConfig": {"distance": "l2-squared"}},
+    ]
+
+    for change in changes:
+        with advised("client.schema.apply or `weaviate schema apply`"):
+            client.schema.update_config(name, change)
+    for change in {"multiTenancyConfig": {"enabled": True}}, {"invertedIndexConfig": {"bm25": {"b": 2}}}:
+        with pytest.raises(weaviate.UnexpectedStatusCodeException) as caught:
+            client.schema.update_config(name, change)
+        assert "schema.apply" not in str(caught.value)
+
+
 def test_tenants(client, query, make_class):
     note = make_class(TITLE, multiTenancyConfig={"enabled": True})
 

@@ -71,6 +71,14 @@ _ADVICE = (
         r"reference property to nonexistent class|refers to class \S+ which does not exist",
         "Create that class first, or use a data type such as text, int, number, boolean, date or text[]",
     ),
+    (
+        (
+            r"(?<!class name) is immutable|can(not|.t) be (changed (from|when updating)|updated)"
+            r"|can only update generative|configuration was removed|missing config for vector"
+            r"|not enough replicas .*to increase|can.t add or remove properties"
+        ),
+        "To make such a change, use client.schema.apply or `weaviate schema apply`, which copy the class if needed",
+    ),
     (r"is not a valid class name(?!:)", "Use letters, digits and _, and begin with a letter"),
     (
         r"no module with name \W+([\w-]+)",

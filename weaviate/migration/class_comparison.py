@@ -49,7 +49,7 @@ _OPTIONAL = (
 
 _FIXED_IN_INDEX = frozenset(
     {"bits", "cleanupIntervalSeconds", "distance", "efConstruction", "maxConnections", "multivector", "skip"}
-    | {"skipDefaultQuantization"}
+    | {"replicas", "skipDefaultQuantization"}
 )
 _COMPRESSIONS = frozenset({"bq", "pq", "rq", "sq"})
 _PROPERTY_INDEXES = frozenset({"indexFilterable", "indexRangeFilters", "indexSearchable", "tokenization"})

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import replication_factor
+from weaviate._core.definitions import DEFAULT_VECTOR, omit, replication_factor
 from weaviate.local.exchange import Refusal, invalid
 from weaviate.local.expiry import ttl_settings
 from weaviate.local.json_values import check_unchanged, excerpt, mapping, objects
@@ -19,8 +19,10 @@ from weaviate.local.schema.properties import (
     check_tokenizations,
     complete_all,
     stopword_settings,
+    updated_properties,
+    user_dictionaries,
 )
-from weaviate.local.schema.vector_indexes import DROPPED, new_index, updated_index
+from weaviate.local.schema.vector_indexes import DROPPED, check_range, new_index, updated_index
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
@@ -32,6 +34,18 @@ if TYPE_CHECKING:
 Document = dict[str, Any]
 TENANT = re.compile(r"[A-Za-z0-9_-]{1,64}")
 STRATEGIES = ("NoAutomatedResolution", "DeleteOnConflict", "TimeBasedResolution")
+INDEX_FLAGS = ("indexNullState", "indexPropertyLength", "indexTimestamps")
+# https://github.com/weaviate/weaviate/blob/v1.39.0/entities/replication/async_config_validation.go
+ASYNC_RANGES: dict[str, tuple[int, int | None]] = {
+    **dict.fromkeys(("frequency", "frequencyWhilePropagating", "propagationDelay"), (0, None)),
+    **dict.fromkeys(("diffPerNodeTimeout", "loggingFrequency"), (1, None)),
+    **dict.fromkeys(("prePropagationTimeout", "propagationTimeout"), (1, None)),
+    "diffBatchSize": (1, 10_000),
+    "hashtreeHeight": (0, 20),
+    "propagationBatchSize": (1, 1_000),
+    "propagationConcurrency": (1, 20),
+    "propagationLimit": (1, 100_000),
+}
 VIRTUAL_PER_PHYSICAL = 128
 MAX_SHARDS = 100_000
 AS_IT_IS = "To take the class as it is, set production_schema=True, or --production-schema on the command line"
@@ -63,26 +77,28 @@ def complete(body: Mapping[str, Any], server: ServerState) -> Document:
 def update(collection: Collection, body: Mapping[str, Any], server: ServerState) -> Document:
     """Return the definition of a class after an update. Settings that the body does not have are reset."""
     old = collection.document
-    check_unchanged("the name", old["class"], capitalised(body.get("class") or ""))
+    if (name := capitalised(body.get("class") or "")) != old["class"]:
+        raise Refusal(f"a class can't be renamed from '{old['class']}' to '{name}'")
+    if _has_retyped_vector(old, body):
+        return old
     new: Document = {"class": old["class"]}
     if body.get("description"):
         new["description"] = body["description"]
     if modules := _updated_modules(_modules(old.get("moduleConfig")), body.get("moduleConfig")):
         new["moduleConfig"] = modules
-    if given := mapping(body.get("multiTenancyConfig")):
-        check_unchanged("multiTenancyConfig.enabled", collection.multi_tenant, bool(given.get("enabled")))
-        new["multiTenancyConfig"] = _multi_tenancy(given)
+    tenancy = _multi_tenancy(mapping(body.get("multiTenancyConfig")))
+    if tenancy["enabled"] != collection.multi_tenant:
+        raise Refusal("multiTenancyConfig.enabled can't be turned on or off: import the objects into another class")
+    if body.get("multiTenancyConfig"):
+        new["multiTenancyConfig"] = tenancy
     new.update(_updated_vectors(old, body, server))
-    shards = old["shardingConfig"]["desiredCount"]
-    check_unchanged("desiredCount", shards, _sharding_settings(body.get("shardingConfig")).get("desiredCount", shards))
-    new["shardingConfig"] = old["shardingConfig"]
-    new["properties"] = _updated_properties(old, body)
+    new["shardingConfig"] = _updated_sharding(old["shardingConfig"], body.get("shardingConfig"), tenancy)
+    new["properties"] = updated_properties(old.get("properties"), objects(body.get("properties")))
     new["invertedIndexConfig"] = _inverted_index(mapping(body.get("invertedIndexConfig")))
+    for flag in INDEX_FLAGS:
+        check_unchanged(flag, *(flag in each["invertedIndexConfig"] for each in (old, new)))
     check_presets(new["properties"], new["invertedIndexConfig"])
-    copies = body.get("replicationConfig")
-    new["replicationConfig"] = (
-        {"factor": 1, "asyncEnabled": False} if copies is None else _replication(copies, server, old)
-    )
+    new["replicationConfig"] = _updated_replication(collection, mapping(body.get("replicationConfig")), server)
     if body.get("objectTtlConfig") is not None:
         new["objectTtlConfig"] = ttl_settings(body["objectTtlConfig"], new, server.settings, is_new=False)
     return new
@@ -112,22 +128,6 @@ def _properties(body: Mapping[str, Any], name: str, server: ServerState) -> list
     """Return the properties of a class with all defaults, None if the body has none."""
     given = body.get("properties")
     return None if given is None else complete_all(objects(given), (), {name, *server.store.collections}.__contains__)
-
-
-def _updated_properties(old: Document, body: Mapping[str, Any]) -> list[Document] | None:
-    """Return the properties after an update. Only descriptions can change."""
-    before: list[Document] | None = old.get("properties")
-    given = [complete_all([each], (), lambda _name: True)[0] for each in objects(body.get("properties"))]
-    after = {each["name"]: each for each in given}
-    fixed = {each["name"]: {**each, "description": None} for each in before or []}
-    if len(given) != len(fixed) or fixed != {name: {**each, "description": None} for name, each in after.items()}:
-        raise Refusal(
-            "an update can only change the descriptions of properties: add new ones with schema.property.create"
-        )
-    return before and [
-        {**each, "description": description} if (description := after[each["name"]].get("description")) else each
-        for each in before
-    ]
 
 
 def _multi_tenancy(given: Mapping[str, Any]) -> Document:
@@ -177,8 +177,10 @@ def _updated_vectors(old: Document, body: Mapping[str, Any], server: ServerState
         check_unchanged("vectorIndexType", old["vectorIndexType"], body.get("vectorIndexType") or "hnsw")
         new = {key: old[key] for key in ("vectorizer", "vectorIndexType")}
         new["vectorIndexConfig"] = updated_index(old, body)
-    else:
-        check_unchanged("vectorizer", "", body.get("vectorizer") or "")
+        if DEFAULT_VECTOR in mapping(body.get("vectorConfig")).keys() - mapping(old.get("vectorConfig")).keys():
+            raise Refusal(f"a class with a vector without a name can't get one named '{DEFAULT_VECTOR}': rename it")
+    elif any(body.get(key) for key in ("vectorizer", "vectorIndexType")) or body.get("vectorIndexConfig") is not None:
+        raise Refusal("a class with vectorConfig can't have vectorizer, vectorIndexType or vectorIndexConfig")
     before: dict[str, Document] = old.get("vectorConfig") or {}
     after: dict[str, Any] = mapping(body.get("vectorConfig"))
     if not before.keys() <= after.keys():
@@ -193,15 +195,37 @@ def _updated_vectors(old: Document, body: Mapping[str, Any], server: ServerState
     return new
 
 
+def _has_retyped_vector(old: Document, body: Mapping[str, Any]) -> bool:
+    """Return True if a named vector gets another of the older types of index. Servers then succeed, and do nothing.
+
+    Their check fails at a type assertion: `validateImmutableFields` in
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go
+    """
+    given = mapping(body.get("vectorConfig"))
+    types = [
+        (config["vectorIndexType"], mapping(given[name]).get("vectorIndexType") or "hnsw")
+        for name, config in mapping(old.get("vectorConfig")).items()
+        if name in given
+    ]
+    return any(before not in {after, DROPPED} and after in {"dynamic", "flat", "hnsw"} for before, after in types)
+
+
 def _updated_named_vector(name: str, old: Document, config: Mapping[str, Any]) -> Document:
     """Return the settings of a named vector after an update."""
-    if old["vectorIndexType"] == DROPPED or config.get("vectorIndexType") not in {None, "", old["vectorIndexType"]}:
-        return old  # servers report success, and change nothing
+    if old["vectorIndexType"] == DROPPED:
+        return old
+    check_unchanged(f"vectorIndexType of '{name}'", old["vectorIndexType"], config.get("vectorIndexType") or "hnsw")
     modules = [
         {key: mapping(value) for key, value in _modules(each.get("vectorizer")).items()} for each in (old, config)
     ]
     check_unchanged(f"the vectorizer of '{name}'", *modules)
-    return {**old, "vectorIndexConfig": updated_index(old, config)}
+    return {**old, "vectorIndexConfig": _with_old_defaults(updated_index(old, config), old["vectorIndexConfig"])}
+
+
+def _with_old_defaults(index: Document, old: Document) -> Document:
+    """Return the index of a named vector without changes of the default quantization, which servers ignore."""
+    kept = {key: old[key] for key in ("skipDefaultQuantization", "trackDefaultQuantization") if key in old}
+    return index | kept | {key: _with_old_defaults(index[key], old[key]) for key in ("flat", "hnsw") if key in old}
 
 
 def _vectorizer(name: str | None, server: ServerState) -> str:
@@ -275,13 +299,13 @@ def _inverted_index(given: Mapping[str, Any]) -> Document:
     interval = given.get("cleanupIntervalSeconds") or 60
     if interval < 0:
         raise Refusal(f"cleanupIntervalSeconds must be greater than 0, {interval} was given")
-    flags = ("indexNullState", "indexPropertyLength", "indexTimestamps")
     return {
         "bm25": {"b": 0.75, "k1": 1.2} if bm25 is None else {key: bm25[key] for key in ("b", "k1") if bm25.get(key)},
         "cleanupIntervalSeconds": interval,
         **stopword_settings(given),
+        **user_dictionaries(given),
         "usingBlockMaxWAND": True,
-        **{flag: True for flag in flags if given.get(flag)},
+        **{flag: True for flag in INDEX_FLAGS if given.get(flag)},
     }
 
 
@@ -305,6 +329,15 @@ def _sharding(given: Any, tenancy: Mapping[str, Any]) -> Document:
     return {**_sharding_counts(per_physical or VIRTUAL_PER_PHYSICAL, desired), **fixed}
 
 
+def _updated_sharding(old: Document, given: Any, tenancy: Mapping[str, Any]) -> Document:
+    """Check that the settings of sharding stay the same, and return them. With tenants, servers don't read them."""
+    if not tenancy["enabled"]:
+        new = _sharding(given, tenancy)
+        for key in ("desiredCount", "virtualPerPhysical"):
+            check_unchanged(key, old[key], new[key])
+    return old
+
+
 def _sharding_counts(per_physical: int, desired: int) -> dict[str, int]:
     """Return the numbers in the settings of sharding."""
     virtual = {f"{name}VirtualCount": desired * per_physical for name in ("desired", "actual")}
@@ -325,9 +358,21 @@ def _replication(given: Mapping[str, Any], server: ServerState, old: Document | 
         raise Refusal(f"local mode has one node, so the replication factor can't be {factor}. {AS_IT_IS}")
     strategy = given.get("deletionStrategy") or "TimeBasedResolution"
     tuning = {} if given.get("asyncConfig") is None else {"asyncConfig": given["asyncConfig"]}
+    stored = mapping(mapping((old or {}).get("replicationConfig")).get("asyncConfig"))
+    for key, value in mapping(given.get("asyncConfig")).items():
+        if key in ASYNC_RANGES and value not in (None, stored.get(key)):  # earlier versions stored any value
+            check_range(given["asyncConfig"], key, *ASYNC_RANGES[key])
     return {
         "factor": factor,
         "asyncEnabled": factor > 1 and bool(given.get("asyncEnabled")),
         "deletionStrategy": strategy,
         **tuning,
     }
+
+
+def _updated_replication(collection: Collection, given: Mapping[str, Any], server: ServerState) -> Document:
+    """Return the settings of replication after an update, which adds no replicas and has no default strategy."""
+    new, factor = _replication(given, server, collection.document), replication_factor(collection.document)
+    if new["factor"] > factor and (collection.tenants or not collection.multi_tenant):
+        raise Refusal(f"not enough replicas to increase the replication factor from {factor} to {new['factor']}")
+    return new if given.get("deletionStrategy") else omit(new, "deletionStrategy")

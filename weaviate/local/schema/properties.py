@@ -6,12 +6,12 @@ import re
 import unicodedata
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import STOPWORDS
+from weaviate._core.definitions import STOPWORDS, omit
 from weaviate.local.exchange import Refusal, invalid, lacking
-from weaviate.local.json_values import excerpt, mapping, objects, sequence
+from weaviate.local.json_values import check_unchanged, excerpt, mapping, objects, sequence
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable, Mapping
+    from collections.abc import Callable, Iterable, Mapping, Sequence
 
     from weaviate.types import JsonObject
 
@@ -79,9 +79,44 @@ def complete_all(
             raise Refusal(f"property '{name}' already exists")
         taken.add(name.lower())
         finished.append(_complete(body, name, name, class_exists))
-        if body.get("moduleConfig"):
-            finished[-1]["moduleConfig"] = body["moduleConfig"]
+        finished[-1].update({key: body[key] for key in ("bucketGeneration", "moduleConfig") if body.get(key)})
+        if body.get("disableDuplicatedReferences") is not None:
+            finished[-1]["disableDuplicatedReferences"] = body["disableDuplicatedReferences"]
     return finished
+
+
+def updated_properties(stored: list[Definition] | None, bodies: Sequence[Mapping[str, Any]]) -> list[Definition] | None:
+    """Return the properties after an update of their class. It can change descriptions, and add settings of modules."""
+    given = [complete_all([each], (), lambda _name: True)[0] for each in bodies]
+    before, after = ({each["name"]: each for each in items} for items in (stored or [], given))
+    if len(given) != len(before) or before.keys() != after.keys():
+        raise Refusal("an update of a class can't add or remove properties: add new ones with schema.property.create")
+    for name, old in before.items():
+        old_modules, new_modules = (mapping(each.get("moduleConfig")) for each in (old, after[name]))
+        for module, settings in old_modules.items():
+            check_unchanged(f"moduleConfig.{module} of property '{name}'", settings, new_modules.get(module))
+        _check_same_settings(name, omit(old, "moduleConfig"), omit(after[name], "moduleConfig"))
+    _check_nothing_dropped(bodies)
+    return stored and [after[name] for name in before]
+
+
+def _check_same_settings(path: str, old: Definition, new: Definition) -> None:
+    for key in sorted(omit(old | new, "description", "nestedProperties")):
+        check_unchanged(f"{key} of property '{path}'", old.get(key), new.get(key))
+    before, after = (objects(each.get("nestedProperties")) for each in (old, new))
+    check_unchanged(f"nestedProperties of '{path}'", *([each["name"] for each in items] for items in (before, after)))
+    for inner, changed in zip(before, after, strict=True):
+        _check_same_settings(f"{path}.{inner['name']}", inner, changed)
+
+
+def _check_nothing_dropped(bodies: Iterable[Mapping[str, Any]]) -> None:
+    """Refuse the settings that servers drop from a new property. An update compares them with what was stored."""
+    for body in bodies:
+        if body.get("searchableBlockmax") is not None:
+            raise Refusal(f"property '{body['name']}': only the server sets searchableBlockmax, so leave it out")
+        if body.get("textAnalyzer") is not None and not analyzer_settings(body["textAnalyzer"]):
+            raise Refusal(f"property '{body['name']}': its textAnalyzer turns nothing on, so leave it out")
+        _check_nothing_dropped(objects(body.get("nestedProperties")))
 
 
 def complete_nested(body: Mapping[str, Any], parent: str) -> Definition:
@@ -157,7 +192,7 @@ def _complete_tokenization(definition: Definition, body: Mapping[str, Any], path
         raise Refusal(f"property '{path}': data type {data_type} can't have the tokenization '{given}'")
 
 
-# The settings that decide how texts become tokens: `stopwords`, `stopwordPresets` and `textAnalyzer`.
+# The settings that decide how texts become tokens: stop words, `tokenizerUserDict` and `textAnalyzer`.
 
 
 def stopword_settings(given: Mapping[str, Any]) -> JsonObject:
@@ -184,6 +219,19 @@ def _stopwords(given: Mapping[str, Any]) -> JsonObject:
         raise Refusal(f"additions and removals of stopwords have the same words: {', '.join(sorted(both))}")
     kept = None if additions is None else [word for word in additions if word not in STOPWORDS[preset]]
     return {"preset": preset, "additions": kept, "removals": removals}
+
+
+def user_dictionaries(given: Mapping[str, Any]) -> JsonObject:
+    """Return `tokenizerUserDict` of an inverted index. It is stored, but local mode lacks its tokenizers."""
+    dictionaries = objects(given.get("tokenizerUserDict"))
+    names = [each.get("tokenizer") for each in dictionaries]
+    if len(set(names) & {"kagome_ja", "kagome_kr"}) != len(names):
+        raise Refusal(f"tokenizerUserDict takes kagome_ja and kagome_kr, each once, {excerpt(names)} was given")
+    for each in dictionaries:
+        sources = [item.get("source") or "" for item in objects(each.get("replacements"))]
+        if len({source for source in sources if source.strip()}) != len(sources):
+            raise Refusal(f"each replacement needs a source of its own, {excerpt(sources)} was given")
+    return {"tokenizerUserDict": dictionaries} if dictionaries else {}
 
 
 def analyzer_settings(given: Any) -> JsonObject:

@@ -106,6 +106,8 @@ def _with_defaults(index_type: str, config: Mapping[str, Any]) -> Document:
     given = config.get("vectorIndexConfig")
     if given is not None and not is_object(given):
         raise Refusal(f"vectorIndexConfig must be an object, {excerpt(given)} was given")
+    if index_type == "hfresh" and (others := sorted({"bq", "pq", "sq"} & mapping(given).keys())):
+        raise Refusal(f"hfresh takes no settings of {others[0]}: leave them out, it always has rq with 1 bit")
     is_newer = index_type == "hfresh" and "multivector" in mapping(given)  # servers have that from 1.40 on
     return _merge(
         INDEX_DEFAULTS[index_type] | ({"multivector": HNSW["multivector"]} if is_newer else {}), mapping(given)
@@ -115,6 +117,9 @@ def _with_defaults(index_type: str, config: Mapping[str, Any]) -> Document:
 def _check_fixed(index_type: str, old: Document, new: Document) -> None:
     for path in FIXED[index_type].split():
         check_unchanged(path, *(reduce(getitem, path.split("."), each) for each in (old, new)))
+    if index_type == "hfresh":
+        muvera = (mapping(mapping(each.get("multivector")).get("muvera")) for each in (old, new))
+        check_unchanged("multivector.muvera.enabled", *(bool(each.get("enabled")) for each in muvera))
     if index_type == "dynamic":
         for inner in ("hnsw", "flat"):
             _check_fixed(inner, old[inner], new[inner])
@@ -136,8 +141,9 @@ def _check_settings(index_type: str, settings: Document) -> None:
     elif index_type == "flat":
         _check_flat(settings)
     elif index_type == "hfresh":
-        _check_range(settings, "maxPostingSizeKB", 8, 1024)
-        _check_range(settings, "replicas", 0, 10)
+        _check_choice("rq.enabled of hfresh", settings["rq"]["enabled"], (True,))
+        check_range(settings, "maxPostingSizeKB", 8, 1024)
+        check_range(settings, "replicas", 0, 10)
     else:
         for inner in ("hnsw", "flat"):
             _check_settings(inner, settings[inner])
@@ -154,15 +160,15 @@ def _check_flat(settings: Document) -> None:
 
 
 def _check_hnsw(settings: Document) -> None:
-    _check_range(settings, "maxConnections", 4, 2047)
-    _check_range(settings, "efConstruction", 4)
+    check_range(settings, "maxConnections", 4, 2047)
+    check_range(settings, "efConstruction", 4)
     _check_choice("filterStrategy", settings["filterStrategy"], ("sweeping", "acorn", "pathseer"))
     if settings["pq"]["enabled"]:
-        _check_range(settings["pq"], "segments", 0)
+        check_range(settings["pq"], "segments", 0)
         _check_choice("pq.encoder.type", settings["pq"]["encoder"]["type"], ("kmeans", "tile"))
         _check_choice("pq.encoder.distribution", settings["pq"]["encoder"]["distribution"], ("log-normal", "normal"))
     if settings["multivector"]["muvera"]["enabled"]:
-        _check_range(settings["multivector"]["muvera"], "ksim", 0, 10)
+        check_range(settings["multivector"]["muvera"], "ksim", 0, 10)
 
 
 def _check_choice(name: str, value: object, choices: tuple[object, ...]) -> None:
@@ -170,7 +176,8 @@ def _check_choice(name: str, value: object, choices: tuple[object, ...]) -> None
         raise Refusal(f"{name} must be one of {', '.join(map(str, choices))}, {value!r} was given")
 
 
-def _check_range(settings: Document, name: str, least: int, most: int | None = None) -> None:
+def check_range(settings: Document, name: str, least: int, most: int | None = None) -> None:
+    """Refuse a number that is too small or too large."""
     if settings[name] < least or (most is not None and settings[name] > most):
         upper = "" if most is None else f" and at most {most}"
         raise Refusal(f"{name} must be at least {least}{upper}, {settings[name]} was given")
