@@ -73,9 +73,9 @@ _ADVICE = (
     ),
     (
         (
-            r"(?<!class name) is immutable|can(not|.t) be (changed (from|when updating)|updated)"
+            r"(?<!class name) is immutable|can(not|\W+t) be (changed (from|when updating)|updated)"
             r"|can only update generative|configuration was removed|missing config for vector"
-            r"|not enough replicas .*to increase|can.t add or remove properties"
+            r"|not enough replicas .*to increase|can\W+t add or remove properties"
         ),
         "To make such a change, use client.schema.apply or `weaviate schema apply`, which copy the class if needed",
     ),

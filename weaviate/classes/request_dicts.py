@@ -5,8 +5,6 @@ from __future__ import annotations
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
-from weaviate_graphql.tables import ENUMS
-
 from weaviate.classes.class_definition import definition_of
 from weaviate.exceptions import WeaviateQueryError
 from weaviate.gql.argument_checker import default_checker
@@ -87,7 +85,7 @@ def _value_schema(key: str) -> JsonObject:
 
 
 def _enum(name: str) -> JsonObject:
-    return _STRING | {"enum": list(ENUMS[name])}
+    return _STRING | {"enum": list(default_checker().tables.ENUMS[name])}
 
 
 def _object(properties: JsonObject, *required: str) -> JsonObject:

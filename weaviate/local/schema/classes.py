@@ -5,7 +5,8 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import DEFAULT_VECTOR, omit, replication_factor
+from weaviate._core.arguments import DEFAULT_VECTOR
+from weaviate._core.definitions import omit, replication_factor
 from weaviate.local.exchange import Refusal, invalid
 from weaviate.local.expiry import ttl_settings
 from weaviate.local.json_values import check_unchanged, excerpt, mapping, objects
