@@ -492,3 +492,13 @@ def test_a_late_write_to_a_class_that_took_the_name_is_kept():
     scene.apply(after=once("DELETE /v1/schema/Article ", lambda: scene.put(THREE, 3)))
 
     assert scene.objects().keys() == {ONE, TWO, THREE, FAR}
+
+
+def test_one_error_of_a_read_only_shard_is_the_reason_for_all_objects_that_it_refused():
+    refused = {"status": "FAILED", "errors": {"error": [{"message": "store is read-only due to: resource pressure"}]}}
+    results = answer(200, [{"result": refused}, {"result": {"status": "SUCCESS"}}])
+
+    with pytest.raises(MigrationError) as caught:
+        Scene("new alias").apply(before=lambda text: results if text.startswith("POST /v1/batch/objects") else None)
+
+    assert {uuid for (_, uuid), reason in caught.value.failed.items() if "read-only" in reason} == {ONE, TWO}
