@@ -63,7 +63,7 @@ def test_a_typed_object_with_a_property_that_the_server_lacks_is_reported(books,
     assert "Article has no property 'wordCount'" in caplog.text
 
 
-@pytest.mark.parametrize("form", FORMS)
+@pytest.mark.parametrize("form", ["dicts", "generator", "pandas", "csv"])
 def test_with_validation_the_row_fails_and_the_class_stays(strict, form):
     before = strict.client.schema.get("Book")
 

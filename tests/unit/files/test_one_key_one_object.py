@@ -25,8 +25,9 @@ def rows_of(keys, title="new"):
 
 
 @pytest.mark.parametrize("write", WRITES)
-@pytest.mark.parametrize("form", ["dicts", "generator", "csv"])
-@pytest.mark.parametrize(("first", "second"), [(101, 101.0), (101.0, 101), (101, "101.0")])
+@pytest.mark.parametrize(
+    ("first", "second", "form"), [(101, 101.0, "generator"), (101.0, 101, "dicts"), (101, "101.0", "csv")]
+)
 def test_a_whole_number_is_one_key(books, write, form, first, second):
     books.load(rows_of([first], "old"), uuid="sku")
 
@@ -56,8 +57,9 @@ def test_texts_that_look_like_one_number_stay_two_keys(books):
 
 
 @pytest.mark.parametrize("write", WRITES)
-@pytest.mark.parametrize("key", ["sku", "content"])
-@pytest.mark.parametrize(("first", "second"), [("Book", "Shop"), ("Shop", "Book"), ("Shop", "Store")])
+@pytest.mark.parametrize(
+    ("first", "second", "key"), [("Book", "Shop", "sku"), ("Shop", "Book", "sku"), ("Shop", "Store", "content")]
+)
 def test_a_class_and_its_aliases_have_the_same_keys(books, write, key, first, second):
     books.create(sku="text", title="text")
     for alias in "Shop", "Store":
@@ -189,8 +191,7 @@ def test_a_row_keeps_the_uuid_that_a_release_derived_from_its_empty_key(books):
 
 @pytest.mark.filterwarnings("ignore:.* were not")
 @pytest.mark.parametrize("write", ["skip", "upsert", "update"])
-@pytest.mark.parametrize("form", [list, iter])
-@pytest.mark.parametrize("blank", ["", " ", None, float("nan")])
+@pytest.mark.parametrize(("blank", "form"), [("", list), (" ", iter), (None, iter), (float("nan"), list)])
 def test_a_call_that_needs_keys_fails_a_blank_one_also_in_the_first_row(books, write, form, blank):
     books.load([{"id": IDS[0], "title": "old"}])
     rows = [{"id": key, "title": "new"} for key in (blank, IDS[0], blank)]

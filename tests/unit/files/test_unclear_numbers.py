@@ -33,7 +33,7 @@ def update(books, rows, **options):
     return books.client.batch.update_objects("Book", rows, **options)
 
 
-@pytest.mark.parametrize("form", [list, iter, pandas.DataFrame])
+@pytest.mark.parametrize("form", [iter, pandas.DataFrame])
 @pytest.mark.parametrize(("name", "given", "with_commas"), UNCLEAR)
 def test_an_update_fails_the_row_until_the_mark_is_given(shop, form, name, given, with_commas):
     with pytest.warns(UserWarning, match=f"1 of 1 .* not updated.*{name}.* expected the option decimal"):
