@@ -11,7 +11,18 @@ from typing import TYPE_CHECKING
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+LACK_OF_RESOURCES = r"store is read-only|^shard is read-only|: read only\b|memory pressure|no space left on device"
+"""The errors of a server whose disk or memory is full."""
+
 _ADVICE = (
+    (
+        LACK_OF_RESOURCES,
+        (
+            "Servers refuse writes if their disk (by default at 90%) or memory is full, and during a schema change. "
+            "Free some space or wait for the change, then check schema.get_class_shards, and if needed call "
+            'schema.update_class_shard(class_name, "READY")'
+        ),
+    ),
     (r"Cannot query field .(id|vector|distance|certainty|score)\b", r"Use with_additional('\1')"),
     (r"Cannot query field .uuid\b", "Use with_additional('id')"),
     (
@@ -59,6 +70,14 @@ _ADVICE = (
     (
         r"reference property to nonexistent class|refers to class \S+ which does not exist",
         "Create that class first, or use a data type such as text, int, number, boolean, date or text[]",
+    ),
+    (
+        (
+            r"(?<!class name) is immutable|can(not|\W+t) be (changed (from|when updating)|updated)"
+            r"|can only update generative|configuration was removed|missing config for vector"
+            r"|not enough replicas .*to increase|can\W+t add or remove properties"
+        ),
+        "To make such a change, use client.schema.apply or `weaviate schema apply`, which copy the class if needed",
     ),
     (r"is not a valid class name(?!:)", "Use letters, digits and _, and begin with a letter"),
     (

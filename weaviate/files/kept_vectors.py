@@ -21,6 +21,7 @@ from weaviate._core.definitions import (
     vectors_by_name,
 )
 from weaviate._core.objects import ObjectContent, differences, vector_fields, vectors_of
+from weaviate._server.catalog import when_loaded
 from weaviate._server.objects import get_object
 from weaviate.connect.encoding import encode_json
 from weaviate.data.objects import update_object
@@ -106,6 +107,11 @@ class KeptVectors:
             rest = omit(body, "vector", "vectors") | {"properties": dict.fromkeys(blanks)}
             yield from update_object(rest | vectors, {}, level, typed)
 
+    def changes_source(self, values: JsonObject, stored: JsonObject) -> bool:
+        """Return True if a computed vector of a stored object is made of something that these values change."""
+        changed = self._changed(values, stored)
+        return any(self._is_source(name, values[name], vector) for name in changed for vector in self.computed)
+
     def _blank(self, name: str, vectors: Collection[str], after: JsonObject) -> Any:
         """Return the value that takes a removed text out of vectors.
 
@@ -170,4 +176,5 @@ class KeptVectors:
 
 
 def _read(body: JsonObject, level: str | None) -> Flow[JsonObject | None]:
-    return get_object(body["id"], body["class"], include="vector", consistency_level=level, tenant=body.get("tenant"))
+    read = get_object(body["id"], body["class"], include="vector", consistency_level=level, tenant=body.get("tenant"))
+    return when_loaded(body["class"], read)

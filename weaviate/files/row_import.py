@@ -27,12 +27,16 @@ from weaviate.files.existing_rows import ExistingRows, OlderUuids, repeat_uuid
 from weaviate.files.exported_schema import needed_classes, read_classes
 from weaviate.files.import_plan import ImportPlan, ImportRequest
 from weaviate.files.import_report import CompactCounter, FileError, Note, ReplacedRows, Tally
+from weaviate.files.key_spellings import KeySpellings
 from weaviate.files.object_source import PART_ROWS, ObjectSource, RowGroups, detached
+from weaviate.files.plan_notes import notes_of, notes_on_index
 from weaviate.files.records import check_options, open_file
 from weaviate.files.row_reader import KEY_ADVICE, Destination, ReadPart, RowReader
 from weaviate.files.sources import PART_BYTES, ROW_ERRORS, SURVEYED_ROWS, Part, Source, size_of, survey_rows
 from weaviate.files.table_sources import TableSource, open_table
+from weaviate.files.twin_vectors import TwinVectors
 from weaviate.files.uuid_look_up import UuidLookUp
+from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -74,7 +78,8 @@ class RowImport:
             raise TypeError("objects must be a list or another iterable of objects, one dict was given: use [object]")
         check_options(request.options)
         self.objects: Any = objects
-        self.request = replace(request, row_names=row_names(request.given_class, connection))
+        names = row_names(request.given_class, connection)
+        self.request = replace(request, row_names=names, is_strict=connection.validation == "schema")
         self.is_command = is_command
         self.is_file = isinstance(objects, (str, os.PathLike))
         self.tally = Tally()
@@ -91,6 +96,8 @@ class RowImport:
         look_up = UuidLookUp(connection, level)
         self._older = OlderUuids(look_up, self.say)
         self._existing = ExistingRows(look_up) if request.if_exists == "skip" else None
+        self._unchecked: KeySpellings | None = None
+        self._twins = TwinVectors(look_up, self.say)
         self._first_of_repeated: dict[str, JsonObject] = {}
         self._unplanned: deque[Part] = deque()
         self._unresolved: deque[tuple[ReadPart, dict[int, list[str]]]] = deque()
@@ -125,7 +132,7 @@ class RowImport:
         request = self.request
         if request.uuid == CONTENT or request.options or request.patches or self.source.index or self._existing:
             return True
-        if request.row_names:
+        if request.row_names or isinstance(request.uuid, str):
             return True
         vectors = self.request.roles.vectors or {}
         return not all(
@@ -143,7 +150,7 @@ class RowImport:
         if schema := options.get("schema"):
             classes = read_classes(Path(schema).read_bytes(), str(schema))
             self.source.classes = needed_classes(classes, self.request.class_name)
-        plan = ImportPlan(self.source, self.request, definition)
+        plan = ImportPlan(self.source, self.request, self._class)
         self.source.survey(plan.column)
         plan.decide()
         plan.check()
@@ -210,7 +217,12 @@ class RowImport:
             is_first = len(self._unplanned) == 1 and len(destination.seen) <= PART_ROWS
             return is_first or self._is_due(part)
         self._read(destination, part)
-        return bool(self._unresolved) and self._is_due(part)
+        return bool(self._unresolved) and (self._is_prompt or self._is_due(part))
+
+    @property
+    def _is_prompt(self) -> bool:
+        """True for an update from a generator, whose rows don't wait for later ones."""
+        return self.request.patches and self.source.is_stream
 
     def _is_due(self, part: Part) -> bool:
         """Count rows that wait, and return True if these are enough. A plan takes time for each of its columns."""
@@ -241,12 +253,26 @@ class RowImport:
             while self._unplanned:
                 self._read(destination, self._unplanned[0])
                 self._unplanned.popleft()
+        yield from self._check_keys()
         yield from self._older.restore(self._unresolved)
         if self._existing:
             yield from self._skip(self._existing)
+        yield from self._twins.drop_outdated([read for read, _ in self._unresolved])
         while self._unresolved:
             self._count(self._unresolved.popleft()[0])
         self._waiting = self._waiting_bytes = 0
+
+    def _check_keys(self) -> Flow[None]:
+        """Warn before the first write if the class has keys under uuids that no look-up finds."""
+        parts = [read for read, _ in self._unresolved]
+        if self._unchecked is None or not parts:
+            return
+        text = yield from self._unchecked.check(parts, self._older)
+        if text and (self.is_command or self.source.counter is not None):  # the tasks of Ray show no warnings
+            self.say(Note(text))
+        elif text:
+            warn_caller(text, UserWarning)
+        self._unchecked = None  # not before, so that no row is sent if the warning is an error
 
     def _skip(self, existing: ExistingRows) -> Flow[None]:
         """Leave out the rows that exist, and compute the vectors of the others."""
@@ -289,16 +315,21 @@ class RowImport:
             raise FileError(f"rows need a key to be skipped if they exist: {KEY_ADVICE}. Without one", "uuid", CONTENT)
         plan.fix_types()
         if destination.class_name:
-            for note in plan.notes():
+            for note in notes_of(plan):
                 self.say(note)
-            is_closed = self.request.patches and plan.definition and not isinstance(self.request.given_class, str)
             plan.is_hidden = plan.definition is None and destination.may_have_objects
-            if not is_closed:
+            if not plan.is_closed:
                 plan.fitted({to.name or "": plan.columns[name].first for name, to in plan.new_properties().items()})
-            if not (self.is_dry or is_closed):  # an update refuses what a typed class lacks
+            if not (self.is_dry or plan.is_closed):
                 yield from set_up(plan, self.say)
-                for note in plan.notes_on_index():
+                for note in notes_on_index(plan):
                     self.say(note)
+        is_derived = plan.derives_uuids or plan.request.uuid == CONTENT
+        if is_derived and destination.may_have_objects and destination.spellings is None:
+            spellings = KeySpellings(destination, self.say, only_seen=self._is_prompt)
+            yield from spellings.learn()
+            destination.spellings = spellings
+            self._unchecked = spellings if spellings.sample else self._unchecked
         destination.follow_plan()
 
     def _destination_of(self, part: Part, shard: tuple[str, str | None]) -> Destination:
@@ -311,19 +342,25 @@ class RowImport:
             key = (class_name_of(shard[0]), shard[1] or request.tenant)
         if key not in self._others:
             own = ImportRequest(key[0], CONTENT if request.uuid == CONTENT else None, None, key[1])
-            plan = ImportPlan(self.source, own, None)
+            plan = ImportPlan(self.source, own, ClassLookUp(None, may_exist=False))
             self._others[key] = Destination(plan, knows_class=False, may_have_objects=False)
         return self._others[key]
 
     def _read(self, destination: Destination, part: Part) -> None:
         reader = destination.reader
         read = ReadPart(destination, part, reader.read(part), self._numbers_of(part))
+        for note in destination.plan.decimals.notes.values():
+            self.say(note)
         if not destination.class_name:
             unknown = ValueError("the class is unknown: give --class")
             read.entries = [(row if isinstance(row, Exception) else unknown, "", None) for row in part.rows]
         if destination.renumbers:
             self._renumber(read, reader.older)
-        if reader.older or self._unresolved or self._existing:
+        if reader.keyless:
+            self.tally.lack_keys([read.numbers[position] for position in reader.keyless])
+            reader.keyless = []
+        needs_look_up = reader.older or self._existing or self._unchecked or self._twins.may_be_in(read)
+        if needs_look_up or self._unresolved:
             if self.source.is_stream or self.request.has_functions:  # only the last row of a part may be no copy
                 read.entries[-1:] = [(detached(it), uuid, detached(vector)) for it, uuid, vector in read.entries[-1:]]
             self._unresolved.append((read, reader.older))
