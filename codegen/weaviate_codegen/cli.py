@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import argparse
 import sys
+from contextlib import chdir
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.terminal import CommandParser, escape_unknown_characters, write_document
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import check_package_name, outdated, read_source, replace_file, replace_folder
-from weaviate_codegen.source import access, add_source_arguments, endpoint, fetch_json, read_json
+from weaviate_codegen.project import find_project, read_project
+from weaviate_codegen.source import access, add_source_arguments, endpoint, fetch_json, read_json, read_schema_source
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -20,13 +22,20 @@ if TYPE_CHECKING:
 
 Namespace = argparse.Namespace
 _PROTO = "the folder grpc/proto of Weaviate's source code, or a wheel of weaviate-client 4"
+_DESCRIPTION = (
+    "Typed Python code for a Weaviate server. Without a command, it follows the tables [tool.weaviate-codegen.all] "
+    "and [tool.weaviate-codegen.classes] of pyproject.toml, whose keys are the options of these commands."
+)
 
 
 def main(arguments: Sequence[str] | None = None) -> int:
     """Run a command. Returns 0 on success, 1 after an error or if `--check` finds a difference."""
     escape_unknown_characters()
-    parser = CommandParser(prog="weaviate-codegen", description="Typed Python code for a Weaviate server.")
-    commands = parser.add_subparsers(dest="command", required=True, metavar="COMMAND")
+    parser = CommandParser(prog="weaviate-codegen", description=_DESCRIPTION)
+    parser.add_argument(
+        "--check", dest="check_project", action="store_true", help="change nothing; exit 1 and list what differs"
+    )
+    commands = parser.add_subparsers(dest="command", metavar="COMMAND")
     for name, (purpose, add_arguments, _) in _COMMANDS.items():
         add_arguments(commands.add_parser(name, help=purpose, description=f"{purpose[0].upper()}{purpose[1:]}."))
     args, others = parser.parse_known_args(arguments)
@@ -34,11 +43,22 @@ def main(arguments: Sequence[str] | None = None) -> int:
         args.second = others.pop(0)  # argparse of Python 3.11 misses an optional positional behind an option
     if others:
         parser.error(f"unrecognized arguments: {' '.join(others)}")
+    if args.command is not None and args.check_project:
+        parser.error(f"--check belongs behind the command: weaviate-codegen {args.command} --check")
     try:
-        return _COMMANDS[args.command][2](args)
+        return _project(check=args.check_project) if args.command is None else _COMMANDS[args.command][2](args)
     except (CodegenError, OSError) as error:
-        sys.stderr.write(f"weaviate-codegen {args.command}: {error}\n")
+        program = f"weaviate-codegen {args.command}" if args.command else "weaviate-codegen"
+        sys.stderr.write(f"{program}: {error}\n")
         return 1
+
+
+def _project(*, check: bool) -> int:
+    """Run the commands of pyproject.toml in its folder. `all` is first, because `classes --api` needs its package."""
+    file = find_project()
+    runs = read_project(file, {name: _COMMANDS[name][1] for name in ("all", "classes")}, check=check)
+    with chdir(file.parent):
+        return max(_COMMANDS[args.command][2](args) for args in runs)
 
 
 def _add_all(parser: argparse.ArgumentParser) -> None:
@@ -163,7 +183,11 @@ def _messages(args: Namespace) -> int:
 def _add_classes(parser: argparse.ArgumentParser) -> None:
     source = parser.add_mutually_exclusive_group(required=True)
     source.add_argument("--url", metavar="URL", help="a running server")
-    source.add_argument("--schema", metavar="FILE", type=Path, help="a schema as /v1/schema returns it, or one class")
+    source.add_argument(
+        "--schema",
+        metavar="SOURCE",
+        help="a schema as /v1/schema returns it, or one class: a JSON file, or package.module:name, which is imported",
+    )
     add_source_arguments(parser)
     parser.add_argument(
         "--introspection",
@@ -202,8 +226,9 @@ def _classes(args: Namespace) -> int:
     if out is not None and (out.suffix != ".py" or not out.stem.isidentifier()):
         raise CodegenError("--out must be a module: a name that Python can import, with the ending .py", out)
     chosen = chosen_names(args.name)
-    schema = fetch_json(endpoint(args.url, "/v1/schema"), access(args)) if args.url else read_json(args.schema)
-    aliases = (lambda: fetch_json(endpoint(args.url, "/v1/aliases"), access(args))) if args.url else None
+    is_live = args.url is not None
+    schema = fetch_json(endpoint(args.url, "/v1/schema"), access(args)) if is_live else read_schema_source(args.schema)
+    aliases = (lambda: fetch_json(endpoint(args.url, "/v1/aliases"), access(args))) if is_live else None
     classes = read_schema(under_aliases(schema, aliases), chosen)
     if args.introspection is not None:
         check_introspection(read_json(args.introspection), classes, args.introspection)

@@ -17,6 +17,7 @@ from urllib.request import getproxies
 
 import httpx2
 
+from weaviate._core.python_schema import is_python_schema, load_python_schema
 from weaviate._core.terminal import unset_variable
 from weaviate_codegen.errors import CodegenError
 
@@ -99,6 +100,16 @@ def read_json(path: str | Path) -> Any:
     except OSError as error:
         raise CodegenError(f"cannot read: {error.strerror or error}", path) from error
     return _decoded(content, str(path))
+
+
+def read_schema_source(source: str) -> Any:
+    """Read a schema from a JSON file, or import it from "package.module:name"."""
+    if not is_python_schema(source):
+        return read_json(source)
+    try:
+        return load_python_schema(source)
+    except ValueError as error:
+        raise CodegenError(str(error)) from error
 
 
 def fetch_json(url: str, access: Access = Access()) -> Any:

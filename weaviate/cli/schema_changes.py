@@ -9,6 +9,7 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from weaviate._core.python_schema import is_python_schema, load_python_schema
 from weaviate.cli.connection_options import UsageError, connect
 from weaviate.exceptions import MigrationError
 from weaviate.migration.migration_plan import HARMS, LOG, PLAN_LOG, backup_path, check_unasked
@@ -31,7 +32,9 @@ class _BackupChosenError(Exception):
 def add_diff_options(parser: ArgumentParser) -> None:
     """Add the arguments that say what is wanted."""
     parser.add_argument(
-        "file", metavar="FILE", help="the wanted schema: JSON as of `show --json`, or a .py file of typed classes"
+        "file",
+        metavar="FILE",
+        help="the wanted schema: JSON as of `show --json`, a .py file of typed classes, or package.module:name",
     )
     parser.add_argument(
         "--rename",
@@ -111,17 +114,25 @@ def _arguments(args: Namespace) -> dict[str, Any]:
         old, _, new = text.partition("=")
         if not new or rename.setdefault(old, new) != new:
             raise UsageError(f"--rename takes one new name, such as Article.title=headline; {text} was given")
-    if "://" not in args.file and not Path(args.file).exists():
-        raise UsageError(f"{args.file} does not exist: `weaviate schema show --json` prints a schema to start from")
-    wanted = _load_module(args.file) if args.file.endswith(".py") else args.file
     return {
-        "wanted": wanted,
+        "wanted": _wanted(args.file),
         "rename": rename,
         "drop": args.drop,
         "alias": not args.no_alias,
         "accept": args.accept,
         "keep_old": args.keep_old,
     }
+
+
+def _wanted(source: str) -> object:
+    if is_python_schema(source):
+        try:
+            return load_python_schema(source)
+        except ValueError as error:
+            raise UsageError(str(error)) from error
+    if "://" not in source and not Path(source).exists():
+        raise UsageError(f"{source} does not exist: `weaviate schema show --json` prints a schema to start from")
+    return _load_module(source) if source.endswith(".py") else source
 
 
 def _load_module(path: str) -> ModuleType:

@@ -37,6 +37,7 @@ _SCALARS = {
 }
 _OBJECTS = {"object": "Object", "object[]": "ObjectList"}
 _CLASS_NAME = re.compile(r"[A-Z][_0-9A-Za-z]*", re.ASCII)
+_GIVEN_CLASS_NAME = re.compile(r"[A-Za-z][_0-9A-Za-z]*", re.ASCII)
 _PROPERTY_NAME = re.compile(r"[_A-Za-z][_0-9A-Za-z]*", re.ASCII)
 
 
@@ -172,7 +173,9 @@ def read_schema(document: Any, chosen: Mapping[str, str]) -> list[Class]:
         raise CodegenError("the schema has no classes: create one first")
     definitions: dict[str, tuple[Mapping[str, Any], str]] = {}
     for index, item in enumerate(listed):
-        definitions[_name(item, "class", _CLASS_NAME, pointer("/classes", index))] = item, pointer("/classes", index)
+        where = pointer("/classes", index)
+        name = _stored_class_name(_name(item, "class", _GIVEN_CLASS_NAME, where))
+        definitions[name] = {**item, "class": name}, where
     identifiers = {name: class_identifier(name) for name in definitions}
     reader = Reader(identifiers, chosen, set(identifiers.values()))
     classes = [reader.read(*definitions[name]) for name in sorted(definitions)]
@@ -214,6 +217,11 @@ def _name(definition: Mapping[str, Any], key: str, grammar: re.Pattern[str], whe
     if not isinstance(name, str) or not grammar.fullmatch(name):
         raise CodegenError(f"{name!r} can't be the name of a {'class' if key == 'class' else 'property'}", where)
     return name
+
+
+def _stored_class_name(name: str) -> str:
+    """Return a name with a capital first letter, which the server gives to each new class."""
+    return name[:1].upper() + name[1:]
 
 
 def _data_types(definition: Mapping[str, Any], where: str) -> list[str]:
@@ -289,7 +297,7 @@ def chosen_names(options: Iterable[str]) -> dict[str, str]:
             raise CodegenError(f"--name {option}: expected Class.property=NAME with a name that Python can read")
         if name.startswith("_") or keyword.iskeyword(name) or name in RESERVED:
             raise CodegenError(f"--name {option}: {name!r} is reserved, choose another name")
-        chosen[place] = name
+        chosen[_stored_class_name(place)] = name
     return chosen
 
 
