@@ -59,6 +59,7 @@ _NAMES = {
     "Objects": "AsyncObjects",
     "RestApi": "AsyncRestApi",
     "RestTransport": "AsyncRestTransport",
+    "SelectedGet": "AsyncSelectedGet",
     "ThreadEngine": "TaskEngine",
     "import_objects": "import_objects_async",
     "json_object": "json_object_async",

@@ -202,6 +202,11 @@ def _add_classes(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--api", metavar="PACKAGE", help="as --client, with the types of queries from a package that `all` wrote"
     )
+    parser.add_argument(
+        "--strict",
+        action="store_true",
+        help="results know their selection, == on words is flagged, unknown fields raise; the module remembers it",
+    )
     parser.add_argument("--diagram", metavar="FILE", type=Path, help="the Mermaid diagram of the schema to write")
     parser.add_argument(
         "--name",
@@ -235,9 +240,9 @@ def _classes(args: Namespace) -> int:
     lines: list[str] = []
     if out is not None:
         if args.check:
-            lines += check_module(out, classes, with_client=args.client, api=args.api)
+            lines += check_module(out, classes, with_client=args.client, api=args.api, strict=args.strict)
         else:
-            write_module(out, classes, with_client=args.client, api=args.api)
+            write_module(out, classes, with_client=args.client, api=args.api, strict=args.strict)
             sys.stderr.write(f"{out}: {len(classes)} {'class' if len(classes) == 1 else 'classes'}\n")
     if picture is not None:
         lines += _write_document(picture, diagram(classes).encode(), check=args.check)

@@ -22,9 +22,30 @@ class ArticleDetails(wv.Nested):
     price: wv.Number = wv.Number("price")
 
 
+class _ArticleDetailsNestedPath(wv.NestedPath[wv.R, ArticleDetails]):
+    """Article.details in a query."""
+
+    isbn: wv.Text
+    price: wv.Number
+
+
+class _ArticleDetailsNestedProperty(wv.Object[ArticleDetails]):
+    """The property Article.details."""
+
+    if typing.TYPE_CHECKING:
+
+        @typing.overload
+        def __get__(self, instance: None, owner: type[wv.R], /) -> _ArticleDetailsNestedPath[wv.R]: ...
+        @typing.overload
+        def __get__(self, instance: wv.Behind[wv.R], owner: object, /) -> _ArticleDetailsNestedPath[wv.R]: ...
+        @typing.overload
+        def __get__(self, instance: object, owner: object, /) -> ArticleDetails | None: ...
+        def __get__(self, instance: typing.Any, owner: object, /) -> typing.Any: ...
+
+
 class _ArticleProperties(wv.Properties):
     additional = wv.Additional[typing.Never]()
-    details: wv.Object[ArticleDetails] = wv.Object("details", ArticleDetails)
+    details: _ArticleDetailsNestedProperty = _ArticleDetailsNestedProperty("details", ArticleDetails)
     has_authors: wv.Reference[Author] = wv.Reference("hasAuthors", "Author")
     """Who wrote it."""
     published_at: wv.Date = wv.Date("publishedAt")

@@ -78,7 +78,8 @@ def test_a_page_runs_from_top_to_bottom_and_prints_what_it_shows(page, request, 
     if any(module in text for module in ("import ray", "from library import")):
         server = request.getfixturevalue("local_server")
     if "from library import" in text:
-        codegen(["classes", "--client", "--schema", str(LIBRARY / "library.schema.json"), "--out", "library.py"])
+        options = ["--client", *["--strict"] * ("classes --strict" in text)]
+        codegen(["classes", *options, "--schema", str(LIBRARY / "library.schema.json"), "--out", "library.py"])
         monkeypatch.syspath_prepend(tmp_path)
         monkeypatch.delitem(sys.modules, "library", raising=False)
         with weaviate.Client(server) as client:

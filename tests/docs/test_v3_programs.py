@@ -83,13 +83,16 @@ def folder(tmp_path_factory):
         (folder / path.name).write_text(path.read_text() + MYPY_DEFAULTS)
     schema = ROOT / "tests" / "data" / "introspection" / "library.schema.json"
     codegen(["classes", "--client", "--schema", str(schema), "--out", str(folder / "library.py")])
+    codegen(["classes", "--client", "--strict", "--schema", str(schema), "--out", str(folder / "strict_library.py")])
     (folder / "my_api.py").write_text("from weaviate_rest import AsyncRestApi as AsyncRestApi, RestApi as RestApi\n")
     (folder / "pyspark").mkdir()  # not part of the development packages
     (folder / "pyspark" / "__init__.py").touch()
     (folder / "pyspark" / "sql.py").write_text("from typing import Any\n\nSparkSession: Any = None\n")
     for page in PAGES:
+        module = "strict_library" if "classes --strict" in page.read_text() else "library"
         for line, code in programs_of(page):
-            (folder / f"{page.stem.lower()}_line_{line}.py").write_text(code + MYPY_DEFAULTS)
+            program = code.replace("from library import", f"from {module} import")
+            (folder / f"{page.stem.lower()}_line_{line}.py").write_text(program + MYPY_DEFAULTS)
     return folder
 
 

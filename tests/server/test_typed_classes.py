@@ -474,3 +474,24 @@ def test_rerank_and_a_provider_fill_a_result_class(server, library, api):
     assert first.rerank_score > second.rerank_score
     assert second.said.startswith("Say sea")
     assert '"model": "tiny"' in second.said
+
+
+def test_a_filter_by_a_nested_property_names_the_setting_that_it_needs(client, library):
+    query = client.query.get(library.Article).with_where(library.Article.details.isbn.has_words("978"))
+
+    with pytest.raises(weaviate.exceptions.WeaviateGraphQLError, match="WEAVIATE_PREVIEW_NESTED_FILTERING=true"):
+        query.do()
+
+
+def test_a_server_with_that_setting_filters_by_a_nested_property(server, library):
+    Article, url = library.Article, server(NEWEST, env={"WEAVIATE_PREVIEW_NESTED_FILTERING": "true"}).url
+    with weaviate.Client(url) as client:
+        client.schema.create(str(SCHEMA))
+        for isbn in "978 1", "979 2":
+            client.data_object.create(Article(details=library.ArticleDetails(isbn=isbn)))
+
+    for api in "graphql", "search":
+        with weaviate.Client(url, additional_config=weaviate.Config(query_api=api)) as client:
+            found = client.query.get(Article, [Article.details.isbn]).with_where(Article.details.isbn.has_words("978"))
+
+            assert [article.details.isbn for article in found.do()] == ["978 1"]

@@ -35,13 +35,56 @@ class ArticleDetails(wv.Nested):
     price: wv.Number = wv.Number("price")
 
 
+class _ArticleChaptersNestedPath(wv.NestedPath[wv.R, ArticleChapters]):
+    """Article.chapters in a query."""
+
+    first_page: wv.Int
+    heading: wv.Text
+
+
+class _ArticleDetailsNestedPath(wv.NestedPath[wv.R, ArticleDetails]):
+    """Article.details in a query."""
+
+    available: wv.Boolean
+    isbn: wv.Text
+    price: wv.Number
+
+
+class _ArticleChaptersNestedProperty(wv.ObjectList[ArticleChapters]):
+    """The property Article.chapters."""
+
+    if typing.TYPE_CHECKING:
+
+        @typing.overload
+        def __get__(self, instance: None, owner: type[wv.R], /) -> _ArticleChaptersNestedPath[wv.R]: ...
+        @typing.overload
+        def __get__(self, instance: wv.Behind[wv.R], owner: object, /) -> _ArticleChaptersNestedPath[wv.R]: ...
+        @typing.overload
+        def __get__(self, instance: object, owner: object, /) -> list[ArticleChapters] | None: ...
+        def __get__(self, instance: typing.Any, owner: object, /) -> typing.Any: ...
+
+
+class _ArticleDetailsNestedProperty(wv.Object[ArticleDetails]):
+    """The property Article.details."""
+
+    if typing.TYPE_CHECKING:
+
+        @typing.overload
+        def __get__(self, instance: None, owner: type[wv.R], /) -> _ArticleDetailsNestedPath[wv.R]: ...
+        @typing.overload
+        def __get__(self, instance: wv.Behind[wv.R], owner: object, /) -> _ArticleDetailsNestedPath[wv.R]: ...
+        @typing.overload
+        def __get__(self, instance: object, owner: object, /) -> ArticleDetails | None: ...
+        def __get__(self, instance: typing.Any, owner: object, /) -> typing.Any: ...
+
+
 class _ArticleProperties(wv.Properties):
     additional = wv.Additional[typing.Literal["body_vector", "title_vector"]]()
     body: wv.Text = wv.Text("body")
-    chapters: wv.ObjectList[ArticleChapters] = wv.ObjectList("chapters", ArticleChapters)
+    chapters: _ArticleChaptersNestedProperty = _ArticleChaptersNestedProperty("chapters", ArticleChapters)
     contact: wv.Phone = wv.Phone("contact")
     cover: wv.Blob = wv.Blob("cover")
-    details: wv.Object[ArticleDetails] = wv.Object("details", ArticleDetails)
+    details: _ArticleDetailsNestedProperty = _ArticleDetailsNestedProperty("details", ArticleDetails)
     doi: wv.Uuid = wv.Uuid("doi")
     flags: wv.BooleanList = wv.BooleanList("flags")
     has_authors: wv.Reference[Author] = wv.Reference("hasAuthors", "Author")
@@ -103,10 +146,38 @@ class AuthorAddress(wv.Nested):
     street: wv.Text = wv.Text("street")
 
 
+class _AuthorAddressCityNestedPath(wv.NestedPath[wv.R, AuthorAddressCity]):
+    """Author.address.city in a query."""
+
+    zip: wv.Text
+
+
+class _AuthorAddressNestedPath(wv.NestedPath[wv.R, AuthorAddress]):
+    """Author.address in a query."""
+
+    city: _AuthorAddressCityNestedPath[wv.R]
+    number: wv.Int
+    street: wv.Text
+
+
+class _AuthorAddressNestedProperty(wv.Object[AuthorAddress]):
+    """The property Author.address."""
+
+    if typing.TYPE_CHECKING:
+
+        @typing.overload
+        def __get__(self, instance: None, owner: type[wv.R], /) -> _AuthorAddressNestedPath[wv.R]: ...
+        @typing.overload
+        def __get__(self, instance: wv.Behind[wv.R], owner: object, /) -> _AuthorAddressNestedPath[wv.R]: ...
+        @typing.overload
+        def __get__(self, instance: object, owner: object, /) -> AuthorAddress | None: ...
+        def __get__(self, instance: typing.Any, owner: object, /) -> typing.Any: ...
+
+
 class _AuthorProperties(wv.Properties):
     additional = wv.Additional[typing.Never]()
     active: wv.Boolean = wv.Boolean("active")
-    address: wv.Object[AuthorAddress] = wv.Object("address", AuthorAddress)
+    address: _AuthorAddressNestedProperty = _AuthorAddressNestedProperty("address", AuthorAddress)
     aliases: wv.TextList = wv.TextList("aliases")
     born: wv.Date = wv.Date("born")
     lives_at: wv.Geo = wv.Geo("livesAt")

@@ -61,6 +61,14 @@ _ADVICE = (
         r"where cannot be set with after|can.t be used with offset, where|query maximum results exceeded",
         "To read all matches of a filter, use data_object.iterate(class_name, where=...)",
     ),
+    (
+        r"in 'path' field for the filter, but got .\w+\.\w|is an object property: filters|invalid path .*\w\.\w",
+        (
+            "Filters on nested properties need a server from 1.38 on with WEAVIATE_PREVIEW_NESTED_FILTERING=true. "
+            "Local mode lacks them, and so does GraphQL behind a reference. Elsewhere, store the value in a property "
+            "of the class"
+        ),
+    ),
     (r"RFC3339", "A date needs a time and a time zone: 2024-01-31T12:00:00Z"),
     (r"'id' is (a reserved|not a valid) property name", "Give the id as the object's uuid, or rename the property"),
     (

@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet, AsyncTypedMultiGet
     from weaviate.classes.queries import HasRows, Selection
     from weaviate.classes.record import A, V, WithVectorNames
+    from weaviate.classes.selected_queries import AsyncSelectedGet, HasDefault, Items, Owner, Result, Selects, Tag
     from weaviate.connect.connection import AsyncConnection
     from weaviate.gql.builder import AnyName
     from weaviate.gql.execute import QuerySettings
@@ -58,6 +59,14 @@ class AsyncQuery:
         self._connection = connection
         self._settings = settings or default_settings()
 
+    @overload
+    def get(  # type: ignore[overload-overlap]  # pyright: ignore[reportOverlappingOverload]
+        self, class_name: HasDefault[A, V, object, Result], properties: None = None
+    ) -> AsyncSelectedGet[A, V, Result]: ...
+    @overload
+    def get(
+        self, class_name: Selects[A, V, object, Owner, Tag, Result], properties: Items[Owner, Tag]
+    ) -> AsyncSelectedGet[A, V, Result]: ...
     @overload
     def get(
         self, class_name: WithVectorNames[A, V], properties: Selection[A] | None = None

@@ -10,12 +10,13 @@ from weaviate.version import V4_NAME
 
 if TYPE_CHECKING:
     from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
+    from weaviate.classes import strict as strict
     from weaviate.classes.additional import Additional, MultiVectorAdditional
     from weaviate.classes.expressions import Condition, Ordering, R, Selectable, Step, all_of, any_of
     from weaviate.classes.property import GeoCoordinates, PhoneNumber
     from weaviate.classes.queries import Aggregated, TypedAggregate, TypedAggregateQuery, TypedGet, TypedGetQuery
     from weaviate.classes.record import Model, Nested, Properties, Ref, VectorNames
-    from weaviate.classes.relations import Object, ObjectList, Path, Reference
+    from weaviate.classes.relations import Behind, NestedPath, Object, ObjectList, Path, Reference
     from weaviate.classes.result_classes import pick, require
     from weaviate.classes.scalars import (
         Blob,
@@ -43,6 +44,7 @@ __all__ = [
     "Aggregated",
     "AsyncTypedAggregate",
     "AsyncTypedGet",
+    "Behind",
     "Blob",
     "BlobHash",
     "Boolean",
@@ -57,6 +59,7 @@ __all__ = [
     "Model",
     "MultiVectorAdditional",
     "Nested",
+    "NestedPath",
     "Number",
     "NumberList",
     "Object",
@@ -98,7 +101,7 @@ if not TYPE_CHECKING:  # type checkers would accept any name
         property=["GeoCoordinates", "PhoneNumber"],
         queries=["Aggregated", "TypedAggregate", "TypedAggregateQuery", "TypedGet", "TypedGetQuery"],
         record=["Model", "Nested", "Properties", "Ref", "VectorNames"],
-        relations=["Object", "ObjectList", "Path", "Reference"],
+        relations=["Behind", "NestedPath", "Object", "ObjectList", "Path", "Reference"],
         result_classes=["pick", "require"],
         typed_client=["client_name", "unchecked"],
         verify=["Verifier", "differences"],

@@ -21,9 +21,11 @@ from weaviate_graphql import types as graphql
 from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
 from weaviate.classes import checked_dicts as dicts
 from weaviate.classes import checks
+from weaviate.classes import selected_queries as selected
 from weaviate.classes.checks import MypyQuery, Query
 from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNamesOr, Computed
 from weaviate.classes.queries import TypedAggregate, TypedGet
+from weaviate.classes.record import Model
 from weaviate.gql.aggregate import AggregateQuery
 from weaviate.gql.builder import ClassQuery
 from weaviate.gql.get import AdditionalProperties, GetQuery, HybridFusion
@@ -57,6 +59,11 @@ _Operator = TypeVar("_Operator")
 _Fusion = TypeVar("_Fusion")
 _Provider = TypeVar("_Provider")
 _Vector = TypeVar("_Vector", bound=str)
+_Class = TypeVar("_Class", bound=Model)
+_Row = TypeVar("_Row")
+_Text = TypeVar("_Text", bound=str)
+_State = TypeVar("_State")
+_Checks = TypeVar("_Checks")
 
 _Fields: TypeAlias = (
     AdditionalProperties | Mapping[_Object, Sequence[str]] | tuple[Mapping[_Object, Sequence[str]], AnyDict]
@@ -309,6 +316,9 @@ class GetClauses(
     GetQuery[_Answer, _VectorName],
     Generic[_Answer, _VectorName, _Other, _Condition, _Neighbor, _Searched, _Filterable, _Ordering, _Additional],
 ):
+    def __added__(self) -> Self: ...
+    def __generated__(self) -> Self: ...
+    def __reranked__(self) -> Self: ...
     @overload
     def with_sort(
         self: _Lenient,
@@ -338,15 +348,27 @@ class GetClauses(
     @overload
     def with_sort(self: Query[_Self, checks.TakesSort[_Sort], object], content: _Sort) -> _Self: ...
     @overload
+    def with_additional(
+        self: selected.SelectedGet[_Class, _Vector, _Row, _Text, _State, _Checks],
+        properties: selected.Additions[selected.Tag, _Row, selected.Result],
+    ) -> selected.SelectedGet[_Class, _Vector, selected.Result, _Text, _State, _Checks]: ...
+    @overload
+    def with_additional(
+        self: selected.AsyncSelectedGet[_Class, _Vector, _Row, _Text, _State, _Checks],
+        properties: selected.Additions[selected.Tag, _Row, selected.Result],
+    ) -> selected.AsyncSelectedGet[_Class, _Vector, selected.Result, _Text, _State, _Checks]: ...
+    @overload
+    def with_additional(self: checks.SelectedAdds[_Self], properties: Any) -> _Self: ...
+    @overload
     def with_additional(self: _Lenient, properties: Any) -> _Lenient: ...
     @overload
     def with_additional(
-        self: Query[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: _Name | _Additional | list[_Name | _Additional] | _Fields[_Object],
     ) -> _Self: ...
     @overload
     def with_additional(
-        self: Query[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: Computed,
         *,
         _: Computed = COMPUTED,
@@ -355,7 +377,7 @@ class GetClauses(
     ) -> _Self: ...
     @overload
     def with_additional(
-        self: Query[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: BuiltNamesOr[Computed, _Additional] | BuiltDict[Computed],
         *,
         _: Computed = COMPUTED,
@@ -364,7 +386,7 @@ class GetClauses(
     ) -> _Self: ...
     @overload
     def with_additional(
-        self: Query[_Self, object, checks.TakesAdditional[_Name, _Object]],
+        self: checks.Adds[_Self, object, checks.TakesAdditional[_Name, _Object]],
         properties: Sequence[_Additional],
         *,
         _: Computed = COMPUTED,
@@ -508,16 +530,20 @@ class GetClauses(
         self, consistency_level: Computed, *, _: Computed = COMPUTED, __: Computed = COMPUTED, ___: Computed = COMPUTED
     ) -> Self: ...
     @overload
+    def with_rerank(
+        self: checks.SelectedReranks[_Self], property: str | _Filterable, query: str | None = None
+    ) -> _Self: ...
+    @overload
     def with_rerank(self: _Lenient, property: str | _Filterable, query: str | None = None) -> _Lenient: ...
     @overload
     def with_rerank(
-        self: Query[_Self, checks.TakesText[_Name], object],
+        self: checks.Reranks[_Self, checks.TakesText[_Name], object],
         property: _Name | _Filterable | Rough,
         query: str | None = None,
     ) -> _Self: ...
     @overload
     def with_rerank(
-        self: Query[_Self, checks.TakesText[_Name], object],
+        self: checks.Reranks[_Self, checks.TakesText[_Name], object],
         property: Computed,
         query: str | None = None,
         *,
@@ -549,6 +575,17 @@ class GetClauses(
     ) -> _Self: ...
     @overload
     def with_generate(
+        self: checks.SelectedGenerates[_Self],
+        single_prompt: str | None = None,
+        grouped_task: str | None = None,
+        grouped_properties: Sequence[str | _Filterable] | None = None,
+        *,
+        provider: dicts.Provider | str | None = None,
+        model: str | None = None,
+        options: AnyDict | None = None,
+    ) -> _Self: ...
+    @overload
+    def with_generate(
         self: _Lenient,
         single_prompt: str | None = None,
         grouped_task: str | None = None,
@@ -574,7 +611,7 @@ class GetClauses(
     ) -> _PyrightLenient: ...
     @overload
     def with_generate(
-        self: Query[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
         single_prompt: str | None = None,
         grouped_task: str | None = None,
         grouped_properties: Sequence[_Name | _Filterable] | None = None,
@@ -585,7 +622,7 @@ class GetClauses(
     ) -> _Self: ...
     @overload
     def with_generate(
-        self: Query[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
         single_prompt: str | None = None,
         grouped_task: str | None = None,
         grouped_properties: Sequence[_Name | _Filterable] | None = None,
@@ -599,7 +636,7 @@ class GetClauses(
     ) -> _Self: ...
     @overload
     def with_generate(
-        self: Query[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
+        self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],
         single_prompt: str | None = None,
         grouped_task: str | None = None,
         grouped_properties: BuiltNamesOr[Computed, _Filterable] | None = None,

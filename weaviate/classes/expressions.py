@@ -39,24 +39,53 @@ Boosted: TypeAlias = Any
 """A `str` such as "title^2". With that type, mypy would refuse it among the names that a class has."""
 
 
-class Condition(Generic[R]):
-    """A filter, such as `Article.word_count > 1000`.
+class UseHasWordsOrFieldTokenization:
+    """In a `--strict` module, marks a filter with `==` or `!=` on a text that the server compares by words.
+
+    Write `has_words(...)` if you mean that. To compare whole values, give the property `"tokenization": "field"`.
+    """
+
+
+class Plain(UseHasWordsOrFieldTokenization):
+    """Marks all other filters. It is a subclass, so that joining both kinds gives the base."""
+
+
+if TYPE_CHECKING:
+    import typing_extensions
+
+    Kind = typing_extensions.TypeVar("Kind", bound=UseHasWordsOrFieldTokenization, default=Plain)
+    Kind_co = typing_extensions.TypeVar("Kind_co", bound=UseHasWordsOrFieldTokenization, covariant=True, default=Plain)
+else:
+    Kind = TypeVar("Kind")
+    Kind_co = TypeVar("Kind_co", covariant=True)
+
+
+class Condition(Generic[R, Kind_co]):
+    """A filter, such as `Article.word_count > 1000`. In annotations, write `Condition[Article]`.
 
     `&` and `|` join filters and `~` negates one. They bind tighter than comparisons: `(a > 1) & (b == 2)`.
+    A parameter of type `Condition[Article, UseHasWordsOrFieldTokenization]` takes `==` on words too.
     """
 
     __slots__ = ("content",)
 
+    if not TYPE_CHECKING:
+
+        def __class_getitem__(cls, parameters: Any) -> Any:
+            """Allow `Condition[Article]`. Python has defaults for type parameters only from 3.13 on."""
+            given = parameters if isinstance(parameters, tuple) else (parameters,)
+            return super().__class_getitem__((*given, Plain) if len(given) == 1 else given)
+
     def __init__(self, content: dict[str, Any]) -> None:
         self.content = content
 
-    def __and__(self, other: Condition[R]) -> Condition[R]:
+    def __and__(self, other: Condition[R, Kind]) -> Condition[R, Kind_co | Kind]:
         return self._join("And", other)
 
-    def __or__(self, other: Condition[R]) -> Condition[R]:
+    def __or__(self, other: Condition[R, Kind]) -> Condition[R, Kind_co | Kind]:
         return self._join("Or", other)
 
-    def __invert__(self) -> Condition[R]:
+    def __invert__(self) -> Condition[R, Kind_co]:
         """Negate the filter. Servers before 1.33 refuse it."""
         return Condition({"operator": "Not", "operands": [self.content]})
 
@@ -66,7 +95,7 @@ class Condition(Generic[R]):
     def __repr__(self) -> str:
         return f"<Condition {self.content}>"
 
-    def _join(self, operator: str, other: Condition[R]) -> Condition[R]:
+    def _join(self, operator: str, other: Condition[R, Kind]) -> Condition[R, Kind_co | Kind]:
         if not isinstance(other, Condition):  # pyright: ignore[reportUnnecessaryIsInstance]
             return NotImplemented
         operands = [
@@ -77,13 +106,13 @@ class Condition(Generic[R]):
         return Condition({"operator": operator, "operands": operands})
 
 
-def all_of(conditions: Iterable[Condition[R] | None]) -> Condition[R] | None:
+def all_of(conditions: Iterable[Condition[R, Kind] | None]) -> Condition[R, Kind] | None:
     """Join filters by "and", leaving out those that are None. Without any, return None, which `with_where` ignores."""
     given = [condition for condition in conditions if condition is not None]
     return reduce(lambda first, second: first & second, given) if given else None
 
 
-def any_of(conditions: Iterable[Condition[R] | None]) -> Condition[R]:
+def any_of(conditions: Iterable[Condition[R, Kind] | None]) -> Condition[R, Kind]:
     """Join filters by "or", leaving out those that are None. `ValueError` without any, since no object would match."""
     given = [condition for condition in conditions if condition is not None]
     if not given:
@@ -114,6 +143,14 @@ class Step(Generic[R, Target_contra]):
         """Return the path for filters, up to the class."""
         return [*self._reference._path(), self._collection]
 
+    def path_to(self, name: str) -> list[str]:
+        """Return the path of a property after this step."""
+        return [*self.path(), name]
+
+    def describe(self) -> str:
+        """Return where such a property is, for errors."""
+        return "behind a reference"
+
     def wrap(self, node: SelectionNode) -> SelectionNode:
         """Return the selection of `node` behind the reference."""
         from weaviate.gql.document import fragment_node
@@ -123,6 +160,29 @@ class Step(Generic[R, Target_contra]):
         reference = field(self._reference._name, *selections)
         step = self._reference._step
         return reference if step is None else step.wrap(reference)
+
+
+class NestedStep(Step[R, Any]):
+    """The step from a nested object to its properties."""
+
+    __slots__ = ()
+
+    def __init__(self, owner: Selectable[R]) -> None:
+        super().__init__(owner, "")
+
+    def path_to(self, name: str) -> list[str]:
+        """Return the path with a dot: `["details.isbn"]`."""
+        *references, owner = self._reference._path()
+        return [*references, f"{owner}.{name}"]
+
+    def describe(self) -> str:
+        """Return where such a property is, for errors."""
+        return "in a nested object"
+
+    def wrap(self, node: SelectionNode) -> SelectionNode:
+        """Return the selection of `node` in the nested object."""
+        owner, step = field(self._reference._name, node), self._reference._step
+        return owner if step is None else step.wrap(owner)
 
 
 class Selectable(Generic[R]):
@@ -157,7 +217,7 @@ class Selectable(Generic[R]):
 
     def _path(self) -> list[str]:
         """Return the path for filters and sorting."""
-        return [self._name] if self._step is None else [*self._step.path(), self._name]
+        return [self._name] if self._step is None else self._step.path_to(self._name)
 
     @property
     def name(self) -> str:
@@ -181,12 +241,17 @@ class Selectable(Generic[R]):
 
 
 def own_name(property_: Selectable[Any], use: str) -> str:
-    """Return the name of a property. Raises `QueryValueError` for one behind a reference, which a name can't tell."""
+    """Return the name of a property. Raises `QueryValueError` for a nested or referenced one: a name can't tell it."""
     if property_._step is not None:
-        raise QueryValueError(
-            f"{'.'.join(property_._path())} is behind a reference, and {use} takes only properties of the class itself"
-        )
+        place = f"{'.'.join(property_._path())} is {property_._step.describe()}"
+        raise QueryValueError(f"{place}, and {use} takes only properties of the class itself")
     return property_._name
+
+
+def _refuse_nested(property_: Selectable[Any], reason: str) -> None:
+    if isinstance(property_._step, NestedStep):
+        name = ".".join(property_._path())
+        raise QueryValueError(f"{name} is in a nested object, and {reason}: store it in a property of the class")
 
 
 class HasValue(Protocol[T_co]):
@@ -211,9 +276,13 @@ class Filterable(Selectable[R]):
     __slots__ = ()
 
     def __eq__(self, value: object, /) -> NoReturn:
-        raise TypeError(f"{self._name} can't be compared by ==: use .is_null(), or .contains_any([...]) for a list")
+        raise TypeError(f"{self._name} can't be compared by ==: use .is_null(), or {self._comparisons()}")
 
     __hash__ = object.__hash__
+
+    def _comparisons(self) -> str:
+        """Return what to write in place of `==`."""
+        return ".contains_any([...])"
 
     def is_null(self, value: bool = True) -> Condition[R]:
         """Match objects without a value, or with one if `value` is False. The class needs `indexNullState`."""
@@ -237,6 +306,7 @@ class Sized(Filterable[R]):
     @property
     def length(self) -> Comparable[R, int]:
         """The number of characters or items, for filters. The class needs `indexPropertyLength`."""
+        _refuse_nested(self, "servers have no filter by its length")
         return Comparable(f"len({self._name})", self._step, "valueInt")
 
 
@@ -250,11 +320,15 @@ class Sortable(Filterable[R]):
 
     def asc(self) -> Ordering[R]:
         """Sort by this property, smallest value first."""
-        return Ordering({"path": self._path(), "order": "asc"})
+        return self._ordering("asc")
 
     def desc(self) -> Ordering[R]:
         """Sort by this property, largest value first."""
-        return Ordering({"path": self._path(), "order": "desc"})
+        return self._ordering("desc")
+
+    def _ordering(self, order: str) -> Ordering[R]:
+        _refuse_nested(self, "servers can't sort by it")  # 1.39 and 1.40 take the path, and leave the order as it is
+        return Ordering({"path": self._path(), "order": order})
 
 
 class Comparable(Sortable[R], Generic[R, T]):
@@ -318,6 +392,13 @@ class TextExpression(Comparable[R, str], Sortable[R], Sized[R]):
     def like(self, pattern: str) -> Condition[R]:
         """Match a pattern. `*` stands for any characters, `?` for one."""
         return self._condition("Like", "valueText", pattern)
+
+    def has_words(self, text: str) -> Condition[R]:
+        """Match texts that have all words of `text`, in any order. The tokenization says what a word is.
+
+        This is what servers do for `==`. With the tokenization "field", the whole value is one word.
+        """
+        return self._compare("Equal", text)
 
     def contains_all(self, values: SequenceNotStr[str]) -> Condition[R]:
         """Match texts that have all of these words."""
@@ -422,6 +503,10 @@ class ListExpression(Sized[R], Generic[R, T]):
         """Match lists with a text that fits a pattern. `*` stands for any characters, `?` for one."""
         return self._condition("Like", "valueText", pattern)
 
+    def has_words(self: ListExpression[R, str], text: str) -> Condition[R]:
+        """Match lists whose texts have all words of `text` between them. The tokenization says what a word is."""
+        return self._condition("Equal", "valueText", text)
+
     def boost(self: ListExpression[R, str], factor: float) -> Boosted:
         """Return the property for `with_bm25` and `with_hybrid`, with its score multiplied by `factor`."""
         return f"{own_name(self, 'boost')}^{factor:g}"
@@ -465,6 +550,9 @@ class GeoExpression(Filterable[R]):
         return self._condition(
             "WithinGeoRange", "valueGeoRange", {"geoCoordinates": point, "distance": {"max": metres}}
         )
+
+    def _comparisons(self) -> str:
+        return ".within(metres, latitude, longitude)"
 
     def _field(self) -> SelectionNode:
         """Return the selection of both coordinates."""

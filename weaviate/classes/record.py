@@ -97,6 +97,8 @@ class Record(metaclass=RecordType):
 
     __slots__ = ("_changed", "_complete", "_data", "_origin", "_read")
 
+    __strict__: ClassVar[bool] = False
+
     def __init__(self, /, **values: Any) -> None:
         self._origin = _NEW
         self._data: JsonObject = {}
@@ -234,11 +236,15 @@ class Nested(Record):
 _MODELS: dict[tuple[str, str], type[Model]] = {}
 
 
-class _TakesAnyKeyword(Protocol):
+class TakesAnyKeyword(Protocol):
+    """A class whose constructor is not derived from properties."""
+
     def __call__(self, *, _any: None) -> object: ...
 
 
-class _HasUuidProperty(Protocol):
+class HasUuidProperty(Protocol):
+    """A class with a property `uuid`."""
+
     def __call__(self, *, uuid: None) -> object: ...
 
 
@@ -248,14 +254,14 @@ class _Uuid:
     @overload
     def __get__(self, instance: None, owner: type[A]) -> UuidExpression[A]: ...
     @overload
-    def __get__(self, instance: Model, owner: _TakesAnyKeyword) -> uuid_lib.UUID: ...
+    def __get__(self, instance: Model, owner: TakesAnyKeyword) -> uuid_lib.UUID: ...
     @overload
-    def __get__(self, instance: Model, owner: _HasUuidProperty) -> Any: ...
+    def __get__(self, instance: Model, owner: HasUuidProperty) -> Any: ...
     @overload
     def __get__(self, instance: Model, owner: object) -> uuid_lib.UUID: ...
     def __get__(self, instance: Any, owner: Any) -> Any:
         if instance is None:
-            return self if owner is Model else owner.additional.id
+            return owner.additional.id if hasattr(owner, "additional") else self
         try:
             return uuid_lib.UUID(uuid_of(instance))
         except ValueError as error:  # so that `hasattr` and `getattr` with a default work

@@ -9,7 +9,8 @@ import uuid as uuid_lib
 from typing import TYPE_CHECKING, Any, Generic, Literal, Protocol, Self, TypeVar, cast, overload
 
 from weaviate._core.arguments import beacon_of, is_uuid, target_of
-from weaviate.classes.expressions import Comparable, Filterable, R, Selectable, Step, T, field
+from weaviate._core.hints import did_you_mean
+from weaviate.classes.expressions import Comparable, Filterable, NestedStep, R, Selectable, Step, T, field
 from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.record import (
     Model,
@@ -26,7 +27,8 @@ from weaviate.classes.record import (
 if TYPE_CHECKING:
     from graphql.language import SelectionNode
 
-    from weaviate.classes.record import M, Record
+    from weaviate.classes.expressions import UuidExpression
+    from weaviate.classes.record import HasUuidProperty, M, Record, TakesAnyKeyword
     from weaviate.types import JsonObject, SequenceNotStr
 
 N = TypeVar("N", bound=Nested)
@@ -52,7 +54,7 @@ class Nesting(MutableProperty, Generic[N, V]):
         @overload
         def __get__(self, instance: None, owner: type[M], /) -> ObjectExpression[M, N]: ...
         @overload
-        def __get__(self, instance: Path[R], owner: object, /) -> ObjectExpression[R, N]: ...
+        def __get__(self, instance: Behind[R], owner: object, /) -> ObjectExpression[R, N]: ...
         @overload
         def __get__(self, instance: Record, owner: object, /) -> V | None: ...
         def __get__(self, instance: Any, owner: object, /) -> Any: ...
@@ -171,13 +173,39 @@ class Reference(MutableProperty, Generic[L_co]):
         return from_row(find_model(self._module, collection or self.targets[0]), data)
 
 
-class Path(Generic[R], metaclass=RecordType):
-    """The properties of a class behind a reference, in a query for `R`."""
+class Behind(Generic[R]):
+    """Properties that a query for `R` reaches through a reference or a nested object."""
+
+    __slots__ = ()
+
+
+class _PathUuid:
+    """The attribute `uuid`. As in `Model`, the second overload lets mypy accept a class with such a property."""
+
+    @overload
+    def __get__(self, instance: Path[R], owner: TakesAnyKeyword) -> UuidExpression[R]: ...
+    @overload
+    def __get__(self, instance: Path[R], owner: HasUuidProperty) -> Any: ...
+    @overload
+    def __get__(self, instance: Path[R], owner: object) -> UuidExpression[R]: ...
+    def __get__(self, instance: Any, owner: object) -> Any:
+        return self if instance is None else instance.additional.id
+
+
+class _PathState(Behind[R]):
+    """In `Path`, type checkers would take these for arguments of the constructor, which `_PathUuid` looks at."""
 
     __slots__ = ("_expressions", "_step")
 
     _expressions: dict[str, Any]
     _step: Step[Any, Any]
+
+
+class Path(_PathState[R], metaclass=RecordType):
+    """The properties of a class behind a reference, in a query for `R`."""
+
+    uuid = _PathUuid()
+    """The uuid of the objects, which is `additional.id`. A property with this name comes first."""
 
     @classmethod
     def behind(cls, step: Step[R, Any]) -> Self:
@@ -195,7 +223,10 @@ class Path(Generic[R], metaclass=RecordType):
 
 
 class ObjectExpression(Selectable[R], Generic[R, T]):
-    """A nested object, or a list of them, in a query. Selecting it selects all of its properties."""
+    """A nested object, or a list of them, in a query. Selecting it selects all of its properties.
+
+    They are its attributes: `Article.details.isbn`.
+    """
 
     __slots__ = ("_kind", "_parts")
     _is_property: Literal[True]
@@ -219,6 +250,32 @@ class ObjectExpression(Selectable[R], Generic[R, T]):
     if TYPE_CHECKING:
 
         def _value(self) -> Any: ...
+
+    else:
+
+        def __getattribute__(self, name: str) -> Any:
+            """Return a nested property. Without `--strict`, `name` and `path` keep their meaning for all properties."""
+            if name.startswith("_") or name == "only":
+                return super().__getattribute__(name)
+            found = self._kind._attributes.get(name)
+            if found is None or (name in {"name", "path"} and not self._kind.__strict__):
+                return super().__getattribute__(name)
+            return found.expression(NestedStep(self))
+
+        def __getattr__(self, name: str) -> Any:
+            try:
+                return super().__getattr__(name)
+            except AttributeError:
+                if name.startswith("_"):
+                    raise
+            hint = did_you_mean(name, self._kind._attributes) or f": it has {', '.join(self._kind._attributes)}"
+            raise AttributeError(f"{'.'.join(self._path())} has no nested property {name!r}{hint}")
+
+
+class NestedPath(ObjectExpression[R, T], Behind[R]):
+    """The type of a nested object in a query. Generated subclasses declare its properties for type checkers."""
+
+    __slots__ = ()
 
 
 class HasPath(Protocol[R, LeadsTo_co, Path_co]):
@@ -262,6 +319,14 @@ class ReferenceExpression(Filterable[R], Generic[R, Linked]):
     def count(self) -> Comparable[R, int]:
         """The number of references, for filters."""
         return Comparable(self._name, self._step, "valueInt")
+
+    def _comparisons(self) -> str:
+        target = self._targets[0]
+        try:
+            has_own_uuid = "uuid" in find_model(getattr(self._property, "_module", ""), target)._attributes
+        except LookupError:  # the module was generated from a part of the schema
+            has_own_uuid = False
+        return f".on({target}).{'additional.id' if has_own_uuid else 'uuid'} == uuid"
 
     def _field(self) -> SelectionNode:
         """Return the selection of the uuids."""

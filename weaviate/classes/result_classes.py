@@ -230,8 +230,9 @@ class _FieldReader:
 
     def _stored(self, source: Selectable[Any], record: Any) -> Any:
         if (step := source._step) is not None:
-            linked: list[Model] = self._stored(step._reference, record) or []
-            record = self._only([item for item in linked if item.__collection__ == step._collection])
+            found: Any = self._stored(step._reference, record) or []
+            items = found if is_list(found) else [found]
+            record = self._only([item for item in items if getattr(item, "__collection__", "") == step._collection])
             if record is None:
                 return None
         if isinstance(source, AdditionalField):

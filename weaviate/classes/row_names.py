@@ -31,7 +31,10 @@ class _Unknown(NamedTuple):
 
 
 class RowNames:
-    """Gives the fields of rows the server's names, and reports those that neither the module nor the server has."""
+    """Gives the fields of rows the server's names, and reports those that neither the module nor the server has.
+
+    A `--strict` module refuses every field that it lacks: the server may have kept the old name of a property.
+    """
 
     def __init__(self, model: Any, connection: BaseConnection) -> None:
         self._model: type[Model] = model
@@ -61,7 +64,9 @@ class RowNames:
         """`fit`, which asks the server only if the module lacks a field."""
         unknown: list[_Unknown] = []
         values = _mapped(row, self._model, (), unknown)
-        if unknown and self._connection.validation != "off":
+        if self._model.__strict__:
+            self._report(unknown, None)
+        elif unknown and self._connection.validation != "off":
             catalog, key = Catalog.of(self._connection), ("written", self._model.__collection__)
             known = catalog.recall(key)
             # A batch may warn for each of its rows, and must not ask each time. An error needs a fresh answer.
@@ -72,7 +77,7 @@ class RowNames:
 
     @property
     def _is_strict(self) -> bool:
-        return self._connection.validation == "schema"
+        return self._model.__strict__ or self._connection.validation == "schema"
 
     def _definition(self) -> Flow[tuple[JsonObject | None]]:
         try:
@@ -84,11 +89,14 @@ class RowNames:
         return (found.definition if found.may_exist else {},)
 
     def _report(self, unknown: Sequence[_Unknown], definition: JsonObject | None) -> None:
-        for path, kind in () if self._connection.validation == "off" else _missing(unknown, definition):
+        if self._connection.validation == "off":
+            return
+        for path, kind in unknown if self._model.__strict__ else _missing(unknown, definition):
             hint = did_you_mean(path[-1], [item.attribute for item in properties_of(kind).values()]) or "."
             problem = f"{self._model.__collection__} has no property {'.'.join(path)!r}{hint}"
             if self._is_strict:
-                raise ValueError(f"{problem} Correct the name, leave the field out, or add the property to the class")
+                advice = "Correct the name, leave the field out, or add the property to the class"
+                raise ValueError(f"{problem} {advice}{' and generate the module again' * self._model.__strict__}")
             Warnings.unknown_property(problem)
 
 

@@ -20,6 +20,7 @@ from weaviate.batch.results import ImportResult, UpdateResult
 from weaviate.batch.settings import Callback, WeaviateErrorRetryConf
 from weaviate.classes import checked_dicts as dicts
 from weaviate.classes import checked_queries as queries
+from weaviate.classes import selected_queries as selected
 from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNames, Computed
 from weaviate.classes.expressions import Condition
 from weaviate.classes.queries import Selection
@@ -121,4 +122,5 @@ __all__ = [
     "dicts",
     "queries",
     "responses",
+    "selected",
 ]

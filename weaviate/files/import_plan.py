@@ -247,6 +247,12 @@ class ImportPlan:
         names = self.request.row_names
         return values if names is None else names.fit(values, None if self.is_hidden else self.definition or {})
 
+    def refuse_old_names(self) -> None:
+        """Raise `ValueError` for a property that the server has and a `--strict` module lacks."""
+        if getattr(self.request.given_class, "__strict__", False):
+            new, targets = self.new_properties(), self.property_targets().items()
+            self.fitted({to.name: self.columns[name].first for name, to in targets if to.name and name not in new})
+
     def needs_definition(self, name: str) -> bool:
         """Return True if the property of a column can't be left to auto-schema."""
         values = self.columns[name].values

@@ -314,6 +314,7 @@ class RowImport:
         if self._existing and destination is self.main and plan.columns and not (plan.request.uuid or plan.names.uuid):
             raise FileError(f"rows need a key to be skipped if they exist: {KEY_ADVICE}. Without one", "uuid", CONTENT)
         plan.fix_types()
+        plan.refuse_old_names()
         if destination.class_name:
             for note in notes_of(plan):
                 self.say(note)

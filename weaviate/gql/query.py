@@ -18,6 +18,7 @@ if TYPE_CHECKING:
 
     from weaviate.classes.queries import HasRows, Selection, TypedAggregate, TypedGet, TypedMultiGet
     from weaviate.classes.record import A, V, WithVectorNames
+    from weaviate.classes.selected_queries import HasDefault, Items, Owner, Result, SelectedGet, Selects, Tag
     from weaviate.connect.connection import Connection
     from weaviate.gql.builder import AnyName
     from weaviate.gql.execute import QuerySettings
@@ -37,6 +38,14 @@ class Query:
         self._connection = connection
         self._settings = settings or default_settings()
 
+    @overload
+    def get(  # type: ignore[overload-overlap]  # pyright: ignore[reportOverlappingOverload]
+        self, class_name: HasDefault[A, V, object, Result], properties: None = None
+    ) -> SelectedGet[A, V, Result]: ...
+    @overload
+    def get(
+        self, class_name: Selects[A, V, object, Owner, Tag, Result], properties: Items[Owner, Tag]
+    ) -> SelectedGet[A, V, Result]: ...
     @overload
     def get(self, class_name: WithVectorNames[A, V], properties: Selection[A] | None = None) -> TypedGet[A, V, A]: ...
     @overload

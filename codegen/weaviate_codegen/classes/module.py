@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 import json
+import re
 import textwrap
 from typing import TYPE_CHECKING
 
 from weaviate_codegen.classes.class_settings import settings_text
+from weaviate_codegen.classes.query_types import WIDTH, nested_types, property_type, selection_methods
 from weaviate_codegen.classes.schema import forward_name
 from weaviate_codegen.errors import CodegenError
 from weaviate_codegen.output import header
@@ -17,7 +19,6 @@ if TYPE_CHECKING:
 
     from weaviate_codegen.classes.schema import Class, Nested, Property
 
-WIDTH = 120
 _INTRODUCTION = '''\
 """Typed classes, one for each class of a Weaviate schema."""
 
@@ -46,10 +47,17 @@ def module(classes: Sequence[Class], *, with_client: bool = False) -> str:
 
 def class_sources(item: Class, *, is_stub: bool = False) -> list[str]:
     """Return the source code of the Python classes for one class."""
-    parts = [*(_nested_class(each, is_stub=is_stub) for each in item.nested), *_class(item, is_stub=is_stub)]
+    parts = [_nested_class(each, item, is_stub=is_stub) for each in item.nested]
+    parts += [*nested_types(item, is_stub=is_stub), *_class(item, is_stub=is_stub)]
     if forward_name(item.identifier) != item.identifier:
-        parts.append(f"{forward_name(item.identifier)}: typing.TypeAlias = {item.identifier}\n")
+        generic = "[wv.strict.Selected]" if item.is_strict else ""
+        parts.append(f"{forward_name(item.identifier)}: typing.TypeAlias = {item.identifier}{generic}\n")
     return parts
+
+
+def is_strict(text: str | None) -> bool:
+    """Return True for the source code of a module that `--strict` wrote."""
+    return bool(text and re.search(r"^class \w+\(\s*\w+,\s*wv\.strict\.Model\[", text, re.MULTILINE))
 
 
 def literal(names: Iterable[str]) -> str:
@@ -65,20 +73,23 @@ def _exports(classes: Sequence[Class]) -> str:
 
 def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
     vectors, names = ", ".join(map(json.dumps, item.vectors)), literal(item.vectors)
-    added = (
-        f"MultiVectorAdditional[{names}, {literal(item.multi_vectors)}]"
-        if item.multi_vectors
-        else f"Additional[{names}]"
-    )
-    lines = [f"class _{item.identifier}Properties(wv.Properties):", f"    additional = wv.{added}()"]
-    yield "\n".join([*lines, *_properties(item.properties, is_stub=is_stub)]) + "\n"
-    path = f"_{item.identifier}Path"
+    own, path = f"_{item.identifier}Properties", f"_{item.identifier}Path"
+    lines = [f"class {own}(wv.Properties):", f"    additional = {_additional(item)}()"]
+    yield "\n".join([*lines, *_properties(item.properties, item, is_stub=is_stub)]) + "\n"
+    if item.is_strict:
+        model, path_base = "wv.strict.Model[wv.strict.Selected]", f"wv.strict.Path[wv.R, wv.strict.Via, {own}]"
+        step, behind = f"wv.strict.Step[wv.R, {item.identifier}, wv.strict.Via]", f"{path}[wv.R, wv.strict.Via]"
+    else:
+        model, path_base = "wv.Model", "wv.Path[wv.R]"
+        step, behind = f"wv.Step[wv.R, {item.identifier}]", f"{path}[wv.R]"
     lines = [
-        f"class {item.identifier}(_{item.identifier}Properties, wv.Model):",
+        f"class {item.identifier}({own}, {model}):",
         _docstring(item.description or f"An object of {item.name}."),
         "",
         f'    __collection__ = "{item.name}"',
     ]
+    if item.is_strict:  # mypy refuses to inherit it from two bases with different types
+        lines.append(f"    additional = {_additional(item)}()")
     if item.multi_tenant:
         lines.append("    __multi_tenant__ = True")
     if item.vectors:
@@ -96,31 +107,38 @@ def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
         "        ..." if is_stub else "        return wv.VectorNames()",
         "",
         "    @classmethod",
-        f"    def behind(cls, step: wv.Step[wv.R, {item.identifier}], /) -> {path}[wv.R]:",
+        f"    def behind(cls, step: {step}, /) -> {behind}:",
         f'        """The properties of {item.name} behind a reference."""',
-        "        ..." if is_stub else f"        return {path}[wv.R].behind(step)",
+        "        ..." if is_stub else f"        return {behind}.behind(step)",
+        *selection_methods(item, is_stub=is_stub),
     ]
     yield "\n".join(lines) + "\n"
-    yield (
-        f"class {path}(_{item.identifier}Properties, wv.Path[wv.R]):\n"
-        f'    """The properties of {item.name} behind a reference."""\n'
-    )
+    yield f'class {path}({own}, {path_base}):\n    """The properties of {item.name} behind a reference."""\n'
 
 
-def _nested_class(nested: Nested, *, is_stub: bool) -> str:
-    lines = [f"class {nested.identifier}(wv.Nested):", _docstring(f"The value of {nested.place}.")]
-    inner = _properties(nested.properties, is_stub=is_stub)
+def _additional(item: Class) -> str:
+    names = [literal(item.vectors), *([literal(item.multi_vectors)] if item.multi_vectors else [])]
+    if item.is_strict:
+        return f'wv.strict.Additional["{forward_name(item.identifier)}", {", ".join(names)}]'
+    return f"wv.{'MultiVector' if item.multi_vectors else ''}Additional[{', '.join(names)}]"
+
+
+def _nested_class(nested: Nested, owner: Class, *, is_stub: bool) -> str:
+    base = "wv.strict.Nested" if owner.is_strict else "wv.Nested"
+    lines = [f"class {nested.identifier}({base}):", _docstring(f"The value of {nested.place}.")]
+    inner = _properties(nested.properties, None, is_stub=is_stub)
     return "\n".join([*lines, *([""] if inner else []), *inner]) + "\n"
 
 
-def _properties(properties: Iterable[Property], *, is_stub: bool) -> list[str]:
+def _properties(properties: Iterable[Property], owner: Class | None, *, is_stub: bool) -> list[str]:
+    """Return the lines that declare the properties of a class, or without `owner` those of a nested object."""
     lines: list[str] = []
     for item in properties:
-        runtime = item.type.partition("[")[0]
-        start = f"    {item.attribute}: wv.{item.type} = wv.{runtime}("
+        type_ = f"wv.{item.type}" if owner is None else property_type(item, owner)
+        start = f"    {item.attribute}: {type_} = {type_.partition('[')[0]}("
         arguments = [f'"{item.name}"', *item.arguments]
         if is_stub:
-            lines.append(f"    {item.attribute}: wv.{item.type} = ...")
+            lines.append(f"    {item.attribute}: {type_} = ...")
         elif len(start) + len(", ".join(arguments)) + 1 <= WIDTH:
             lines.append(f"{start}{', '.join(arguments)})")
         else:
@@ -128,7 +146,7 @@ def _properties(properties: Iterable[Property], *, is_stub: bool) -> list[str]:
         if item.description:
             lines.append(_docstring(item.description))
         if item.old_attribute:
-            lines.append(f"    {item.old_attribute}: wv.{item.type} = {item.attribute}")
+            lines.append(f"    {item.old_attribute}: {type_} = {item.attribute}")
     return lines
 
 

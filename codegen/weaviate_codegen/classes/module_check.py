@@ -6,9 +6,12 @@ import ast
 import json
 import re
 from dataclasses import dataclass, field
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from weaviate_codegen.classes.class_settings import settings_differences, stored_name
+
+if TYPE_CHECKING:
+    from collections.abc import Mapping
 
 
 @dataclass
@@ -21,22 +24,29 @@ class _Declared:
     settings: dict[str, Any] | None = None
     rest: list[str] = field(default_factory=list[str])
 
-    def add(self, line: ast.stmt) -> None:
-        """Read a statement of the class."""
+    def add(self, line: ast.stmt, bases: Mapping[str, ast.expr]) -> None:
+        """Read a statement of the class. `bases` has the first base of each class of the module."""
         match line:
             case ast.AnnAssign(ast.Name(attribute), annotation, ast.Call(args=[ast.Constant(name), *others])):
                 name = name if self.is_nested else stored_name(str(name))
-                self.types[str(name)] = re.sub(r"wv\.|\b_Class", "", ast.unparse(annotation))
+                self.types[str(name)] = _plain_type(bases.get(ast.unparse(annotation), annotation))
                 self.attributes.add((attribute, str(name)))
                 self.rest += map(ast.dump, others)
             case ast.AnnAssign(ast.Name(attribute), _, ast.Name(first)):
                 self.attributes.add((attribute, dict(self.attributes).get(first, "")))
             case ast.Assign([ast.Name("__settings__")], ast.Constant(text)):
                 self.settings = json.loads(str(text))
-            case ast.FunctionDef() | ast.Assign([ast.Name("additional")]):
+            case ast.FunctionDef() | ast.If() | ast.Assign([ast.Name("additional")]):
                 pass
             case _:
                 self.rest.append(ast.dump(line))
+
+
+def _plain_type(annotation: ast.expr) -> str:
+    """Return the type of a property, without what `--strict` adds to it."""
+    text = re.sub(r"(, |\[)typing\.Literal\[.*", "", ast.unparse(annotation))
+    text = re.sub(r"wv\.(strict\.)?|\b_Class", "", text)
+    return "Text" if text == "Words" else text + "]" * (text.count("[") - text.count("]"))
 
 
 def differences(old: str, new: str) -> list[str]:
@@ -71,11 +81,13 @@ def differences(old: str, new: str) -> list[str]:
 
 def _public_classes(text: str) -> dict[str, _Declared]:
     try:
-        bodies = {node.name: node.body for node in ast.parse(text).body if isinstance(node, ast.ClassDef)}
+        classes = [node for node in ast.parse(text).body if isinstance(node, ast.ClassDef)]
+        bodies = {node.name: node.body for node in classes}
+        bases = {node.name: node.bases[0] for node in classes if node.bases}
         found = {name: _Declared(f"_{name}Properties" not in bodies) for name in bodies if not name.startswith("_")}
         for name, declared in found.items():
             for line in (*bodies[name], *bodies.get(f"_{name}Properties", ())):
-                declared.add(line)
+                declared.add(line, bases)
     except (SyntaxError, ValueError):
         return {}
     return found

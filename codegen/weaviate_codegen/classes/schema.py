@@ -52,6 +52,7 @@ class Property:
     arguments: tuple[str, ...]
     description: str
     old_attribute: str = ""
+    tokenization: str = "word"
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +76,7 @@ class Class:
     vectors: tuple[str, ...]
     multi_tenant: bool
     settings: Mapping[str, Any]
+    is_strict: bool = False
 
     @property
     def parts(self) -> list[Class | Nested]:
@@ -139,7 +141,8 @@ class Reader:
         first = names[0]
         description = _text(definition.get("description"))
         if len(names) == 1 and first in _SCALARS:
-            return Property(name, (first,), attribute, _SCALARS[first], (), description)
+            tokenization = definition.get("tokenization") or "word"
+            return Property(name, (first,), attribute, _SCALARS[first], (), description, tokenization=tokenization)
         if len(names) == 1 and first in _OBJECTS:
             identifier = nested_identifier(owner, name, self.taken)
             inner = self._properties(

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING
 
 from weaviate_codegen.classes.api_package import api_import, api_of, check_api
 from weaviate_codegen.classes.class_settings import stored_name
-from weaviate_codegen.classes.module import class_sources, literal, module, read_module
+from weaviate_codegen.classes.module import class_sources, is_strict, literal, module, read_module
 from weaviate_codegen.classes.module_check import differences
 from weaviate_codegen.classes.signatures import Sources
 from weaviate_codegen.classes.stub_dicts import Dicts, is_plain, kind_of
@@ -43,6 +43,7 @@ import typing
 from weaviate import classes as wv
 from weaviate.classes.stub_types import dicts, queries
 '''
+_STRICT_IMPORT = "from weaviate.classes.stub_types import selected\n"
 _IMPORTS = {
     "collections.abc": ("Coroutine", "Sequence"),
     "os": ("PathLike",),
@@ -82,9 +83,12 @@ _DEFINITIONS = ("ClassDefinition", "PropertyDefinition", "SchemaDefinition")
 _CLIENTS = ("AsyncTenantClient", "AsyncTypedClient", "TenantClient", "TypedClient")
 
 
-def write_module(out: Path, classes: Sequence[Class], *, with_client: bool, api: str | None = None) -> None:
+def write_module(
+    out: Path, classes: Sequence[Class], *, with_client: bool, api: str | None = None, strict: bool = False
+) -> None:
     """Write the module, and its stub. A module that has a stub keeps it, because an outdated one would hide it."""
-    read_module(out)  # refuses a file that was not generated
+    if is_strict(read_module(out)) or strict:  # reading refuses a file that was not generated
+        classes = [replace(item, is_strict=True) for item in classes]
     beside = out.with_suffix(".pyi")
     if with_client := with_client or api is not None or _is_generated(beside):
         earlier = api_of(read_module(beside) or "")
@@ -94,10 +98,14 @@ def write_module(out: Path, classes: Sequence[Class], *, with_client: bool, api:
     replace_file(out, module(classes, with_client=with_client).encode())
 
 
-def check_module(out: Path, classes: Sequence[Class], *, with_client: bool, api: str | None = None) -> list[str]:
+def check_module(
+    out: Path, classes: Sequence[Class], *, with_client: bool, api: str | None = None, strict: bool = False
+) -> list[str]:
     """Return a line for each difference between the schema and the module, or its stub."""
     old, beside = read_module(out), out.with_suffix(".pyi")
     lines = [f"missing  {out}"] if old is None else differences(old, module(classes))
+    if old is not None and strict and not is_strict(old):
+        lines.append(f"{out} was generated without --strict")
     if lines or not (with_client or api or _is_generated(beside)):
         return lines
     text = read_module(beside)
@@ -137,6 +145,8 @@ def stub(classes: Sequence[Class], api: str | None = None) -> str:
     body = "\n".join(parts)
     used = set(re.findall(r"\b_\w+_\b", body))
     imports = "".join(sorted(f"{line}\n" for name, line in sources.imports.items() if name in used))
+    if any(item.is_strict for item in classes):
+        imports = _STRICT_IMPORT + imports
     return f"{header('classes')}{_digest(classes)}{_TOP}{api_import(api)}{imports}\n{body}"
 
 

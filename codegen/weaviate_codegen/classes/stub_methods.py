@@ -111,6 +111,8 @@ class Methods:
         kind, selected = method.name.title(), "_Selection_[_SameClass] | None"
         typed = f"wv.{self._prefix}Typed{kind}"
         types = "_SameClass, _Vector" + ", _SameClass, typing.Never" * (kind == "Get")
+        if kind == "Get" and any(item.is_strict for item in self._classes):
+            yield from self._selecting(method)
         # These are first, or pyright compares typed properties with the names of each class.
         for model, state in ("CheckedClassWithTenants", "_State"), ("CheckedClass", "queries.Ready"):
             class_name = f"queries.{model}[_SameClass, _Vector, _Checks]"
@@ -120,6 +122,19 @@ class Methods:
             one, state = self._name(item, "Selected"), "_State" if item.multi_tenant else "queries.Ready"
             builder = f"{self._name(item, self._prefix + kind)}[{state}]"
             yield method.typed(builder, class_name=literal([item.name]), properties=f"_Sequence_[{one}] | {one} | None")
+
+    def _selecting(self, method: Signature) -> Iterator[Signature]:
+        """Yield the overloads of `get` that read the selection, for the classes of a `--strict` module."""
+        found = "selected.Owner, selected.Tag, selected.Result"
+        for suffix, state in [("WithTenants", "_State")] * self._has_tenants + [("", "queries.Ready")]:
+            types = f"_SameClass, _Vector, selected.Result, typing.Never, {state}, _Checks"
+            query = f"selected.{self._prefix}SelectedGet[{types}]"
+            default = f"selected.HasDefault{suffix}[_SameClass, _Vector, _Checks, selected.Result]"
+            yield method.typed(query, class_name=default, properties="None")
+            selects = f"selected.Selects{suffix}[_SameClass, _Vector, _Checks, {found}]"
+            yield method.typed(query, class_name=selects).required(
+                "properties", "selected.Items[selected.Owner, selected.Tag]"
+            )
 
     def _write(self, method: Signature) -> Iterator[Signature]:
         method = method.typed(vector=_VECTORS)

@@ -163,7 +163,9 @@ def test_a_stub_that_was_not_generated_is_left_alone(generate):
 def test_no_name_of_the_server_is_written_in_a_stub_of_the_package():
     providers = set(tables.INPUTS["GenerateSingleResult"]) - {"debug", "prompt"}
     of_the_server = {*tables.ENUMS["WhereOperator"], *providers, *tables.ADDITIONAL}
-    stubs = [ast.parse(path.read_bytes()) for path in Path(weaviate.__file__).parent.rglob("*.pyi")]
+    # strict.pyi repeats the attributes of additional.py, which are Python's names and not the server's.
+    paths = [path for path in Path(weaviate.__file__).parent.rglob("*.pyi") if path.name != "strict.pyi"]
+    stubs = [ast.parse(path.read_bytes()) for path in paths]
     # An object of the REST API has keys with the names of some additional fields.
     statements = [node for stub in stubs for node in stub.body if getattr(node, "name", "") != "Stored"]
     nodes = [node for statement in statements for node in ast.walk(statement)]

@@ -80,6 +80,31 @@ def test_local_mode_gives_the_classes_of_the_file_with_its_default_settings(gene
     assert generate(json.loads(LIBRARY.read_text()), "--check") == 0
 
 
+@pytest.mark.parametrize("options", [[], ["--client"]], ids=["alone", "with a stub"])
+def test_a_module_remembers_strict(generate, out, options, capsys):
+    schema = json.loads(LIBRARY.read_text())
+    generate(schema, *options)
+    assert generate(schema, "--check", "--strict") == 1
+    assert "generated without --strict" in capsys.readouterr().out
+
+    generate(schema, "--strict")
+    written = {path: path.read_text() for path in out.parent.glob("things.py*")}
+
+    assert generate(schema, "--check") == generate(schema, "--check", "--strict") == generate(schema) == 0
+    assert {path: path.read_text() for path in written} == written
+    assert all("wv.strict.Words" in text for text in written.values())
+
+
+def test_check_names_the_differences_of_a_strict_module(generate, capsys):
+    generate(class_of(("size", "text"), ("other", "Thing")), "--strict")
+
+    assert generate(class_of(("size", "int"), ("other", "text")), "--check") == 1
+    assert capsys.readouterr().out.splitlines()[:2] == [
+        "Thing.other is Text in the schema, Reference[Thing] in the module",
+        "Thing.size is Int in the schema, Text in the module",
+    ]
+
+
 def test_the_module_is_formatted_and_passes_the_linters_of_this_project(generate, out):
     generate(json.loads(LIBRARY.read_text()))
     ruff = Path(sys.executable).with_name("ruff")

@@ -3,10 +3,12 @@
 import asyncio
 import dataclasses
 import json
+import runpy
 from pathlib import Path
 
 import pydantic
 import pytest
+from weaviate_codegen.cli import main as codegen
 
 import weaviate
 from tests.typing.typed_library import Article, verify
@@ -57,6 +59,13 @@ UNKNOWN = [
     ({"word_cont": 3}, "Article has no property 'word_cont', did you mean 'word_count'"),
     ({"details": {"isbm": "9"}}, "Article has no property 'details.isbm', did you mean 'isbn'"),
 ]
+
+
+@pytest.fixture(scope="module")
+def strict_article(tmp_path_factory):
+    out = tmp_path_factory.mktemp("strict") / "strict_rows.py"
+    codegen(["classes", "--strict", f"--schema={SCHEMA}", f"--out={out}"])
+    return runpy.run_path(out)["Article"]
 
 
 def client_with(validation="static"):
@@ -126,3 +135,28 @@ def test_the_asyncio_client_maps_and_checks_too():
             return sorted(each.word_count for each in await client.query.get(Article).do())
 
     assert asyncio.run(write()) == [1, 2]
+
+
+@pytest.mark.parametrize(("row", "message"), UNKNOWN, ids=["own", "nested"])
+@pytest.mark.parametrize("write", WRITES | UPDATES)
+def test_a_strict_module_refuses_an_unknown_field(write, row, message, strict_article, tmp_path, monkeypatch):
+    monkeypatch.setitem(globals(), "Article", strict_article)
+    with client_with() as client:
+        client.batch.configure(raise_on_error=True)
+        with pytest.raises((ValueError, weaviate.exceptions.BatchError), match=message.partition(",")[0]):
+            (WRITES | UPDATES)[write](client, row, tmp_path)
+
+        assert verify(client) == []
+
+
+@pytest.mark.parametrize("write", WRITES | UPDATES)
+def test_a_strict_module_refuses_an_old_name_that_the_server_still_has(write, strict_article, tmp_path, monkeypatch):
+    monkeypatch.setitem(globals(), "Article", strict_article)
+    with client_with() as client:
+        client.schema.property.create("Article", {"name": "headline", "dataType": ["text"]})
+
+        with pytest.raises(ValueError, match=r"no property 'headline'.* generate the module again"):
+            (WRITES | UPDATES)[write](client, {"headline": "Tides"}, tmp_path)
+        (WRITES | UPDATES)[write](client, {"word_count": 3}, tmp_path)
+
+        assert client.data_object.get_by_id(UUID, class_name="Article")["properties"] == {"wordCount": 3}

@@ -1,0 +1,147 @@
+"""Programs for modules of `--strict`. Both checkers flag the lines with "# mistake", and each those with its name."""
+
+# ruff: noqa: B018
+
+from datetime import datetime
+from functools import reduce
+from typing import Any, assert_type
+
+from strict_library import Article, AsyncTypedClient, Author, Journal, TypedClient
+from strict_names import Contact
+from strict_plain import Comment, Customer, Ticket
+
+from weaviate import AsyncClient, Client
+from weaviate.classes import Condition, Selectable, TypedGet, all_of, any_of, require
+
+
+def on_a_plain_client(client: Client, wanted: list[Selectable[Ticket]], anything: Any) -> None:
+    hit = client.query.get(Ticket, [Ticket.subject, Ticket.priority, Ticket.tags, Ticket.screenshot]).do()[0]
+    assert_type(hit.subject, str | None)
+    assert_type(hit.priority, int | None)
+    assert_type(hit.tags, list[str] | None)
+    assert_type(hit.screenshot, bytes | None)
+    hit.opened_at  # mistake
+    hit.priority = "high"  # mistake
+    client.query.get(Ticket, [Comment.text])  # mistake
+    client.query.get(Ticket, wanted).do()[0].body
+    client.query.get(Ticket, [Ticket.subject, *wanted]).do()[0].body
+    client.query.get(Ticket, [Ticket.subject, anything]).do()[0].body  # basedpyright
+    client.query.get(Ticket, [Ticket.uuid, Ticket.subject]).do()[0].subject
+
+
+async def with_asyncio(client: AsyncClient) -> None:
+    query = client.query.get(Ticket, [Ticket.subject]).with_additional(Ticket.additional.score).with_generate("x")
+    hit = (await query.with_rerank(Ticket.body).do())[0]
+    assert_type(hit.additional.score, float)
+    assert_type(hit.additional.rerank_score, float | None)
+    hit.additional.generate
+    hit.body  # mistake
+
+
+def behind_references(client: Client) -> None:
+    email = Comment.ticket.on(Ticket).customer.on(Customer).email
+    comment = client.query.get(Comment, [email, Comment.ticket.on(Ticket).meta.channel]).do()[0]
+    for ticket in comment.ticket or []:
+        ticket.meta
+        ticket.subject  # mistake
+        for customer in ticket.customer or []:
+            assert_type(customer.email, str | None)
+            customer.name  # mistake
+    whole = client.query.get(Ticket, [Ticket.subject, Ticket.customer.on(Customer)]).do()[0]
+    [each.email for each in whole.customer or []]
+    whole.body  # mistake
+    bare = client.query.get(Ticket, [Ticket.customer]).do()[0]
+    [each.uuid for each in bare.customer or []]
+    [each.name for each in bare.customer or []]  # mistake
+    Ticket.customer.on(Comment)  # mistake
+
+
+def additional_values(client: Client, ticket: Ticket) -> None:
+    values = [Ticket.additional.distance, Ticket.additional.creation_time, Ticket.additional.id]
+    added = client.query.get(Ticket).with_additional(values).do()[0].additional
+    assert_type(added.distance, float)
+    assert_type(added.creation_time, datetime | None)
+    added.certainty  # mistake
+    added.rerank_score  # mistake
+    assert_type(ticket.additional.score, float | None)
+    groups = client.query.get(Ticket, [Ticket.additional.group(Ticket.body)]).do()
+    [hit.body for row in groups if row.additional.group for hit in row.additional.group.hits]
+
+
+def whole_objects(client: Client, uuid: str) -> None:
+    ticket = client.data_object.get_by_id(uuid, class_name=Ticket)
+    assert ticket is not None
+    assert_type(ticket.screenshot, bytes | None)
+    [each.name for each in ticket.customer or []]
+    Ticket(subject="a", customer=[Customer(name="b"), uuid], tags=("c",))
+    Ticket(priority="high")  # mistake
+
+
+def clauses_under_conditions(client: Client, flag: bool) -> None:
+    search = client.query.get(Ticket, [Ticket.subject])
+    if flag:
+        search = search.with_generate("x").with_rerank(Ticket.body)
+    if flag:
+        search = search.with_additional("score")
+    search.do()[0].subject
+    scored = client.query.get(Ticket).with_additional(Ticket.additional.score).with_tenant("a")
+    assert_type(client.query.multi_get((scored, client.query.get(Comment))).do()[0][0].additional.score, float)
+
+
+def properties_in_variables(client: Client, key: str) -> None:
+    orders = {"subject": Ticket.subject, "priority": Ticket.priority, "opened": Ticket.opened_at}
+    texts = [Ticket.subject, Ticket.status, Ticket.tags]
+    client.query.get(Ticket).with_sort(orders[key].desc()).with_bm25(key, texts)
+    client.query.aggregate(Ticket).with_fields(Ticket.priority.agg.mean, Ticket.tags.agg.count)
+
+    class Hit:
+        channel: str = require(Ticket.meta.channel)
+        score: float = require(Ticket.additional.score)
+        subject: int = require(Ticket.subject)  # mistake
+
+    client.query.get(Ticket).into(Hit)
+
+
+def words(client: Client) -> None:
+    query, key, words = client.query.get(Ticket), Ticket.status == "open", Ticket.subject == "a"
+    query.with_where(Ticket.subject != "a")  # mistake
+    query.and_where(words | key)  # mistake
+    query.with_where(~(key & words))  # mistake
+    query.with_where(all_of([key, words, None]))  # mistake
+    query.with_where(any_of([words, key]))  # mistake
+    query.with_where(Ticket.meta.browser == "a")  # mistake
+    client.batch.delete_objects(Ticket, words)  # mistake
+    query.with_where(any_of([key, ~key, Ticket.meta.channel == "a", Ticket.tags.has_words("a")]))
+    query.with_where(reduce(lambda first, second: first & second, [key, key]))
+
+
+def with_tenants(client: TypedClient, aclient: AsyncTypedClient) -> None:
+    query = client.query.get(Journal, [Journal.additional.id]).with_additional(Journal.additional.score)
+    query.do()  # mistake
+    query.with_tenant("a").do()[0].additional.distance  # mistake
+    assert_type(query.with_tenant("a").with_generate("x").do()[0].additional.score, float)
+    client.with_options(tenant="a").query.get(Journal).do()
+    client.query.get(Article, [Article.has_authors.on(Author).name, Article.details.isbn]).do()[0].title  # mistake
+    aclient.query.get(Article).with_near_vector([0.1], target="no")  # mistake
+
+
+def names_that_other_things_have(client: Client, uuid: str) -> None:
+    query = client.query.get(Contact, [Contact.card.name, Contact.card.places.path, Contact.uuid])
+    assert_type(query.with_where(Contact.friend.on(Contact).uuid == uuid).do()[0].uuid, str | None)
+
+
+def the_ways_out(client: Client, flag: bool) -> None:
+    def visible(query: TypedGet[Ticket]) -> TypedGet[Ticket]:
+        return query.and_where(Ticket.status == "open")
+
+    fields: list[Selectable[Ticket]] = [Ticket.subject]
+    fields.append(Ticket.body)
+    search: TypedGet[Ticket] = client.query.get(Ticket, [Ticket.subject])
+    search = visible(search)
+    search.with_additional(Ticket.additional.score)
+    search.do()[0].additional.score
+    hit: Ticket = client.query.get(Ticket, [Ticket.subject]).do()[0]
+    hit.body = "assigned"
+    hit.body
+    conditions: list[Condition[Ticket]] = [Ticket.subject.has_words("a"), Ticket.priority > 1]
+    search.with_where(all_of(conditions))

@@ -1,0 +1,92 @@
+"""The building blocks of modules that `weaviate-codegen classes --strict` writes. `strict.pyi` has their types."""
+
+from __future__ import annotations
+
+from typing import Any, Self
+
+from weaviate.classes import additional, record, relations
+from weaviate.classes.relations import Object, ObjectList, Reference
+from weaviate.classes.scalars import (
+    Blob,
+    BlobHash,
+    Boolean,
+    BooleanList,
+    Date,
+    DateList,
+    Geo,
+    Int,
+    IntList,
+    Number,
+    NumberList,
+    Phone,
+    Text,
+    TextList,
+    Uuid,
+    UuidList,
+)
+
+__all__ = [
+    "Additional",
+    "Blob",
+    "BlobHash",
+    "Boolean",
+    "BooleanList",
+    "Date",
+    "DateList",
+    "Geo",
+    "Int",
+    "IntList",
+    "Model",
+    "Nested",
+    "NestedPath",
+    "Number",
+    "NumberList",
+    "Object",
+    "ObjectList",
+    "Path",
+    "Phone",
+    "Reference",
+    "Selected",
+    "Text",
+    "TextList",
+    "Uuid",
+    "UuidList",
+    "Via",
+    "Words",
+]
+
+Selected = Via = Any
+Words = Text
+
+
+class _Erased:
+    """Ignores its type arguments, which are for type checkers only."""
+
+    __slots__ = ()
+
+    def __class_getitem__(cls, arguments: object) -> type[Self]:
+        return cls
+
+
+class Model(_Erased, record.Model):
+    """An object of a class."""
+
+    __strict__ = True
+
+
+class Nested(record.Nested):
+    """An object that is the value of a property."""
+
+    __strict__ = True
+
+
+class Path(_Erased, relations.Path[Any]):
+    """The properties of a class behind a reference."""
+
+
+class NestedPath(_Erased):
+    """The base of a class that only declares types."""
+
+
+class Additional(_Erased, additional.Additional[Any]):
+    """The attribute `additional` of a class."""

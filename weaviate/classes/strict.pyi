@@ -1,0 +1,319 @@
+"""The types of modules that `weaviate-codegen classes --strict` writes: a result knows what its query selected.
+
+* Each property has a tag, `Literal["Article.title"]`. The tag `_ArticleProperties` stands for the default selection.
+* `Article[Selected]` has the union of the selected tags. It is contravariant, so it fits `HasSelected[Tag]` for each of
+  them. `Selected` is `Any` by default: `Article` is any article.
+* Objects behind references get the same union. That is why a tag names its class.
+* Every tag is joined with `Id`. mypy joins unions to a union, but two literals to `str`.
+* Python can't apply a type variable to arguments, so generated classes have methods that return `Article[...]`.
+"""
+
+# Descriptors have other types than their bases, on purpose.
+# mypy: disable-error-code="override, overload-overlap, overload-cannot-match, assignment"
+# pyright: reportIncompatibleMethodOverride=false, reportIncompatibleVariableOverride=false
+# pyright: reportOverlappingOverload=false, reportInvalidTypeVarUse=false, reportPrivateUsage=false
+# ruff: noqa: PLC0105, PYI001
+
+import datetime
+import uuid
+from collections.abc import Sequence
+from typing import Any, Generic, Literal, Never, Protocol, TypeAlias, overload
+
+from typing_extensions import TypeVar
+
+from weaviate.classes import additional, expressions, record, relations, scalars
+from weaviate.classes.expressions import Condition, R, UseHasWordsOrFieldTokenization
+from weaviate.classes.property import GeoCoordinates, PhoneNumber, TypedProperty
+from weaviate.types import SequenceNotStr
+
+_Anything: TypeAlias = Any  # with a plain `Any`, mypy finds overloads ambiguous
+
+Selected = TypeVar("Selected", contravariant=True, default=_Anything)
+Via = TypeVar("Via", covariant=True)
+"""The tags of the references and nested objects that lead to a property."""
+Before = TypeVar("Before")
+Tag = TypeVar("Tag")
+_Default = TypeVar("_Default")
+_Tag_co = TypeVar("_Tag_co", covariant=True)
+_Tag_contra = TypeVar("_Tag_contra", contravariant=True)
+_M = TypeVar("_M", bound=record.Record)
+_Nested = TypeVar("_Nested", bound=record.Nested)
+_T = TypeVar("_T")
+_T_co = TypeVar("_T_co", covariant=True)
+_T_contra = TypeVar("_T_contra", contravariant=True)
+_Item = TypeVar("_Item")
+_Linked_co = TypeVar("_Linked_co", bound=record.Model, covariant=True)
+_Path_co = TypeVar("_Path_co", covariant=True)
+_Vector = TypeVar("_Vector", bound=str)
+_Multi = TypeVar("_Multi", bound=str, default=Never)
+
+class Id:
+    """The tag of the uuid, which every result has."""
+
+class HasSelected(Generic[Selected]):
+    """Add the property to the selection of the query, or annotate the result with its plain class."""
+
+class Model(record.Model, HasSelected[Selected]): ...
+class Nested(record.Nested): ...
+
+Generate: TypeAlias = Literal["additional.generate"]
+Rerank: TypeAlias = Literal["additional.rerank_score"]
+
+class Of(Generic[_T_co]):
+    """Carries a type. pyright would widen a bare literal to `str`."""
+
+class Tags(Generic[_T_co, _Tag_co]):
+    """The class of a query, and tags."""
+
+class Tagged(Protocol[_T_co, _Tag_co]):
+    """A property, an additional value, a class or a path."""
+
+    def __tag__(self) -> Tags[_T_co, _Tag_co]: ...
+
+class Added(Generic[_Tag_co, _T_co]):
+    """An additional value of a class. Through a protocol, pyright would widen its tag to `str`."""
+
+# mypy joins the items of a list to their nearest common base. Each one that clauses take has a twin with the tag.
+class _Selectable(expressions.Selectable[R], Tagged[R, _Tag_co]):
+    def __tag__(self) -> Tags[R, _Tag_co]: ...
+
+class _Filterable(expressions.Filterable[R], _Selectable[R, _Tag_co]): ...
+class _Sortable(expressions.Sortable[R], _Filterable[R, _Tag_co]): ...
+class _Sized(expressions.Sized[R], _Filterable[R, _Tag_co]): ...
+class _Added(_Selectable[R, _Tag_co], Added[_Tag_co, R], Generic[R, _Tag_co]): ...
+
+# Paths
+
+class Step(expressions.Step[R, _T_contra], Generic[R, _T_contra, Via]): ...
+class Behind(relations.Behind[R], Generic[R, Via]): ...
+
+class Path(relations.Path[R], Behind[R, Via], Tagged[R, Via | _Default], Generic[R, Via, _Default]):
+    def __tag__(self) -> Tags[R, Via | _Default]: ...
+
+class NestedPath(relations.NestedPath[R, _Nested], Behind[R, Via], _Selectable[R, Via], Generic[R, _Nested, Via]):
+    name: Any  # nested properties may have these two names
+    path: Any
+
+class _HasPath(Protocol[R, _T_co, _Tag_contra, _Path_co]):
+    def behind(self, step: Step[R, _T_co, _Tag_contra], /) -> _Path_co: ...
+
+class _Links(Protocol[_Tag_contra, _T_co]):
+    def __linked__(self, tag: _Tag_contra, /) -> _T_co: ...
+
+# Properties in queries
+
+class TextExpression(expressions.TextExpression[R], _Sortable[R, _Tag_co], _Sized[R, _Tag_co]): ...
+
+class WordsExpression(TextExpression[R, _Tag_co]):
+    """A text that the server compares by words: `== "a.pdf"` also matches "b/a.pdf"."""
+
+    def __eq__(self, value: str, /) -> Condition[R, UseHasWordsOrFieldTokenization]: ...
+    def __ne__(self, value: str, /) -> Condition[R, UseHasWordsOrFieldTokenization]: ...
+    def __hash__(self) -> int: ...
+
+class IntExpression(expressions.IntExpression[R], _Sortable[R, _Tag_co]): ...
+class NumberExpression(expressions.NumberExpression[R], _Sortable[R, _Tag_co]): ...
+class BooleanExpression(expressions.BooleanExpression[R], _Sortable[R, _Tag_co]): ...
+class DateExpression(expressions.DateExpression[R], _Sortable[R, _Tag_co]): ...
+class UuidExpression(expressions.UuidExpression[R], _Sortable[R, _Tag_co]): ...
+class GeoExpression(expressions.GeoExpression[R], _Filterable[R, _Tag_co]): ...
+class PhoneExpression(expressions.PhoneExpression[R], _Selectable[R, _Tag_co]): ...
+class UuidListExpression(expressions.UuidListExpression[R], _Sized[R, _Tag_co]): ...
+class BlobExpression(expressions.Value[R, bytes], _Selectable[R, _Tag_co]): ...
+class ListExpression(expressions.ListExpression[R, _T], _Sized[R, _Tag_co], Generic[R, _T, _Tag_co]): ...
+
+class ReferenceExpression(relations.ReferenceExpression[R, _T], _Filterable[R, _Tag_co], Generic[R, _T, _Tag_co]):
+    def on(self, target: _HasPath[R, _T, _Tag_co, _Path_co]) -> _Path_co:
+        """Return the properties of a class that the reference leads to: `Article.has_authors.on(Author).name`."""
+
+# Properties. `_Default` is the tag of the default selection, which lacks blobs and references.
+
+class Text(scalars.Text, Generic[Tag, _Default]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> TextExpression[_M, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> TextExpression[R, Tag | Via]: ...
+    @overload
+    def __get__(self, instance: HasSelected[Tag] | HasSelected[_Default], owner: object, /) -> str | None: ...
+
+class Words(scalars.Text, Generic[Tag, _Default]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> WordsExpression[_M, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> WordsExpression[R, Tag | Via]: ...
+    @overload
+    def __get__(self, instance: HasSelected[Tag] | HasSelected[_Default], owner: object, /) -> str | None: ...
+
+class Int(scalars.Int, Generic[Tag, _Default]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> IntExpression[_M, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> IntExpression[R, Tag | Via]: ...
+    @overload
+    def __get__(self, instance: HasSelected[Tag] | HasSelected[_Default], owner: object, /) -> int | None: ...
+
+class Number(scalars.Number, Generic[Tag, _Default]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> NumberExpression[_M, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> NumberExpression[R, Tag | Via]: ...
+    @overload
+    def __get__(self, instance: HasSelected[Tag] | HasSelected[_Default], owner: object, /) -> float | None: ...
+
+class Boolean(scalars.Boolean, Generic[Tag, _Default]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> BooleanExpression[_M, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> BooleanExpression[R, Tag | Via]: ...
+    @overload
+    def __get__(self, instance: HasSelected[Tag] | HasSelected[_Default], owner: object, /) -> bool | None: ...
+
+class Date(scalars.Date, Generic[Tag, _Default]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> DateExpression[_M, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> DateExpression[R, Tag | Via]: ...
+    @overload
+    def __get__(
+        self, instance: HasSelected[Tag] | HasSelected[_Default], owner: object, /
+    ) -> datetime.datetime | None: ...
+
+class Uuid(scalars.Uuid, Generic[Tag, _Default]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> UuidExpression[_M, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> UuidExpression[R, Tag | Via]: ...
+    @overload
+    def __get__(self, instance: HasSelected[Tag] | HasSelected[_Default], owner: object, /) -> uuid.UUID | None: ...
+
+class Geo(scalars.Geo, Generic[Tag, _Default]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> GeoExpression[_M, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> GeoExpression[R, Tag | Via]: ...
+    @overload
+    def __get__(
+        self, instance: HasSelected[Tag] | HasSelected[_Default], owner: object, /
+    ) -> GeoCoordinates | None: ...
+
+class Phone(scalars.Phone, Generic[Tag, _Default]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> PhoneExpression[_M, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> PhoneExpression[R, Tag | Via]: ...
+    @overload
+    def __get__(self, instance: HasSelected[Tag] | HasSelected[_Default], owner: object, /) -> PhoneNumber | None: ...
+
+class UuidList(scalars.UuidList, Generic[Tag, _Default]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> UuidListExpression[_M, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> UuidListExpression[R, Tag | Via]: ...
+    @overload
+    def __get__(
+        self, instance: HasSelected[Tag] | HasSelected[_Default], owner: object, /
+    ) -> list[uuid.UUID] | None: ...
+
+class _List(scalars.ListProperty[_Item, _Item], Generic[_Item, Tag, _Default]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> ListExpression[_M, _Item, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> ListExpression[R, _Item, Tag | Via]: ...
+    @overload
+    def __get__(self, instance: HasSelected[Tag] | HasSelected[_Default], owner: object, /) -> list[_Item] | None: ...
+
+class BlobHash(Text[Tag, _Default]): ...
+class TextList(_List[str, Tag, _Default]): ...
+class IntList(_List[int, Tag, _Default]): ...
+class NumberList(_List[float, Tag, _Default]): ...
+class BooleanList(_List[bool, Tag, _Default]): ...
+class DateList(_List[datetime.datetime, Tag, _Default]): ...
+
+class Blob(scalars.Blob, Generic[Tag]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> BlobExpression[_M, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> BlobExpression[R, Tag | Via]: ...
+    @overload
+    def __get__(self, instance: HasSelected[Tag], owner: object, /) -> bytes | None: ...
+
+class Reference(relations.Reference[_Linked_co], Generic[_Linked_co, Tag]):
+    @overload
+    def __get__(self, instance: None, owner: type[_M], /) -> ReferenceExpression[_M, _Linked_co, Tag | Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> ReferenceExpression[R, _Linked_co, Tag | Via]: ...
+    @overload
+    def __get__(self, instance: HasSelected[Tag], owner: type[_Links[Tag, _T]], /) -> list[_T] | None: ...
+
+# Each generated subclass of these two has its own `__get__`.
+class Object(TypedProperty, Generic[_Nested]):
+    def __init__(self, name: str, kind: type[_Nested]) -> None: ...
+    def __set__(self, instance: record.Record, value: _Nested | None, /) -> None: ...
+
+class ObjectList(TypedProperty, Generic[_Nested]):
+    def __init__(self, name: str, kind: type[_Nested]) -> None: ...
+    def __set__(self, instance: record.Record, value: SequenceNotStr[_Nested] | None, /) -> None: ...
+
+# Additional values
+
+class _AddedValue(expressions.Value[R, _T], _Added[R, _Tag_co], Generic[R, _T, _Tag_co]): ...
+class _AddedTime(expressions.Comparable[R, datetime.datetime], _Added[R, _Tag_co], _Sortable[R, _Tag_co]): ...
+class _AddedId(UuidExpression[R, _Tag_co], _Added[R, _Tag_co]): ...
+
+class AdditionalExpression(additional.AdditionalExpression[R, _Vector], Generic[R, _Vector, Via]):
+    """The additional values in a query."""
+
+    id: _AddedId[R, Via]
+    vector: _AddedValue[R, list[float], Literal["additional.vector"] | Via]
+    distance: _AddedValue[R, float, Literal["additional.distance"] | Via]
+    certainty: _AddedValue[R, float, Literal["additional.certainty"] | Via]
+    score: _AddedValue[R, float, Literal["additional.score"] | Via]
+    explain_score: _AddedValue[R, str, Literal["additional.explain_score"] | Via]
+    is_consistent: _AddedValue[R, bool, Literal["additional.is_consistent"] | Via]
+    creation_time: _AddedTime[R, Literal["additional.creation_time"] | Via]
+    last_update_time: _AddedTime[R, Literal["additional.last_update_time"] | Via]
+    def vectors(self, *names: _Vector) -> _AddedValue[R, dict[str, Any], Literal["additional.vectors"] | Via]:
+        """Select named vectors, by default all."""
+
+    def group(self, *properties: expressions.Selectable[R]) -> _AddedValue[R, Any, Literal["additional.group"] | Via]:
+        """Select the groups that `with_group_by` makes, with these properties of each hit, its uuid and distance."""
+
+class _Value(Generic[_T, Tag]):
+    def __get__(self, instance: Of[HasSelected[Tag]], owner: object, /) -> _T: ...
+
+class WithAdditionalIsMissing:
+    """A tag that no query selects, so only a result with an unknown selection has it. mypy shows it in errors."""
+
+class _Sure(Generic[_T, Tag]):
+    """A value that is there if it was selected."""
+
+    @overload
+    def __get__(self, instance: Of[HasSelected[WithAdditionalIsMissing]], owner: object, /) -> _T | None: ...
+    @overload
+    def __get__(self, instance: Of[HasSelected[Tag]], owner: object, /) -> _T: ...
+
+class AdditionalValues(
+    additional._MultiVectorValues[_M, _Vector, _Multi], Of[_T_co], Generic[_M, _T_co, _Vector, _Multi]
+):
+    """The additional values of an object."""
+
+    distance = _Sure[float, Literal["additional.distance"]]()
+    certainty = _Sure[float, Literal["additional.certainty"]]()
+    score = _Sure[float, Literal["additional.score"]]()
+    vector = _Value[Sequence[float] | None, Literal["additional.vector"]]()
+    explain_score = _Value[str | None, Literal["additional.explain_score"]]()
+    creation_time = _Value[datetime.datetime | None, Literal["additional.creation_time"]]()
+    last_update_time = _Value[datetime.datetime | None, Literal["additional.last_update_time"]]()
+    is_consistent = _Value[bool | None, Literal["additional.is_consistent"]]()
+    generate = _Value[additional.Generated | None, Generate]()
+    rerank_score = _Value[float | None, Rerank]()
+
+class Additional(additional.Additional[_Vector], Generic[_M, _Vector, _Multi]):
+    """The attribute `additional` of the class `_M`."""
+
+    @overload
+    def __get__(self, instance: None, owner: type[_T], /) -> AdditionalExpression[_T, _Vector, Id]: ...
+    @overload
+    def __get__(self, instance: Behind[R, Via], owner: object, /) -> AdditionalExpression[R, _Vector, Via]: ...
+    @overload
+    def __get__(self, instance: _T, owner: object, /) -> AdditionalValues[_M, _T, _Vector, _Multi]: ...
