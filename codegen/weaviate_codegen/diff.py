@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate_codegen.errors import CodegenError
-from weaviate_codegen.graphql.document import shipped_folder, version_numbers
+from weaviate_codegen.graphql.document import shipped_folder, version_numbers, with_unseen
 from weaviate_codegen.rest import openapi
 from weaviate_codegen.rest.openapi import operations, resolve
 from weaviate_codegen.source import is_url, read_json
@@ -46,7 +46,8 @@ class Direction:
 
 
 REST = "REST API"
-_SNAPSHOTS = {REST: "openapi", "GraphQL API": "graphql", "messages": "messages"}
+_GRAPHQL = "GraphQL API"
+_SNAPSHOTS = {REST: "openapi", _GRAPHQL: "graphql", "messages": "messages"}
 ANYTHING = "anything"
 SENT, RECEIVED = Direction(sent=True, received=False), Direction(sent=False, received=True)
 
@@ -56,7 +57,7 @@ def compare_sources(old: str, new: str, access: Access) -> tuple[str, bool]:
     kinds, versions, documents = zip(*(_load(source, access) for source in (old, new)), strict=True)
     if kinds[0] != kinds[1]:
         raise CodegenError(f"{old} describes the {kinds[0]}, {new} the {kinds[1]}")
-    changes = diff(*documents) if kinds[0] == REST else diff_facts(*documents)
+    changes = _changes(kinds[0], *documents)
     return _markdown(f"{kinds[0]}: {versions[0]} -> {versions[1]}", changes), any(change.breaks for change in changes)
 
 
@@ -64,8 +65,14 @@ def compare_with_installed(source: str, access: Access) -> tuple[str, bool]:
     """Compare a file or a server's REST API with the newest description of its kind that this package has."""
     kind, version, document = _load(source, access)
     _, known, installed = _load(str(newest_snapshot(_SNAPSHOTS[kind])), access)
-    changes = diff(installed, document) if kind == REST else diff_facts(installed, document)
+    changes = _changes(kind, installed, document)
     return _markdown(f"{kind}: {known} -> {version}", changes), any(change.breaks for change in changes)
+
+
+def _changes(kind: str, old: Any, new: Any) -> Sequence[Change]:
+    if kind == REST:
+        return diff(old, new)
+    return diff_facts(old, with_unseen(old, new) if kind == _GRAPHQL else new)
 
 
 def newest_snapshot(api: str) -> Path:
@@ -78,7 +85,7 @@ def _load(source: str, access: Access) -> tuple[str, str, Any]:
     content: Any = None if is_url(source) else read_json(source)
     if isinstance(content, dict) and "facts" in content:
         found = cast("Json", content)
-        return ("GraphQL API" if "classes" in found else "messages"), found["weaviate"], found["facts"]
+        return (_GRAPHQL if "classes" in found else "messages"), found["weaviate"], found["facts"]
     document = openapi.load_both(source, access, strict=False)[0]
     return REST, document["info"]["version"], document
 

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import json
 import re
-from dataclasses import dataclass, field
-from itertools import groupby
+from dataclasses import dataclass, field, replace
+from itertools import accumulate, groupby
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
 
@@ -112,13 +112,32 @@ def read(path: Path) -> Document:
 def read_all(folder: Path) -> list[Document]:
     """Read the documents graphql-*.json of a folder, the oldest version first.
 
-    To add a version, ask servers with different modules, one of them in a cluster, and unite what they say:
-    `weaviate-codegen graphql --introspection FILE... --document codegen/snapshots/graphql-1.40.json`.
+    Each keeps what the one before it has and its own server could not show.
     """
     found = sorted((read(path) for path in folder.glob("graphql-*.json")), key=_order)
     if not found:
         raise CodegenError("there is no graphql-*.json", folder)
-    return found
+    return list(accumulate(found, _completed))
+
+
+def _completed(older: Document, newer: Document) -> Document:
+    facts = with_unseen(older.facts, newer.facts)
+    names = {path: name for path, name in older.names.items() if path in facts and path not in newer.facts}
+    return replace(newer, facts=facts, names=dict(sorted((names | newer.names).items())))
+
+
+def with_unseen(older: Facts, newer: Facts) -> Facts:
+    """Return the newer facts, with the older ones that only need other classes or modules to be shown."""
+    unseen = {path: type_ for path, type_ in older.items() if not _would_show(newer, path)}
+    return dict(sorted((unseen | newer).items()))
+
+
+def _would_show(facts: Facts, path: str) -> bool:
+    """Return True if these facts would have the path if their server version had it."""
+    if condition_of(path) == MODULES:
+        return False
+    root = conditional_root(path)
+    return root is None or (root != path and root in facts)
 
 
 def shipped_folder() -> Path:
@@ -232,12 +251,9 @@ def _fact(path: str, by_version: Mapping[str, Facts]) -> Fact:
 
 def _until(path: str, by_version: Mapping[str, Facts], last: str) -> str | None:
     """Return the last version with `path`, or None if a newer version has it or may have it with other modules."""
-    if condition_of(path) == MODULES:
-        return None
     versions = list(by_version)
     later = versions[versions.index(last) + 1 :]
-    root = conditional_root(path)
-    return last if any(root is None or (root != path and root in by_version[version]) for version in later) else None
+    return last if any(_would_show(by_version[version], path) for version in later) else None
 
 
 def enum_values(type_: str) -> list[str]:

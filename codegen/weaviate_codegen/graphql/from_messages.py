@@ -84,14 +84,20 @@ _OF_THE_PROTOCOL = re.compile(r"uses\d+Api|.+(Present|Bytes)")
 
 
 def all_documents(folder: Path) -> list[Document]:
-    """Return the documents of a folder of snapshots, with those of the versions that only have messages."""
+    """Return the documents of a folder of snapshots, with the versions and the fields that only messages show."""
     documents = {each.version: each for each in read_all(folder)}
-    last = max(map(version_numbers, documents))
-    for description in descriptions_in(folder):
-        if version_numbers(description.version) > last:
-            document = with_messages(from_messages(description, folder), description, folder)[0]
-            documents[document.version] = document
-    return list(documents.values())
+    first = version_numbers(_translated(folder).version)
+    newer = {_minor(each): each for each in descriptions_in(folder) if version_numbers(each.version) >= first}
+    description = None
+    for version in sorted(documents.keys() | newer.keys(), key=version_numbers):
+        if description := newer.get(version, description):
+            document = documents.get(version) or from_messages(description, folder)
+            documents[version] = with_messages(document, description, folder)[0]
+    return [documents[version] for version in sorted(documents, key=version_numbers)]
+
+
+def _minor(description: Description) -> str:
+    return ".".join(description.version.split(".")[:2])
 
 
 def from_messages(description: Description, folder: Path) -> Document:
@@ -100,18 +106,18 @@ def from_messages(description: Description, folder: Path) -> Document:
         raise CodegenError(
             "not a description of search messages: write one with `weaviate-codegen messages --document`"
         )
-    version = ".".join(description.version.split(".")[:2])
+    version = _minor(description)
     documents = read_all(folder)
     last = documents[-1]
     if version_numbers(version) < version_numbers(last.version):
         return document_at(version, documents)
-    facts = _Additions(last.facts, _last_with_graphql(folder).facts, description.facts, _ROOTS).facts
+    facts = _Additions(last.facts, _translated(folder).facts, description.facts, _ROOTS).facts
     return Document(version, 0, dict(sorted(facts.items())), last.where, last.names)
 
 
 def with_messages(document: Document, description: Description, folder: Path) -> tuple[Document, set[str]]:
     """Return a document with what the messages have gained, and the paths of the fields that they have lost."""
-    found = _Additions(document.facts, _last_with_graphql(folder).facts, description.facts, _ROOTS + _MORE_ROOTS)
+    found = _Additions(document.facts, _translated(folder).facts, description.facts, _ROOTS + _MORE_ROOTS)
     new = found.facts.keys() - read_all(folder)[-1].facts.keys()
     facts = {_as_in_other_providers(path): found.facts[path] for path in new if "{" not in found.facts[path]}
     return replace(document, facts=dict(sorted((facts | found.facts).items()))), found.lost
@@ -136,12 +142,15 @@ def without(document: Document, paths: Collection[str]) -> Document:
     return replace(document, facts=facts)
 
 
-def _last_with_graphql(folder: Path) -> Description:
-    """Return the messages of the newest version that has an introspection."""
-    version = read_all(folder)[-1].version
-    found = next((each for each in descriptions_in(folder) if each.version.startswith(f"{version}.")), None)
+def _translated(folder: Path) -> Description:
+    """Return the messages that the client translates by hand: the first whose version also has an introspection.
+
+    A later introspection does not move this line, because it can't show the fields that only messages have.
+    """
+    versions = [each.version for each in read_all(folder)]
+    found = next((each for each in descriptions_in(folder) if _minor(each) in versions), None)
     if found is None:
-        raise CodegenError(f"graphql-{version}.json needs messages-{version}.0.json beside it", folder)
+        raise CodegenError(f"graphql-{versions[-1]}.json needs messages-{versions[-1]}.0.json beside it", folder)
     return found
 
 
