@@ -21,7 +21,14 @@ from weaviate.backup.backup import (
     names_on_server,
     send_with_stored_names,
 )
-from weaviate.backup.backup_options import BackupLocation, BackupOptions, RestoreOptions, location_of, options_body
+from weaviate.backup.backup_options import (
+    BackupLocation,
+    BackupOptions,
+    RestoreOptions,
+    location_of,
+    options_body,
+    with_extra_body,
+)
 from weaviate.connect import operations
 from weaviate.connect.operations import require_server, typed_result
 
@@ -64,6 +71,7 @@ class AsyncBackup:
         body |= options_body(options, BackupOptions, self._connection.server_version)
         if include_users is not None:
             body["includeUsers"] = _chosen_users(include_users, self._connection.server_version)
+        body = with_extra_body(body, options.get("extra_body"))
         start = send_with_stored_names(partial(operations.backups_create.build, storage), body, names_on_server)
         status = operations.backups_create_status.build(storage, name, **location_of(options))
         wait = check_type(wait_for_completion, bool, "wait_for_completion")
@@ -99,6 +107,7 @@ class AsyncBackup:
         name, storage = _check_place(backup_id, backend)
         body: JsonObject = {"config": {}, **_chosen_classes(include_classes, exclude_classes)}
         body |= options_body(options, RestoreOptions, self._connection.server_version)
+        body = with_extra_body(body, options.get("extra_body"))
         build = partial(operations.backups_restore.build, storage, name)
         start = send_with_stored_names(build, body, partial(names_in_backup, storage, name))
         status = operations.backups_restore_status.build(storage, name, **location_of(options))

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any, Literal, TypeAlias, TypedDict, get_args
 
 from weaviate._core.arguments import check_type
 from weaviate.connect.operations import require_server
+from weaviate.types import is_mapping, is_object
 
 if TYPE_CHECKING:
     from weaviate.types import JsonObject
@@ -35,11 +36,13 @@ class BackupOptions(BackupLocation, total=False):
     `base_backup_id`: save only what changed since this backup, which a restore needs too (server 1.36.3 and later).
     `compression`: gzip by default. Zstandard and "NoCompression" need server 1.34.1.
     `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
+    `extra_body`: more fields of the request, by the server's names, for what a newer server has gained.
     """
 
     base_backup_id: str | None
     compression: Compression | None
     cpu_percentage: int | None
+    extra_body: Mapping[str, Any] | None
 
 
 class RestoreOptions(BackupLocation, total=False):
@@ -49,6 +52,7 @@ class RestoreOptions(BackupLocation, total=False):
     `overwrite_aliases`: point existing aliases back to the restored classes (server 1.32.5 and later).
     `node_mapping`: the new name of each node, for a cluster with other names.
     `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
+    `extra_body`: more fields of the request, by the server's names, for what a newer server has gained.
     """
 
     restore_users: bool
@@ -56,6 +60,7 @@ class RestoreOptions(BackupLocation, total=False):
     overwrite_aliases: bool
     node_mapping: Mapping[str, str] | None
     cpu_percentage: int | None
+    extra_body: Mapping[str, Any] | None
 
 
 _OPTIONS: dict[str, tuple[type, str, str]] = {
@@ -78,6 +83,8 @@ def options_body(options: Mapping[str, Any], kind: type, server_version: str) ->
     for name, value in options.items():
         if name not in kind.__annotations__:
             raise TypeError(f"there is no option {name!r}: use {', '.join(sorted(kind.__annotations__))}")
+        if name == "extra_body":  # see `with_extra_body`
+            continue
         type_, since, place = _OPTIONS[name]
         if value is None or check_type(value, (type_,), name) is False:
             continue
@@ -85,6 +92,23 @@ def options_body(options: Mapping[str, Any], kind: type, server_version: str) ->
         section, _, key = place.rpartition(".")
         (body.setdefault(section, {}) if section else body)[key] = _value(name, value, server_version)
     return body
+
+
+def with_extra_body(body: JsonObject, extra: object, place: str = "extra_body") -> JsonObject:
+    """Return a request with more fields. Those that it has can't be replaced: the call relies on them as it waits."""
+    if extra is None:
+        return body
+    if not is_mapping(extra):
+        raise TypeError(f"{place} must be a dict, {type(extra).__name__} was given")
+    merged = dict(body)
+    for key, value in extra.items():
+        if is_object(body.get(key)):
+            merged[key] = with_extra_body(body[key], value, f"{place}[{key!r}]")
+        elif key in body:
+            raise ValueError(f"{place} has {key!r}, which the method sets: use the method's argument for it")
+        else:
+            merged[key] = value
+    return merged
 
 
 def _value(name: str, value: Any, server_version: str) -> Any:

@@ -29,7 +29,15 @@ def test_only_the_options_that_are_set_are_sent():
 
 
 @pytest.mark.parametrize(
-    "options", [{"compression": "zip"}, {"cpu_percentage": 0}, {"path": 1}, {"restore_users": True}]
+    "options",
+    [
+        {"compression": "zip"},
+        {"cpu_percentage": 0},
+        {"path": 1},
+        {"restore_users": True},
+        {"extra_body": ["a"]},
+        {"extra_body": {"id": "tuesday"}},
+    ],
 )
 def test_a_wrong_option_starts_no_backup(options):
     client, server = client_of()
@@ -38,3 +46,14 @@ def test_a_wrong_option_starts_no_backup(options):
         client.backup.create("monday", "s3", **options)
 
     assert server.requests == []
+
+
+@pytest.mark.parametrize("call", ["create", "restore"])
+def test_fields_of_a_newer_server_join_the_request(call):
+    client, server = client_of()
+    extra = {"includeRoles": ["editor"], "config": {"Threads": 2}}
+
+    getattr(client.backup, call)("monday", "s3", cpu_percentage=10, extra_body=extra)
+
+    assert server.bodies[0]["includeRoles"] == ["editor"]
+    assert server.bodies[0]["config"] == {"CPUPercentage": 10, "Threads": 2}
