@@ -1,6 +1,7 @@
 """The guide to new servers, followed with the wheel, outside the checkout."""
 
 import os
+import re
 import subprocess
 import sys
 import sysconfig
@@ -28,6 +29,26 @@ assert_type(awaited.rest, my_api.AsyncRestApi)
 client.query.get("Article", ["title"]).with_near_vector({"vector": [0.1], "probes": 8}).with_argument("ef", 64)
 weaviate.Client("", api="my_api")  # type: ignore[arg-type]  # pyright: ignore[reportArgumentType]
 """
+
+START = """\
+import my_api
+from newer import Article, TypedClient
+client = TypedClient("", api=my_api)
+"""
+GAINED = [
+    'with_near_vector({"vector": [0.1], "<<probs~probes>>": 8})',
+    'with_near_vector({"vector": [0.1], "probes": <<"8"~8>>})',
+    'with_additional(["id", "<<chanse~chance>>"])',
+    'with_where({"path": ["title"], "operator": "<<Unlike~NotLike>>", "valueText": "a*"})',
+    'with_where({"path": ["title"], "operator": "Equal", "valueText": "a", "<<ignorecase~ignoreCase>>": True})',
+    'with_generate("a", provider="<<acne~acme>>")',
+    'with_generate("a", provider="ollama", options={"<<seed~seeds>>": [1]})',
+    'with_argument("<<eff~ef>>", 64)',
+]
+GAINED_IN_RESULTS = [
+    'client.query.get("Article").do()["data"]["Get"]["Article"][0]["_additional"]["chance"] > <<"0.5"~0.5>>',
+    'client.query.aggregate("Article").do()["data"]["Aggregate"]["Article"][0]["price"]["<<devation~deviation>>"]',
+]
 
 
 @pytest.mark.tools
@@ -58,10 +79,18 @@ def test_the_guide_ends_in_a_request_with_new_fields(unpacked_wheel, tmp_path):
 
 
 @pytest.mark.tools
-def test_a_client_with_a_package_is_a_client_for_type_checkers(tmp_path):
+def test_type_checkers_know_what_a_package_has_gained(tmp_path):
     with newer_server(tmp_path / "proto") as server:
         assert main(["all", "--url", server.url, "--proto", str(server.proto), "--out", str(tmp_path / "my_api")]) == 0
+        assert main(["classes", "--url", server.url, "--api", "my_api", "--out", str(tmp_path / "newer.py")]) == 0
     (tmp_path / "program.py").write_text(TYPED)
+    lines = [f"client.query.get({subject}).{clause}" for subject in ("Article", '"Article"') for clause in GAINED]
+    lines += GAINED_IN_RESULTS
+    for name, part in ("right", r"\2"), ("wrong", r"\1"):
+        (tmp_path / f"{name}.py").write_text(START + re.sub("<<(.*?)~(.*?)>>", part, "\n".join(lines)))
+    mistakes = {("wrong.py", number) for number, _ in enumerate(lines, START.count("\n") + 1)}
 
     for check in checkers.mypy, checkers.basedpyright:
-        assert check(tmp_path, "program.py", "my_api/__init__.py") == []
+        messages = check(tmp_path, "program.py", "right.py", "wrong.py", "my_api/__init__.py")
+
+        assert {(message.file, message.line) for message in messages} == mistakes
