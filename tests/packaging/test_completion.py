@@ -14,7 +14,7 @@ ROOT = Path(__file__).parents[2]
 PROGRAM = """\
 import weaviate
 from tests.typing.typed_library import Article, ArticleDetails, Author
-from library import TypedClient
+from library import Category, TypedClient
 def complete(client: weaviate.Client, typed: TypedClient, row: Article) -> None:
     Article.|class
     row.|object
@@ -41,6 +41,10 @@ def complete(client: weaviate.Client, typed: TypedClient, row: Article) -> None:
     typed.query.get("Category").with_where({"|checked filter
     typed.query.get("Category").do()["data"]["Get"]["|response
     typed.query.get("Category").do()["data"]["Get"]["Category"][0]["|row
+    typed.query.get(Category).with_where({"path": ["|path of a typed class
+    typed.query.get(Category).with_bm25("a", ["|keywords of a typed class
+    typed.query.get(Category).with_additional("|additional fields of a typed class
+    typed.query.get(Category).with_generate("a", provider="openai", options={"|options of a provider
 """
 OFFERED = {
     "class": {"title", "word_count", "has_authors", "additional"},
@@ -57,11 +61,13 @@ OFFERED = {
     "vectorizer settings": {"model", "dimensions"},
     "meta": {"version", "modules"},
     "operand": {"name", "rank"},
-    "selection": {"name", "rank"},
     "sort": {"name", "rank"},
     "additional fields": {"id", "distance"},
     "path": {"name", "rank"},
     "checked filter": {"path", "operator", "valueInt"},
+    "path of a typed class": {"name", "rank"},
+    "additional fields of a typed class": {"id", "distance"},
+    "options of a provider": {"temperature", "maxTokens"},
 }
 ONLY = {
     "text property": {"agg", "asc", "boost", "desc", "is_null", "length", "like", "name", "path"}
@@ -69,8 +75,10 @@ ONLY = {
     "reference": {"count", "is_null", "name", "on", "path"},
     "vector names": {"body_vector", "title_vector"},
     "class names": {"Article", "Author", "Category", "Journal"},
+    "selection": {"Category", "name", "rank"},  # the type that finds the properties has the class too
     "response": {"Category"},
     "row": {"name", "rank"},
+    "keywords of a typed class": {"name", *(f"name^{factor}" for factor in (2, 3, 4, 5, 10))},
 }
 
 

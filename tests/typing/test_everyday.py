@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import shutil
 import tomllib
+from collections import Counter
 from pathlib import Path
 
 import pytest
@@ -31,6 +32,7 @@ query = client.query.get({})
 """
 MARKED = ("typed_client.py", "everyday.py", "computed.py", "clauses.py")
 """Programs in which both checkers flag the lines with "# mistake", and each those with its name."""
+SCREEN = 24 * 80
 FIRST_LINE = START.count("\n") + 1
 STYLES = {"classes": (0, "Article, [Article.title]"), "dicts": (-1, '"Article", ["title"]')}
 
@@ -112,6 +114,11 @@ def test_mistakes_are_found_right_forms_pass_and_results_are_typed(checker: str,
     for name, cause in CAUSES.items():
         place = "wrong_dicts.py", FIRST_LINE + list(MISTAKES).index(name)
         assert re.search(cause, " ".join(item.text for item in messages if item.is_error and item[:2] == place)), name
+    lengths: Counter[tuple[str, int]] = Counter()
+    for item in messages:
+        lengths[item.file, item.line] += len(item.text) * item.file.startswith("wrong")
+    print(f"{checker} reports a mistake in at most {max(lengths.values())} characters")
+    assert max(lengths.values()) < SCREEN
     types = {RESULTS[item.line - FIRST_LINE]: item.text for item in messages if item.file == "results.py"}
     untyped = [result for result, text in types.items() if re.search(r"\b(Any|Unknown)\b", text)]
     print(f"{checker} has Any in {len(untyped)} of {len(types)} results: {untyped}")

@@ -6,6 +6,7 @@
 # pyright: reportInvalidTypeVarUse=false, reportGeneralTypeIssues=false
 # pyright: reportInvalidTypeArguments=false, reportAssignmentType=false
 
+from collections.abc import Iterator, Sequence
 from typing import Any, Generic, Literal, Never, Protocol, TypeAlias, TypeVar
 
 from typing_extensions import TypeAliasType
@@ -26,7 +27,7 @@ from weaviate.classes.expressions import Condition, Filterable, Ordering, Sized
 from weaviate.classes.queries import Aggregated, TypedAggregate, TypedAggregateQuery, TypedGet, TypedGetQuery
 from weaviate.classes.record import Model, Ref, VectorNames
 from weaviate.gql.aggregate import AggregateBuilder
-from weaviate.gql.get import GetBuilder
+from weaviate.gql.get import GetBuilder, LinkTo
 from weaviate.types import AnyDict, ClassName, JsonObject
 
 class TenantMissing:
@@ -50,6 +51,9 @@ _Unfit = TypeVar("_Unfit")
 _Sort = TypeVar("_Sort")
 _Row = TypeVar("_Row")
 _Other = TypeVar("_Other", bound=str)
+_Written_co = TypeVar("_Written_co", covariant=True)
+_Allowed_co = TypeVar("_Allowed_co", covariant=True)
+_One = TypeVar("_One")
 _Checks_co = TypeVar("_Checks_co", covariant=True)
 
 class CheckedClass(Protocol[_Class, _Vector, _Checks_co]):
@@ -85,6 +89,8 @@ if MYPY:
     TenantOf: TypeAlias = NoTenant | _Nothing[_Row]
 
     class OnlyMypy(Protocol): ...
+    class OnlyPyright: ...
+    Selection: TypeAlias = Sequence[_Row] | _Row | _Nothing[_One] | None
     UnknownClassOrWrongPropertiesOrNoTenant = FittingClass
 
 else:
@@ -92,6 +98,16 @@ else:
     TenantOf: TypeAlias = _Row
 
     class OnlyMypy: ...  # as the type of `self`, it hides an overload from pyright and editors
+    class OnlyPyright(Protocol): ...
+
+    class _Names(Protocol[_Written_co, _Allowed_co]):
+        def __iter__(self) -> Iterator[_Written_co]: ...
+        def __reversed__(self) -> Iterator[_Allowed_co]: ...
+
+    # Editors offer the names of all overloads together, so this type hides them. The items of a written list are
+    # inferred from the first parameter, which keeps literals. `_One` is a variable with the names as its bound.
+    Selection: TypeAlias = _Names[str | LinkTo | Literal[0], _Row] | _One | None
+
     class UnknownClassOrWrongPropertiesOrNoTenant: ...  # editors would offer a literal
 
 _GetClauses: TypeAlias = GetClauses[JsonObject, str, Never, Never, Never, Never, Never, Never, Never]

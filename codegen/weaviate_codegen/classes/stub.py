@@ -79,6 +79,8 @@ _Checks = _TypeVar_("_Checks")
 """
 _PARAMETERS = "_State, _ReadyClass"
 """Those of a resource: whether its client has a tenant, and the classes that it takes without `tenant=`."""
+_LONGEST_LIST = 1500
+"""The characters that fit into a message beside the rest, on a screen of 24 lines."""
 _DEFINITIONS = ("ClassDefinition", "PropertyDefinition", "SchemaDefinition")
 _CLIENTS = ("AsyncTenantClient", "AsyncTypedClient", "TenantClient", "TypedClient")
 
@@ -139,7 +141,7 @@ def stub(classes: Sequence[Class], api: str | None = None) -> str:
     parts = [part for item in classes for part in class_sources(item, is_stub=True)]
     parts.append(_VARIABLES)
     parts += dicts.sections()
-    parts.append("\n".join([*_schema_names(classes), dicts.any_input()]) + "\n")
+    parts.append("\n".join([*_schema_names(classes, dicts), dicts.any_input()]) + "\n")
     parts += ["\n".join(_resources(name, sources, classes, dicts)) + "\n" for name in _RESOURCES]
     parts += ["\n".join(_clients(prefix, sources)) + "\n" for prefix in ("", "Async")]
     body = "\n".join(parts)
@@ -150,7 +152,7 @@ def stub(classes: Sequence[Class], api: str | None = None) -> str:
     return f"{header('classes')}{_digest(classes)}{_TOP}{api_import(api)}{imports}\n{body}"
 
 
-def _schema_names(classes: Sequence[Class]) -> Iterator[str]:
+def _schema_names(classes: Sequence[Class], dicts: Dicts) -> Iterator[str]:
     references = (
         stored_name(each.name) for item in classes for each in item.properties if kind_of(each) == "reference"
     )
@@ -161,12 +163,22 @@ def _schema_names(classes: Sequence[Class]) -> Iterator[str]:
     without = literal(item.name for item in classes if not item.multi_tenant)
     yield f"_ClassWithoutTenants: typing.TypeAlias = {without} | type[queries.NeedsNoTenant]"
     yield '_NeedsTenant = _TypeVar_("_NeedsTenant", _KnownName, queries.NoTenant)'
-    properties = (stored_name(each.name) for item in classes for each in item.properties if is_plain(each))
-    yield f"_KnownProperty: typing.TypeAlias = {literal(properties)}"
+    yield f"_KnownSelection: typing.TypeAlias = {_known_selection(classes)}"
+    choices = [f"{literal([item.name])} | {dicts.name(item, 'Property')}" for item in classes]
+    choices += ["bytes", "int"]  # a variable needs at least two
+    yield f'_ClassAndProperties = _TypeVar_("_ClassAndProperties", {", ".join(choices)})'
     vectors = literal(["", *(name for item in classes for name in item.vectors)])
     yield f"_KnownVector: typing.TypeAlias = {vectors}"
     yield f"_ReferenceName: typing.TypeAlias = {literal(references)}"
     yield from (f"{name}: typing.TypeAlias = dicts.{name}[_KnownName]" for name in _DEFINITIONS if name not in taken)
+
+
+def _known_selection(classes: Sequence[Class]) -> str:
+    """Return the type with which mypy reports a wrong selection. To name the wrong item, it lists all right ones."""
+    names = literal(stored_name(each.name) for item in classes for each in item.properties if is_plain(each))
+    if len(names) > _LONGEST_LIST:
+        return "_Sequence_[queries.UnknownClassOrProperty] | _Sequence_[_LinkTo_]"
+    return f"_Sequence_[{names} | _LinkTo_]"
 
 
 def _resources(name: str, sources: Sources, classes: Sequence[Class], dicts: Dicts) -> Iterator[str]:

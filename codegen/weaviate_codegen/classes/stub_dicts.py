@@ -44,7 +44,7 @@ _FILTERS = {
     "Date": ("DateFilter", "DateListFilter"),
     "Boolean": ("BooleanFilter", "BooleanListFilter"),
     "Geo": ("GeoFilter",),
-    "Null": (),
+    "Null": ("NullFilter",),
 }
 _TIMES = ("_creationTimeUnix", "_lastUpdateTimeUnix")
 _COMMON_PATHS = {"Text": ("id", "_id", *_TIMES), "Date": _TIMES}
@@ -134,15 +134,20 @@ class Dicts:
         }
         aliases |= {f"{kind}Paths": paths for kind, paths in self._filter_paths(item).items()}
         yield from (f"{self.name(item, what)}: typing.TypeAlias = {type_}" for what, type_ in aliases.items())
+        one = self.name(item, "OneSelected")
+        yield f'{one} = _TypeVar_("{one}", bound={self.name(item, "Selected")})'
         # pyright completes names in no generic TypedDict.
-        yield f"class {self.name(item, 'NullFilter')}(_api_.NullFilter[{self.name(item, 'NullPaths')}]): ..."
         yield f"class {self.name(item, 'Sort')}(_api_.Sort[{self.name(item, 'Names')}]): ..."
-        filters = [
-            f"_api_.{name}[{self.name(item, f'{kind}Paths')}]"
-            for kind in self._filter_paths(item)
+        filters = {
+            name: f"_api_.{name}[{self.name(item, f'{kind}Paths')}]"
+            for kind in (*self._filter_paths(item), "Null")
             for name in _FILTERS[kind]
-        ]
-        comparisons = " | ".join([*filters, self.name(item, "NullFilter")])
+        }
+        # For a filter without a value, mypy would list the paths of all filters for lists.
+        for name in [each for each in filters if each.endswith(("ListFilter", "NullFilter"))]:
+            yield f"class {self.name(item, name)}({filters[name]}): ..."
+            filters[name] = self.name(item, name)
+        comparisons = " | ".join(filters.values())
         yield f"{self.name(item, 'Comparison')}: typing.TypeAlias = {comparisons}"
 
     def any_input(self) -> str:

@@ -87,6 +87,8 @@ class Methods:
         computed = list(_computed(by_name, *dicts))
         first = [each for each in computed if each.type_of("class_name") == "_Computed_"]  # `unchecked(name)` fits all
         last = [form for each in computed if each not in first for form in self._of_written_class(each)]
+        if self._resource == "Query" and method.name == "get":
+            last.append(_for_editors(method))
         return [*first, *writer(method), _last_resort(method, is_query=self._resource == "Query"), *last]
 
     def for_others(self, definitions: Sequence[Signature]) -> list[Signature]:
@@ -121,7 +123,8 @@ class Methods:
         for item in self._classes:
             one, state = self._name(item, "Selected"), "_State" if item.multi_tenant else "queries.Ready"
             builder = f"{self._name(item, self._prefix + kind)}[{state}]"
-            yield method.typed(builder, class_name=literal([item.name]), properties=f"_Sequence_[{one}] | {one} | None")
+            selection = f"queries.Selection[{one}, {self._name(item, 'OneSelected')}]"
+            yield method.typed(builder, class_name=literal([item.name]), properties=selection)
 
     def _selecting(self, method: Signature) -> Iterator[Signature]:
         """Yield the overloads of `get` that read the selection, for the classes of a `--strict` module."""
@@ -251,7 +254,7 @@ def _last_resort(method: Signature, *, is_query: bool) -> Signature:
         return replace(method, self_type=_ONLY_MYPY).typed(
             "queries.UnknownClassOrProperty",
             class_name=f"_KnownName | {_ROUGH_STRING}",
-            properties="_Sequence_[_KnownProperty | _LinkTo_] | None",
+            properties="_KnownSelection | None",
         )
     subject, *classes = (each.name for each in method.parameters if "class_name" in each.name)
     types = {name: f"{method.type_of(name)} | {_ROUGH_STRING}" for name in (*_ENUMS, *classes)}
@@ -260,6 +263,16 @@ def _last_resort(method: Signature, *, is_query: bool) -> Signature:
     if method.type_of("data_object"):
         types |= {"data_object": f"_KnownProperties | {_ROUGH_DICT}", "vector": _VECTORS}
     return method.typed(**types).required(subject, types[subject])
+
+
+def _for_editors(method: Signature) -> Signature:
+    """Return the overload of `get` from which pyright takes completions and errors.
+
+    It solves the variable with the names of the given class. Right calls fit an earlier overload.
+    """
+    types = {"class_name": "_ClassAndProperties", "properties": "_Sequence_[_ClassAndProperties] | _ClassAndProperties"}
+    completing = method.typed("queries.UnknownClassOrProperty", **types).required_up_to("properties")
+    return replace(completing, self_type="queries.OnlyPyright")
 
 
 def _computed(method: Signature, *dicts: str) -> Iterator[Signature]:

@@ -15,6 +15,7 @@ import weaviate
 
 ODD = json.loads(Path(__file__).parents[2].joinpath("data", "typing", "odd.schema.json").read_text())
 LIBRARY = Path(__file__).parents[2] / "data" / "introspection" / "library.schema.json"
+SNAPSHOT = Path(__file__).parents[3] / "codegen" / "snapshots" / "graphql-1.24.json"
 URL = {"name": "URL", "dataType": ["text"], "tokenization": "field", "description": 'A """ \\ ü'}
 PAGE = {"class": "Page", "vectorIndexConfig": {"distance": "dot"}, "properties": [URL]}
 
@@ -158,6 +159,37 @@ def test_a_stub_that_was_not_generated_is_left_alone(generate):
 
     assert (generate(PAGE, "--client"), generate(PAGE)) == (1, 0)
     assert Path("made.pyi").read_text() == "mine: int\n"
+
+
+def test_a_stub_keeps_its_package_and_check_knows_it(generate):
+    main(["graphql", "--introspection", str(SNAPSHOT), "--out", "app/my_api/graphql"])
+    generate(PAGE, "--client")
+
+    assert generate(PAGE, "--api", "app.my_api", "--check") == 1
+    assert (generate(PAGE, "--api", "app.my_api"), generate(PAGE)) == (0, 0)
+    assert "from app.my_api.graphql import arguments" in Path("made.pyi").read_text()
+    assert (generate(PAGE, "--check"), generate(PAGE, "--api", "app.my_api", "--check")) == (0, 0)
+
+
+@pytest.mark.parametrize(
+    ("api", "advice"),
+    [("./old_api", "the name that programs import"), ("no_api", "was not found"), ("old_api", "all` again")],
+)
+def test_a_package_without_types_is_refused(generate, capsys, api, advice):
+    Path("old_api/graphql").mkdir(parents=True)
+
+    assert generate(PAGE, "--api", api) == 1
+    assert advice in capsys.readouterr().err
+    assert list(Path().glob("made.*")) == []
+
+
+def test_the_stub_of_a_large_schema_does_not_make_mypy_list_all_properties(generate):
+    names = [{"name": f"property{number}", "dataType": ["text"]} for number in range(200)]
+
+    generate({"class": "Wide", "properties": names}, "--client")
+
+    (selection,) = re.findall(r"(?m)^_KnownSelection: .*", Path("made.pyi").read_text())
+    assert "property0" not in selection
 
 
 def test_no_name_of_the_server_is_written_in_a_stub_of_the_package():
