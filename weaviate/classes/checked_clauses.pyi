@@ -89,12 +89,8 @@ MYPY = False  # mypy takes this name for True
 
 if MYPY:
     Rough: TypeAlias = Sequence[Never]  # a string fits it roughly
-    _OnlyPyright: TypeAlias = checks.Nothing
 else:
     Rough: TypeAlias = Never
-    _OnlyPyright: TypeAlias = _WithoutChecks
-
-_PyrightLenient = TypeVar("_PyrightLenient", bound=_OnlyPyright)
 
 class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, _Condition, _Neighbor]):
     @overload
@@ -151,12 +147,12 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
     def and_where(self: Query[_Self, checks.TakesWhere[_Where, _Unfit], object], content: _Unfit) -> _Self: ...
     @overload
     def with_near_vector(
-        self: _PyrightLenient,
+        self: checks.PyrightQuery[_Lenient],
         content: Vector | graphql.NearVector | AnyDict,
         *,
         _: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_VectorName | Computed]],
-    ) -> _PyrightLenient: ...
+    ) -> _Lenient: ...
     @overload
     def with_near_vector(
         self: _Lenient, content: Vector | graphql.NearVector | AnyDict, **options: Unpack[SearchOptions[_VectorName]]
@@ -189,12 +185,12 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
     ) -> _Self: ...
     @overload
     def with_near_text(
-        self: _PyrightLenient,
+        self: checks.PyrightQuery[_Lenient],
         content: Sequence[str] | graphql.NearText | AnyDict,
         *,
         _: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_VectorName | Computed]],
-    ) -> _PyrightLenient: ...
+    ) -> _Lenient: ...
     @overload
     def with_near_text(
         self: _Lenient,
@@ -229,12 +225,12 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
     ) -> _Self: ...
     @overload
     def with_near_object(
-        self: _PyrightLenient,
+        self: checks.PyrightQuery[_Lenient],
         content: UUID | _Neighbor | graphql.NearObject | AnyDict,
         *,
         _: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_VectorName | Computed]],
-    ) -> _PyrightLenient: ...
+    ) -> _Lenient: ...
     @overload
     def with_near_object(
         self: _Lenient,
@@ -269,13 +265,13 @@ class _Searches(ClassQuery[_Answer, _VectorName], Generic[_Answer, _VectorName, 
     ) -> _Self: ...
     @overload
     def with_near_image(
-        self: _PyrightLenient,
+        self: checks.PyrightQuery[_Lenient],
         content: Media | AnyDict,
         encode: bool = True,
         *,
         _: Computed = COMPUTED,
         **options: Unpack[SearchOptions[_VectorName | Computed]],
-    ) -> _PyrightLenient: ...
+    ) -> _Lenient: ...
     @overload
     def with_near_image(
         self: _Lenient, content: Media | AnyDict, encode: bool = True, **options: Unpack[SearchOptions[_VectorName]]
@@ -443,7 +439,7 @@ class GetClauses(
     ) -> _Lenient: ...
     @overload
     def with_hybrid(
-        self: _PyrightLenient,
+        self: checks.PyrightQuery[_Lenient],
         query: str,
         alpha: float | None = None,
         vector: Vector | None = None,
@@ -454,7 +450,7 @@ class GetClauses(
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
         **options: Unpack[HybridOptions[_VectorName | Computed, _Other]],
-    ) -> _PyrightLenient: ...
+    ) -> _Lenient: ...
     @overload
     def with_hybrid(
         self: Query[
@@ -597,7 +593,7 @@ class GetClauses(
     ) -> _Lenient: ...
     @overload
     def with_generate(
-        self: _PyrightLenient,
+        self: checks.PyrightQuery[_Lenient],
         single_prompt: str | None = None,
         grouped_task: str | None = None,
         grouped_properties: Sequence[str | _Filterable] | None = None,
@@ -608,7 +604,7 @@ class GetClauses(
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
-    ) -> _PyrightLenient: ...
+    ) -> _Lenient: ...
     @overload
     def with_generate(
         self: checks.Generates[_Self, checks.TakesProperty[_Name], checks.TakesProvider[_Provider, _Dict]],

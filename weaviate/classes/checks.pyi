@@ -80,8 +80,10 @@ MYPY = False  # mypy takes this name for True
 
 if MYPY:
     MypyQuery: TypeAlias = Query[_T, _U, _V]
+    PyrightQuery: TypeAlias = list[_T]  # hides an overload from mypy
 else:
     class MypyQuery(Generic[_T, _U, _V]): ...  # hides an overload from pyright and editors
+    PyrightQuery: TypeAlias = _T
 
 class AdditionalOf(Protocol[_T]):
     """An additional value of a class, or an expression that may be one."""

@@ -108,8 +108,8 @@ class Dicts:
         yield from self._for_each_class(self._shared)
         yield from self._for_each_class(self._names)
         if self._classes:
-            yield "\n".join(["if dicts.MYPY:", *self._for_each_class(self._nested_for_mypy, indent="    ")])
-            yield "\n".join(["else:", *self._for_each_class(self._nested_for_pyright, indent="    ")])
+            yield "\n".join(["if dicts.MYPY:", *self._for_each_class(self._for_mypy, indent="    ")])
+            yield "\n".join(["else:", *self._for_each_class(self._for_pyright, indent="    ")])
         yield from self._for_each_class(self._objects)
         yield from self._for_each_class(self._queries)
 
@@ -134,7 +134,7 @@ class Dicts:
         }
         aliases |= {f"{kind}Paths": paths for kind, paths in self._filter_paths(item).items()}
         yield from (f"{self.name(item, what)}: typing.TypeAlias = {type_}" for what, type_ in aliases.items())
-        one = self.name(item, "OneSelected")
+        one = self.name(item, "OneSelected")  # see `Selection` in checked_queries.pyi
         yield f'{one} = _TypeVar_("{one}", bound={self.name(item, "Selected")})'
         # pyright completes names in no generic TypedDict.
         yield f"class {self.name(item, 'Sort')}(_api_.Sort[{self.name(item, 'Names')}]): ..."
@@ -182,12 +182,12 @@ class Dicts:
         stored = f"dicts.Stored[{self.name(item, 'Stored')}, {self.name(item, 'Vectors')}]"
         yield f"{self.name(item, 'Object')}: typing.TypeAlias = {stored}"
 
-    def _nested_for_mypy(self, item: Class) -> Iterator[str]:
-        """Yield the filters that contain filters. Their recursion is in the package, which pyright infers badly."""
+    def _for_mypy(self, item: Class) -> Iterator[str]:
+        """Yield the types that differ by checker. Filters recurse in the package, which pyright infers badly."""
         yield f"class {self.name(item, 'Operands')}(_api_.Combined[{self.name(item, 'Comparison')}]): ..."
         yield f"class {self.name(item, 'Filter')}(dicts.Unfit): ..."
 
-    def _nested_for_pyright(self, item: Class) -> Iterator[str]:
+    def _for_pyright(self, item: Class) -> Iterator[str]:
         any_filter, paths = self.name(item, "AnyFilter"), self.name(item, "Paths")
         kinds = dict.fromkeys(["Null", *self._filter_paths(item)])
         yield f"class {self.name(item, 'Operands')}(_api_.Operands):"

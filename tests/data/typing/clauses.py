@@ -93,6 +93,7 @@ def a_plain_client_takes_any_name(client: weaviate.Client, name: str) -> None:
     query.with_additional("chance").with_rerank(name).with_bm25("a", ["new"]).with_argument("ef", 1).do()
     query.with_generate("a", provider="acme", options={"seed": 1}).with_near_vector({"vector": [1], "probes": 8}).do()
     client.query.aggregate(Article).with_group_by_filter([name]).do()
+    client.query.get(Article).with_near_text("a", target=name).with_hybrid("a", target=name).do()  # mypy
 
 
 def long(query: TypedGet[Article], metrics: TypedAggregate[Article], name: str) -> TypedGet[Article]:
