@@ -71,7 +71,7 @@ OFFERED = {
 }
 ONLY = {
     "text property": {"agg", "asc", "boost", "desc", "is_null", "length", "like", "name", "path"}
-    | {"contains_all", "contains_any", "contains_none"},
+    | {"contains_all", "contains_any", "contains_none", "has_words"},
     "reference": {"count", "is_null", "name", "on", "path"},
     "vector names": {"body_vector", "title_vector"},
     "class names": {"Article", "Author", "Category", "Journal"},
