@@ -137,7 +137,7 @@ def generate(api: WholeApi, like: Path | None = None) -> Files:
     """Return the files of the package. `like` is a package to compare with: snapshots that it lacks are left out."""
     known = api.known if like is None else package.known_to(like / "graphql", api.known)
     parts = {
-        "rest": rest.generate(api.rest, api.served, shares_unset=True),
+        "rest": rest.generate(api.rest, api.served, shares_unset=True, documents_fields=True),
         "graphql": package.generate([without(api.queries, api.lost)], [without(each, api.lost) for each in known]),
         "messages": messages.generate(api.messages),
     }

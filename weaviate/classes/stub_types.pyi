@@ -21,6 +21,7 @@ from weaviate.batch.settings import Callback, WeaviateErrorRetryConf
 from weaviate.classes import checked_dicts as dicts
 from weaviate.classes import checked_queries as queries
 from weaviate.classes import selected_queries as selected
+from weaviate.classes.checked_rest import AsyncRest, Rest
 from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNames, Computed
 from weaviate.classes.expressions import Condition
 from weaviate.classes.queries import Selection
@@ -70,6 +71,7 @@ __all__ = [
     "AsyncProperty",
     "AsyncQuery",
     "AsyncReference",
+    "AsyncRest",
     "AsyncRestT_co",
     "AsyncSchema",
     "Backup",
@@ -103,6 +105,7 @@ __all__ = [
     "Query",
     "Reference",
     "ReferenceExpression",
+    "Rest",
     "RestT_co",
     "RestoreOptions",
     "Retry",

@@ -16,6 +16,18 @@ def api_import(api: str | None) -> str:
     return f"from {_INSTALLED if api is None else f'{api}.graphql'} import arguments as _api_\n"
 
 
+def rest_types(api: str | None) -> str:
+    """Return the lines of a stub that declare `_Rest_` and `_AsyncRest_`, the types of `client.rest`."""
+    if api is None:
+        return f"from {_INSTALLED} import AsyncRest as _AsyncRest_, Rest as _Rest_\n"
+    return (
+        f"import {api} as _package_\n"
+        f"from {api}.rest import checked as _checked_\n"
+        "class _Rest_(_checked_.RestApi, _package_.RestApi): ...\n"
+        "class _AsyncRest_(_checked_.AsyncRestApi, _package_.AsyncRestApi): ...\n"
+    )
+
+
 def api_of(stub: str) -> str | None:
     """Return the package that a stub was generated for, or None for the installed types."""
     found = re.search(r"^from ([\w.]+)\.graphql import arguments as _api_$", stub, re.MULTILINE)
@@ -34,7 +46,7 @@ def check_api(api: str, stub: Path) -> None:
             f"the package {api} of --api was not found: write it with `weaviate-codegen all`. "
             f"To use the installed types, delete {stub.name} and give --client without --api"
         )
-    if not found[0].joinpath("arguments.pyi").is_file():
+    if not all(found[0].parent.joinpath(name).is_file() for name in ("graphql/arguments.pyi", "rest/checked.pyi")):
         raise CodegenError(
             "the package is from before version 0.6.0: run `weaviate-codegen all` again", found[0].parent
         )

@@ -8,7 +8,7 @@ import re
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
-from weaviate_codegen.classes.api_package import api_import, api_of, check_api
+from weaviate_codegen.classes.api_package import api_import, api_of, check_api, rest_types
 from weaviate_codegen.classes.class_settings import stored_name
 from weaviate_codegen.classes.module import class_sources, is_strict, literal, module, read_module
 from weaviate_codegen.classes.module_check import differences
@@ -149,7 +149,7 @@ def stub(classes: Sequence[Class], api: str | None = None) -> str:
     imports = "".join(sorted(f"{line}\n" for name, line in sources.imports.items() if name in used))
     if any(item.is_strict for item in classes):
         imports = _STRICT_IMPORT + imports
-    return f"{header('classes')}{_digest(classes)}{_TOP}{api_import(api)}{imports}\n{body}"
+    return f"{header('classes')}{_digest(classes)}{_TOP}{api_import(api)}{imports}{rest_types(api)}\n{body}"
 
 
 def _schema_names(classes: Sequence[Class], dicts: Dicts) -> Iterator[str]:
@@ -251,6 +251,8 @@ def _clients(prefix: str, sources: Sources) -> Iterator[str]:
     yield f"class {prefix}TypedClient(_{prefix}Client_{rest}):"
     yield f'    """`weaviate.{prefix}Client`, whose calls are checked against the schema."""'
     yield from _attributes("Client", prefix, "queries.TenantMissing, _ClassWithoutTenants")
+    yield f"    rest: _{prefix}Rest_"
+    yield f"    def __rest__(self, api: _{prefix}RestT_co_, /) -> _{prefix}RestT_co_: ..."
     with_tenant = options.required_keyword("tenant", "str").typed(f"{prefix}TenantClient{rest}")
     without_tenant = options.required_keyword("tenant", "str | None").typed(f"{prefix}TypedClient{rest}")
     yield from _method([with_tenant, without_tenant, options.without("tenant")])

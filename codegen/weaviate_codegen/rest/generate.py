@@ -12,6 +12,7 @@ from collections import Counter
 from contextlib import redirect_stdout
 from functools import partial
 from importlib import metadata
+from itertools import product
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, cast
 
@@ -49,19 +50,27 @@ _RESERVED = (
 
 
 def generate(
-    document: Mapping[str, Any], served: Mapping[str, Any] | None = None, *, shares_unset: bool = False
+    document: Mapping[str, Any],
+    served: Mapping[str, Any] | None = None,
+    *,
+    shares_unset: bool = False,
+    documents_fields: bool = False,
 ) -> Files:
     """Return the files of the package for a normalized OpenAPI document.
 
     `served` is the document as the server has it, with summaries. `shares_unset` uses the installed `UNSET`.
+    `documents_fields` gives the fields of models the descriptions that `served` has.
     """
     check_tools()
     names = name_operations(document)
     check_properties(document)
     version: str = document["info"]["version"]
+    prepared = _prepare(document, names)
+    if documents_fields:
+        _add_descriptions(prepared, served or {}, names)
     with tempfile.TemporaryDirectory(prefix="weaviate-codegen-") as folder:
         package = Path(folder) / "package"
-        project = _project(_prepare(document, names), package)
+        project = _project(prepared, package)
         cast("Json", project.env.globals).update(
             summary=partial(summary, served=served or {}), shares_unset=shares_unset
         )
@@ -122,6 +131,31 @@ def _prepare(document: Mapping[str, Any], names: tuple[OperationName, ...]) -> J
         operation["operationId"] = name.module
         operation["tags"] = [name.tag]
     return prepared
+
+
+def _add_descriptions(prepared: Json, served: Mapping[str, Any], names: tuple[OperationName, ...]) -> None:
+    """Copy the descriptions of properties: those of the named schemas, and of the bodies that have no name."""
+    for name, schema in prepared["components"]["schemas"].items():
+        _describe(schema, served.get("definitions", {}).get(name, {}))
+    for name in names:
+        source = served.get("paths", {}).get(name.path, {}).get(name.method.lower(), {})
+        bodies = [each["schema"] for each in source.get("parameters", ()) if each.get("in") == "body"]
+        contents = prepared["paths"][name.path][name.method.lower()].get("requestBody", {}).get("content", {})
+        for content, body in product(contents.values(), bodies):
+            _describe(content["schema"], body)
+
+
+def _describe(schema: Json, source: Mapping[str, Any]) -> None:
+    if isinstance(source.get("description"), str):
+        if "$ref" in schema:  # a reference can't have other keys
+            schema["allOf"] = [{"$ref": schema.pop("$ref")}]
+        schema["description"] = source["description"]
+    for name, inner in schema.get("properties", {}).items():
+        _describe(inner, source.get("properties", {}).get(name, {}))
+    for inner, served in zip(schema.get("allOf", ()), source.get("allOf", ()), strict=False):
+        _describe(inner, served)
+    if "items" in schema:
+        _describe(schema["items"], source.get("items", {}))
 
 
 def _project(document: Json, package: Path) -> Project:
@@ -186,7 +220,12 @@ def _build(project: Project, views: Mapping[str, OperationView], version: str) -
 
 
 def _extra_modules(project: Project, views: list[OperationView]) -> None:
-    """Add the modules that openapi-python-client does not have: `operation`, `operations` and the facades."""
+    """Add the modules that openapi-python-client does not have: `operation`, `operations`, `checked`, facades."""
+    from weaviate_codegen.rest.checked_bodies import CheckedBodies
+
+    checked = CheckedBodies(project.openapi.models, views)
+    _render(project, "checked.pyi", "checked.pyi", tags=checked.tags, dicts=checked.dicts)
+    _render(project, "computed_body.pyi", "computed_body.pyi")
     _render(project, "operation.py", "operation.py")
     uses = Counter(view.name.module for view in views)  # a name that two tags have is only found below its tag
     names = sorted((view.name for view in views if uses[view.name.module] == 1), key=lambda name: name.module)
@@ -231,7 +270,7 @@ def _verify(files: Mapping[str, bytes], views: Iterable[OperationView]) -> None:
     for name in sorted(found - expected.keys()):
         raise CodegenError(f"openapi-python-client generated {name}, which belongs to no operation")
     for name, content in files.items():
-        if name.endswith(".py"):
+        if name.endswith((".py", ".pyi")):
             try:
                 compile(content, name, "exec", dont_inherit=True)
             except SyntaxError as error:

@@ -19,9 +19,13 @@ def summary(name: OperationName, served: Mapping[str, Any]) -> str:
     """Return a sentence that is safe in a docstring, or "". `served` is the document as the server has it."""
     operation = served.get("paths", {}).get(name.path, {}).get(name.method.lower(), {})
     text = _OF_SNAPSHOTS.get(name.operation_id) or str(operation.get("summary") or "")
-    plain = "".join(char if char.isprintable() else " " for char in text).replace("\\", "/").replace('"', "'")
-    line = textwrap.shorten(plain, 105, placeholder=" ...")
+    line = textwrap.shorten(safe_text(text), 105, placeholder=" ...")
     return line if not line or line.endswith(".") else f"{line}."
+
+
+def safe_text(text: str) -> str:
+    """Return a text of the server without the characters that could end a docstring."""
+    return "".join(char if char.isprintable() else " " for char in text).replace("\\", "/").replace('"', "'")
 
 
 _OF_SNAPSHOTS = {

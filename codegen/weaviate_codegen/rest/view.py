@@ -5,6 +5,7 @@ The generated code reads leniently: null counts as missing, and a value of an un
 
 from __future__ import annotations
 
+import textwrap
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
@@ -12,6 +13,7 @@ from openapi_python_client.parser.properties import LiteralEnumProperty, ModelPr
 from openapi_python_client.parser.properties.list_property import ListProperty
 
 from weaviate_codegen.errors import CodegenError
+from weaviate_codegen.rest.summaries import safe_text
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
@@ -37,6 +39,7 @@ class FieldView:
     required: bool
     read: str
     write: str
+    documentation: str
 
     @property
     def always(self) -> bool:
@@ -79,13 +82,14 @@ class AnswerView:
 
 @dataclass(frozen=True, slots=True)
 class OperationView:
-    """An operation, for its module and for the facade."""
+    """An operation, for its module and for the facade. `body_model` is the class of the body or its items, or ""."""
 
     name: OperationName
     path: tuple[ParameterView, ...]
     query: tuple[ParameterView, ...]
     headers: tuple[ParameterView, ...]
     body: str | None
+    body_model: str
     body_required: bool
     answers: tuple[AnswerView, ...]
     models_read: tuple[tuple[str, str], ...]
@@ -104,20 +108,29 @@ class OperationView:
 
 def model_view(model: ModelProperty) -> ModelView:
     """Return the template data of a model."""
-    properties = sorted(
-        [*(model.required_properties or ()), *(model.optional_properties or ())], key=lambda item: str(_text(item))
-    )
+    properties = properties_of(model)
     more = model.additional_properties
     needed = [*properties, *([more] if more is not None else [])]
     return ModelView(
         name=model.class_info.name,
         fields=tuple(_field(item) for item in properties),
-        additional_type="Any" if more is None else _type(more),
+        additional_type="Any" if more is None else type_of(more),
         additional_read="value" if more is None else _read(more, "value"),
         additional_write="value" if more is None else _write(more, "value"),
         models=_classes(needed, ModelProperty, apart_from=model.class_info),
         enums=_classes(needed, LiteralEnumProperty),
     )
+
+
+def properties_of(model: ModelProperty) -> list[PropertyProtocol]:
+    """Return the properties of a model, sorted by name."""
+    return sorted([*(model.required_properties or ()), *(model.optional_properties or ())], key=name_of)
+
+
+def documentation_of(item: PropertyProtocol) -> str:
+    """Return the description of a property as the text of a docstring, or ""."""
+    text = "" if item.description is None else item.description.get_untrusted_value()
+    return "\n    ".join(textwrap.wrap(safe_text(text), 110, break_long_words=False, break_on_hyphens=False))
 
 
 def operation_view(endpoint: Endpoint, name: OperationName) -> OperationView:
@@ -136,8 +149,8 @@ def operation_view(endpoint: Endpoint, name: OperationName) -> OperationView:
             kind = ("None", "None", True)
         else:
             results.append(response.prop)
-            typed = isinstance(response.prop, ModelProperty) or _type(response.prop) == "Any"
-            kind = (_type(response.prop), _read_answer(response.prop, name.operation_id), typed)
+            typed = isinstance(response.prop, ModelProperty) or type_of(response.prop) == "Any"
+            kind = (type_of(response.prop), _read_answer(response.prop, name.operation_id), typed)
         groups.setdefault(kind, []).append(first)
     if not groups:
         raise CodegenError("the operation has no success response", name.pointer)
@@ -147,9 +160,10 @@ def operation_view(endpoint: Endpoint, name: OperationName) -> OperationView:
     return OperationView(
         name=name,
         path=tuple(_parameter(item) for item in endpoint.path_parameters),
-        query=tuple(_parameter(item) for item in sorted(endpoint.query_parameters, key=_text)),
-        headers=tuple(_parameter(item) for item in sorted(endpoint.header_parameters, key=_text)),
+        query=tuple(_parameter(item) for item in sorted(endpoint.query_parameters, key=name_of)),
+        headers=tuple(_parameter(item) for item in sorted(endpoint.header_parameters, key=name_of)),
         body=None if body is None else _body_type(body),
+        body_model="".join(model for _, model in _classes([] if body is None else [body], ModelProperty)),
         body_required=body is not None and body.required,
         answers=tuple(AnswerView(tuple(sorted(group)), *kind) for kind, group in sorted(groups.items())),
         models_read=_classes(results, ModelProperty),
@@ -158,12 +172,12 @@ def operation_view(endpoint: Endpoint, name: OperationName) -> OperationView:
 
 
 def _field(item: PropertyProtocol) -> FieldView:
-    kind = _type(item)
+    kind = type_of(item)
     if not item.required or isinstance(item, ListProperty):
         kind += " | Unset" if kind != "Any" else ""
-    taken = f'take("{_text(item)}", None)'
+    taken = f'take("{name_of(item)}", None)'
     return FieldView(
-        name=_text(item),
+        name=name_of(item),
         python_name=item.python_name,
         type=kind,
         required=item.required,
@@ -171,30 +185,32 @@ def _field(item: PropertyProtocol) -> FieldView:
         if item.required
         else f"UNSET if (value := {taken}) is None else {_read(item, 'value')}",
         write=_write(item, f"self.{item.python_name}"),
+        documentation=documentation_of(item),
     )
 
 
 def _parameter(item: PropertyProtocol) -> ParameterView:
-    kind = f"Sequence[{_type(item.inner_property)}]" if isinstance(item, ListProperty) else _type(item)
+    kind = f"Sequence[{type_of(item.inner_property)}]" if isinstance(item, ListProperty) else type_of(item)
     name = f"{item.python_name}_" if item.python_name in _FUNCTION_NAMES else str(item.python_name)
-    return ParameterView(_text(item), name, kind, item.required)
+    return ParameterView(name_of(item), name, kind, item.required)
 
 
-def _type(item: PropertyProtocol) -> str:
+def type_of(item: PropertyProtocol) -> str:
+    """Return the Python type of a property."""
     if isinstance(item, ListProperty):
-        return f"list[{_type(item.inner_property)}]"
+        return f"list[{type_of(item.inner_property)}]"
     if isinstance(item, ModelProperty | LiteralEnumProperty):
         return item.class_info.name
     name = item.get_base_type_string().as_unembedded_code()
     if name not in _PLAIN:
-        raise CodegenError(f"the property {_text(item)!r} has the type {name!r}, which the templates do not support")
+        raise CodegenError(f"the property {name_of(item)!r} has the type {name!r}, which the templates do not support")
     return name
 
 
 def _body_type(item: PropertyProtocol) -> str:
     if isinstance(item, ListProperty):
         return f"Sequence[{_body_type(item.inner_property)}]"
-    return f"{_type(item)} | Mapping[str, Any]" if isinstance(item, ModelProperty) else _type(item)
+    return f"{type_of(item)} | Mapping[str, Any]" if isinstance(item, ModelProperty) else type_of(item)
 
 
 def _read(item: PropertyProtocol, source: str) -> str:
@@ -241,6 +257,7 @@ def _classes(
     return tuple(sorted(found))
 
 
-def _text(item: PropertyProtocol) -> str:
+def name_of(item: PropertyProtocol) -> str:
+    """Return the name that a property has on the server."""
     name = item.name
     return name if isinstance(name, str) else name.get_untrusted_value()
