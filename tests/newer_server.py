@@ -101,17 +101,19 @@ def protoc(folder, *options):
 
 
 def swagger():
-    """A small document with one operation that Weaviate 1.39 has, and one that it lacks."""
+    """A small document with one operation that Weaviate 1.39 has, and two that it lacks."""
 
     def operation(name, summary):
         schema = {"$ref": "#/definitions/Meta"}
         return {"operationId": name, "summary": summary, "responses": {"200": {"schema": schema}}}
 
+    motto = {"type": "string", "description": 'What the server """says\\'}
+    body = {"name": "body", "in": "body", "required": True, "schema": {"$ref": "#/definitions/Meta"}}
     paths = {
-        "/meta": {"get": operation("meta.get", "")},
+        "/meta": {"get": operation("meta.get", ""), "put": operation("meta.put", "") | {"parameters": [body]}},
         "/search/bm25": {"get": operation("search.bm25", 'Find """words\\')},
     }
-    meta = {"type": "object", "properties": {"version": {"type": "string"}, "motto": {"type": "string"}}}
+    meta = {"type": "object", "properties": {"version": {"type": "string"}, "motto": motto}}
     return {
         "swagger": "2.0",
         "info": {"version": "1.99.2"},

@@ -91,6 +91,14 @@ def test_it_says_what_is_new(api):
     } <= set(map(str.strip, api.report.splitlines()))
 
 
+@pytest.mark.parametrize("file", ["models/meta.py", "checked.pyi"])
+def test_fields_have_the_descriptions_of_the_server(api, file):
+    lines = (Path(api.__file__).parent / "rest" / file).read_text().splitlines()
+
+    field = next(number for number, line in enumerate(lines) if line.startswith("    motto: "))
+    assert lines[field + 1] == '    """What the server \'\'\'says/"""'
+
+
 def test_without_definitions_it_says_which_it_took_and_a_check_finds_the_difference(newer, api, capsys):
     status, printed = run(newer.url, Path(api.__file__).parent, "--check")
 

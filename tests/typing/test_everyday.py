@@ -30,7 +30,7 @@ client, aclient, article, uuid, now = TypedClient(), AsyncTypedClient(), Article
 metrics = client.query.aggregate(Article).do()[0]
 query = client.query.get({})
 """
-MARKED = ("typed_client.py", "everyday.py", "computed.py", "clauses.py")
+MARKED = ("typed_client.py", "everyday.py", "computed.py", "clauses.py", "rest_bodies.py")
 """Programs in which both checkers flag the lines with "# mistake", and each those with its name."""
 SCREEN = 24 * 80
 FIRST_LINE = START.count("\n") + 1

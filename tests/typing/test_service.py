@@ -31,14 +31,13 @@ GROUPS = {"wrong": WRONG, "corrected": CORRECTED, "right": PIECES["right"]}
 SCHEMA = DATA / "service.schema.json"
 MARKED = "strict_results.py"
 
-WAITING_WRONG = {"key of a REST body", "value of a REST body"}
 WAITING_RIGHT = {"object with its uuid", "import by a key"}
 WAITING_CORRECTED = {"number for a uuid", "key of another class"}
 """Pieces for what the package does not have yet."""
 
 NEED_STRICT = set(list(WRONG)[:21])
 """The first 17 mistakes read what was not selected, and the next 4 compare words."""
-MISSED = {"loose": NEED_STRICT | WAITING_WRONG, "strict": WAITING_WRONG}
+MISSED = {"loose": NEED_STRICT, "strict": set[str]()}
 MISSED_BY_MYPY = {"property of a dict sort"}
 REFUSED = {
     "loose": {"formatted score", "threshold on a distance"},

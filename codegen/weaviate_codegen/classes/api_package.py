@@ -46,7 +46,7 @@ def check_api(api: str, stub: Path) -> None:
             f"the package {api} of --api was not found: write it with `weaviate-codegen all`. "
             f"To use the installed types, delete {stub.name} and give --client without --api"
         )
-    if not all(found[0].parent.joinpath(name).is_file() for name in ("graphql/arguments.pyi", "rest/checked.pyi")):
+    if not found[0].joinpath("arguments.pyi").is_file():
         raise CodegenError(
             "the package is from before version 0.6.0: run `weaviate-codegen all` again", found[0].parent
         )
