@@ -217,7 +217,7 @@ def test_it_is_typed_and_holds_nothing_else():
         path.name for path in GENERATED.rglob("*") if path.is_file() and path.suffix != ".py" and path.suffix != ".pyc"
     }
 
-    assert others == {"py.typed"}
+    assert others == {"checked.pyi", "computed_body.pyi", "py.typed"}
 
 
 def test_imports_are_relative_or_from_the_standard_library_and_attrs_in_models():
