@@ -49,6 +49,10 @@ GAINED_IN_RESULTS = [
     'client.query.get("Article").do()["data"]["Get"]["Article"][0]["_additional"]["chance"] > <<"0.5"~0.5>>',
     'client.query.aggregate("Article").do()["data"]["Aggregate"]["Article"][0]["price"]["<<devation~deviation>>"]',
 ]
+GAINED_IN_REST = [
+    'client.rest.meta.put(body={"<<moto~motto>>": "a"})',
+    "plain: my_api.RestApi = client.rest; client.rest.search.bm25().<<moto~motto>>",
+]
 
 
 @pytest.mark.tools
@@ -85,7 +89,7 @@ def test_type_checkers_know_what_a_package_has_gained(tmp_path):
         assert main(["classes", "--url", server.url, "--api", "my_api", "--out", str(tmp_path / "newer.py")]) == 0
     (tmp_path / "program.py").write_text(TYPED)
     lines = [f"client.query.get({subject}).{clause}" for subject in ("Article", '"Article"') for clause in GAINED]
-    lines += GAINED_IN_RESULTS
+    lines += GAINED_IN_RESULTS + GAINED_IN_REST
     for name, part in ("right", r"\2"), ("wrong", r"\1"):
         (tmp_path / f"{name}.py").write_text(START + re.sub("<<(.*?)~(.*?)>>", part, "\n".join(lines)))
     mistakes = {("wrong.py", number) for number, _ in enumerate(lines, START.count("\n") + 1)}
