@@ -9,6 +9,8 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
+from weaviate.types import is_list, is_object
+
 _REFERENCE = re.compile(r"\w+(\.\w+)*:\w+(\.\w+)*")
 
 
@@ -30,15 +32,15 @@ def load_python_schema(source: str) -> Any:
     except (Exception, SystemExit) as error:
         raise ValueError(f"{source} can't be loaded: {type(error).__name__}: {error}") from error
     try:
-        document = json.loads(json.dumps(value, default=dict))
+        document: Any = json.loads(json.dumps(value, default=dict))
     except (TypeError, ValueError):
         document = None
-    if not isinstance(document, dict | list):
-        raise ValueError(  # noqa: TRY004 - the caller gave a text
+    if not (is_object(document) or is_list(document)):
+        raise ValueError(
             f"{source} must be a schema, a class or a list of classes, made of dicts, lists, strings and numbers. "
             f"It is {value!r:.80}"
         )
-    return {"classes": document} if isinstance(document, list) else document
+    return {"classes": document} if is_list(document) else document
 
 
 def _imported(module: str) -> Any:

@@ -60,7 +60,7 @@ class CheckedBodies:
 
     def __init__(self, models: Iterable[ModelProperty], views: Iterable[OperationView]) -> None:
         # A property that refers to a model may be a copy from before the model got its fields.
-        self._fields = {model.class_info.name: properties_of(model) for model in models}
+        self._fields = {str(model.class_info.name): properties_of(model) for model in models}
         self._needed: list[str] = []
         by_tag: dict[str, list[Overloads]] = {}
         for view in sorted(views, key=lambda view: (view.name.tag, view.name.function)):
