@@ -1,6 +1,7 @@
 """Prints what `TypedClient` costs for 200 classes of 25 properties: `python -m tests.typing.large_schema`.
 
 Each class has a named vector and two references, and every fourth has tenants. The program makes 60 calls and a mistake.
+Arguments, such as `--strict`, go to the generator.
 """
 
 from __future__ import annotations
@@ -44,8 +45,8 @@ def cpu_seconds() -> float:
 def main(folder: Path) -> None:
     schema = folder / "schema.json"
     schema.write_text(json.dumps({"classes": [definition(number) for number in range(CLASSES)]}))
-    codegen(["classes", f"--schema={schema}", f"--out={folder}/plain.py"])
-    codegen(["classes", f"--schema={schema}", f"--out={folder}/large.py", "--client"])
+    codegen(["classes", f"--schema={schema}", f"--out={folder}/plain.py", *sys.argv[1:]])
+    codegen(["classes", f"--schema={schema}", f"--out={folder}/large.py", "--client", *sys.argv[1:]])
     start = 'import large\nclient = large.TypedClient().with_options(tenant="a")\nclient.query.get("Thing99", ["no"])\n'
     folder.joinpath("program.py").write_text(start + "".join(map(CALLS.format, range(9, CLASSES, 10))))
     for name, options in ("mypy", {"cache": folder / "cache"}), ("basedpyright", dict[str, Path]()):

@@ -26,7 +26,8 @@ def on_a_plain_client(client: Client, wanted: list[Selectable[Ticket]], anything
     client.query.get(Ticket, wanted).do()[0].body
     client.query.get(Ticket, [Ticket.subject, *wanted]).do()[0].body
     client.query.get(Ticket, [Ticket.subject, anything]).do()[0].body  # basedpyright
-    client.query.get(Ticket, [Ticket.uuid, Ticket.subject]).do()[0].subject
+    client.query.get(Ticket, [Ticket.uuid, Ticket.subject]).do()[0].body
+    client.query.get(Ticket, [Ticket, Ticket.customer]).do()[0].screenshot  # basedpyright
 
 
 async def with_asyncio(client: AsyncClient) -> None:
@@ -130,10 +131,21 @@ def names_that_other_things_have(client: Client, uuid: str) -> None:
     assert_type(query.with_where(Contact.friend.on(Contact).uuid == uuid).do()[0].uuid, str | None)
 
 
-def the_ways_out(client: Client, flag: bool) -> None:
-    def visible(query: TypedGet[Ticket]) -> TypedGet[Ticket]:
-        return query.and_where(Ticket.status == "open")
+def visible(query: TypedGet[Ticket]) -> TypedGet[Ticket]:
+    return query.and_where(Ticket.status == "open")
 
+
+def right_but_refused(client: Client) -> None:
+    search = client.query.get(Ticket, [Ticket.subject])
+    search = search.with_additional(Ticket.additional.score)
+    search.do()[0].additional.score  # mypy
+    search = visible(search)  # mypy
+    hit = client.query.get(Ticket, [Ticket.subject]).do()[0]
+    hit.body = "assigned"
+    hit.body  # mistake
+
+
+def the_ways_out(client: Client) -> None:
     fields: list[Selectable[Ticket]] = [Ticket.subject]
     fields.append(Ticket.body)
     search: TypedGet[Ticket] = client.query.get(Ticket, [Ticket.subject])

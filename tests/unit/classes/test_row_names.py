@@ -160,3 +160,19 @@ def test_a_strict_module_refuses_an_old_name_that_the_server_still_has(write, st
         (WRITES | UPDATES)[write](client, {"word_count": 3}, tmp_path)
 
         assert client.data_object.get_by_id(UUID, class_name="Article")["properties"] == {"wordCount": 3}
+
+
+@pytest.mark.parametrize("write", ["create a pydantic model", "update", "batch", "import a pydantic model"])
+def test_a_strict_module_refuses_none_for_an_old_name(write, strict_article, tmp_path, monkeypatch):
+    monkeypatch.setitem(globals(), "Article", strict_article)
+    with client_with() as client, pytest.raises(ValueError, match="no property 'headline'"):
+        WRITES[write](client, {"headline": None}, tmp_path)
+
+
+def test_a_strict_module_takes_rows_whose_id_and_vector_are_none(strict_article):
+    with client_with() as client:
+        row = {"id": None, "title": "Tides"}
+        client.data_object.create(model_of(row), strict_article)
+
+        rows = [row | {"vector": None}, model_of(row | {"vector": None})]
+        assert [client.batch.import_objects([each], strict_article).failed for each in rows] == [[], []]
