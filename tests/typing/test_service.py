@@ -13,7 +13,6 @@ import tomllib
 from pathlib import Path
 from types import ModuleType
 from typing import Any
-from unittest import mock
 
 import pytest
 from weaviate_codegen.cli import main as codegen
@@ -134,13 +133,15 @@ def test_the_guide_lists_each_piece_that_strict_refuses() -> None:
 
 
 @pytest.mark.parametrize("options", [[], ["--strict"]], ids=["loose", "strict"])
-def test_the_right_pieces_and_the_corrected_mistakes_run(options: list[str], tmp_path: Path) -> None:
+def test_the_right_pieces_and_the_corrected_mistakes_run(
+    options: list[str], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
     codegen(["classes", "--client", *options, f"--schema={SCHEMA}", f"--out={tmp_path / 'service.py'}"])
     module = load(tmp_path / "service.py")
     pieces = PIECES["right"] | {f"corrected {name}": code for name, code in CORRECTED.items()}
     functions: dict[str, Any] = {}
-    with mock.patch.dict(sys.modules, service=module):
-        exec(program("service", pieces)[0], functions)
+    monkeypatch.setitem(sys.modules, "service", module)
+    exec(program("service", pieces)[0], functions)
 
     failures = asyncio.run(run_pieces(module, {name: functions[f"piece_{n}"] for n, name in enumerate(pieces)}))
 
