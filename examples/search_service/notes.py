@@ -26,6 +26,7 @@ class Note(_NoteProperties, wv.Model):
     __collection__ = "Note"
     __multi_tenant__ = True
     __vectors__ = ("meaning",)
+    uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A note of one customer.",
         "moduleConfig": {"generative-openai": {}},

@@ -16,6 +16,7 @@ import typing
 
 from weaviate import classes as wv
 from weaviate.classes.stub_types import dicts, queries
+from weaviate.classes.stub_types import arguments as _api_
 from collections.abc import AsyncIterator as _AsyncIterator_
 from collections.abc import Coroutine as _Coroutine_
 from collections.abc import Iterator as _Iterator_
@@ -78,10 +79,12 @@ from weaviate.classes.stub_types import RestT_co as _RestT_co_
 from weaviate.classes.stub_types import RestoreOptions as _RestoreOptions_
 from weaviate.classes.stub_types import Retry as _Retry_
 from weaviate.classes.stub_types import Schema as _Schema_
+from weaviate.classes.stub_types import Selectable as _Selectable_
 from weaviate.classes.stub_types import Selection as _Selection_
 from weaviate.classes.stub_types import SequenceNotStr as _SequenceNotStr_
 from weaviate.classes.stub_types import Tenant as _Tenant_
 from weaviate.classes.stub_types import TimeoutConfig as _TimeoutConfig_
+from weaviate.classes.stub_types import Typed as _Typed_
 from weaviate.classes.stub_types import UUID as _UUID_
 from weaviate.classes.stub_types import UpdateResult as _UpdateResult_
 from weaviate.classes.stub_types import UuidSource as _UuidSource_
@@ -89,7 +92,6 @@ from weaviate.classes.stub_types import VectorInput as _VectorInput_
 from weaviate.classes.stub_types import VectorSource as _VectorSource_
 from weaviate.classes.stub_types import WeaviateErrorRetryConf as _WeaviateErrorRetryConf_
 from weaviate.classes.stub_types import Where as _Where_
-from weaviate.classes.stub_types import WithVectorNames as _WithVectorNames_
 from weaviate.classes.stub_types import responses as _responses_
 
 class _NoteProperties(wv.Properties):
@@ -104,6 +106,10 @@ class Note(_NoteProperties, wv.Model):
     __collection__ = "Note"
     __multi_tenant__ = True
     __vectors__ = ("meaning",)
+    uuid: wv.ObjectUuid = ...
+
+    @classmethod
+    def __checks__(cls) -> _Note_Checks: ...
 
     @classmethod
     def __tenant__(cls) -> str: ...
@@ -128,6 +134,7 @@ _AnyState = _TypeVar_("_AnyState", bound=queries.TenantMissing, default=typing.A
 _SameClass = _TypeVar_("_SameClass", bound=wv.Model)
 _SameClassWithoutTenants = _TypeVar_("_SameClassWithoutTenants", bound=queries.NeedsNoTenant)
 _Vector = _TypeVar_("_Vector", bound=str)
+_Checks = _TypeVar_("_Checks")
 
 _Note_TextEnds: typing.TypeAlias = typing.Literal["body", "tags", "title"]
 _Note_IntEnds: typing.TypeAlias = typing.Literal["len(body)", "len(tags)", "len(title)"]
@@ -139,43 +146,44 @@ _Note_Selected: typing.TypeAlias = NoteProperty | dicts.Selected
 _Note_Names: typing.TypeAlias = typing.Literal["body", "tags", "title"]
 _Note_Texts: typing.TypeAlias = typing.Literal["body", "tags", "title"]
 _Note_Keywords: typing.TypeAlias = typing.Literal["body", "tags", "title", "body^2", "body^3", "body^4", "body^5", "body^10", "tags^2", "tags^3", "tags^4", "tags^5", "tags^10", "title^2", "title^3", "title^4", "title^5", "title^10"]
-NoteNearImage: typing.TypeAlias = dicts.NearImage[typing.Literal["meaning"]]
-NoteNearObject: typing.TypeAlias = dicts.NearObject[typing.Literal["meaning"]]
-NoteNearText: typing.TypeAlias = dicts.NearText[typing.Literal["meaning"]]
-NoteNearVector: typing.TypeAlias = dicts.NearVector[typing.Literal["meaning"]]
+NoteNearImage: typing.TypeAlias = _api_.NearImage[typing.Literal["meaning"]]
+NoteNearObject: typing.TypeAlias = _api_.NearObject[typing.Literal["meaning"]]
+NoteNearText: typing.TypeAlias = _api_.NearText[typing.Literal["meaning"]]
+NoteNearVector: typing.TypeAlias = _api_.NearVector[typing.Literal["meaning"]]
 _Note_Steps: typing.TypeAlias = typing.Never
 _Note_NullPaths: typing.TypeAlias = _Note_NullEnds
 _Note_TextPaths: typing.TypeAlias = _Note_TextEnds | typing.Literal["id", "_id", "_creationTimeUnix", "_lastUpdateTimeUnix"]
 _Note_IntPaths: typing.TypeAlias = _Note_IntEnds
 _Note_DatePaths: typing.TypeAlias = typing.Literal["_creationTimeUnix", "_lastUpdateTimeUnix"]
-class _Note_NullFilter(dicts.NullFilter[_Note_NullPaths]): ...
-class NoteSort(dicts.Sort[_Note_Names]): ...
-_Note_Comparison: typing.TypeAlias = dicts.TextFilter[_Note_TextPaths] | dicts.StringFilter[_Note_TextPaths] | dicts.TextListFilter[_Note_TextPaths] | dicts.IntFilter[_Note_IntPaths] | dicts.IntListFilter[_Note_IntPaths] | dicts.DateFilter[_Note_DatePaths] | dicts.DateListFilter[_Note_DatePaths] | _Note_NullFilter
+class _Note_NullFilter(_api_.NullFilter[_Note_NullPaths]): ...
+class NoteSort(_api_.Sort[_Note_Names]): ...
+_Note_Comparison: typing.TypeAlias = _api_.TextFilter[_Note_TextPaths] | _api_.StringFilter[_Note_TextPaths] | _api_.TextListFilter[_Note_TextPaths] | _api_.IntFilter[_Note_IntPaths] | _api_.IntListFilter[_Note_IntPaths] | _api_.DateFilter[_Note_DatePaths] | _api_.DateListFilter[_Note_DatePaths] | _Note_NullFilter
 
 if dicts.MYPY:
-    class _Note_Operands(dicts.Combined[_Note_Comparison]): ...
+    class _Note_Operands(_api_.Combined[_Note_Comparison]): ...
     class _Note_Filter(dicts.Unfit): ...
 
 else:
-    class _Note_Operands(dicts.Operands):
+    class _Note_Operands(_api_.Operands):
         operands: _Sequence_[NoteWhere | dicts.Untyped]
     _Note_Paths: typing.TypeAlias = _Note_NullPaths | _Note_TextPaths | _Note_IntPaths | _Note_DatePaths
-    class _Note_AnyFilter(dicts.AnyFilter, total=False):
+    class _Note_AnyFilter(_api_.AnyFilter, total=False):
         path: list[_Note_Paths]
         operands: list[_Note_AnyFilter]
     class _Note_Filter(_Note_AnyFilter, dicts.Unfit): ...
 
 NoteData = _TypedDict_("NoteData", {"body": str | None, "tags": _SequenceNotStr_[str] | None, "title": str | None}, total=False)
 _Note_Input = _TypedDict_("_Note_Input", {"body": _ReadOnly_[str | None], "tags": _ReadOnly_[_SequenceNotStr_[str] | None], "title": _ReadOnly_[str | None]}, total=False)
-NoteRow = _TypedDict_("NoteRow", {"body": str | None, "tags": list[str] | None, "title": str | None, "_additional": dicts.Additional[_Note_Vectors], "__typename": str})
+NoteRow = _TypedDict_("NoteRow", {"body": str | None, "tags": list[str] | None, "title": str | None, "_additional": _api_.Additional[_Note_Vectors], "__typename": str})
 _Note_Stored = _TypedDict_("_Note_Stored", {"body": str, "tags": list[str], "title": str})
-_Note_Metrics = _TypedDict_("_Note_Metrics", {"body": dicts.TextMetrics, "tags": dicts.TextMetrics, "title": dicts.TextMetrics, "meta": dicts.Count, "groupedBy": dicts.GroupedBy})
+_Note_Metrics = _TypedDict_("_Note_Metrics", {"body": _api_.TextMetrics, "tags": _api_.TextMetrics, "title": _api_.TextMetrics, "meta": dicts.Count, "groupedBy": _api_.GroupedBy})
 
 NoteWhere: typing.TypeAlias = _Note_Comparison | _Note_Operands | dicts.ComputedFilter
-NoteGet: typing.TypeAlias = queries.Get[_AnyState, typing.Literal["Note"], NoteRow, NoteWhere, _Note_Filter, _Note_Names, NoteSort, _Note_Texts, _Note_Keywords, typing.Literal["meaning"]]
-AsyncNoteGet: typing.TypeAlias = queries.AsyncGet[_AnyState, typing.Literal["Note"], NoteRow, NoteWhere, _Note_Filter, _Note_Names, NoteSort, _Note_Texts, _Note_Keywords, typing.Literal["meaning"]]
-NoteAggregate: typing.TypeAlias = queries.Aggregate[_AnyState, typing.Literal["Note"], _Note_Metrics, NoteWhere, _Note_Filter, _Note_Names, _Note_Keywords, typing.Literal["meaning"]]
-AsyncNoteAggregate: typing.TypeAlias = queries.AsyncAggregate[_AnyState, typing.Literal["Note"], _Note_Metrics, NoteWhere, _Note_Filter, _Note_Names, _Note_Keywords, typing.Literal["meaning"]]
+class _Note_Checks(queries.Checks[queries.Names[NoteWhere, _Note_Filter, _Note_Names, NoteSort, _Note_Texts, _Note_Keywords], _api_.Arguments[typing.Literal["meaning"]]], typing.Protocol): ...
+NoteGet: typing.TypeAlias = queries.GetByName[_AnyState, typing.Literal["Note"], NoteRow, _Note_Checks]
+AsyncNoteGet: typing.TypeAlias = queries.AsyncGetByName[_AnyState, typing.Literal["Note"], NoteRow, _Note_Checks]
+NoteAggregate: typing.TypeAlias = queries.AggregateByName[_AnyState, typing.Literal["Note"], _Note_Metrics, _Note_Checks]
+AsyncNoteAggregate: typing.TypeAlias = queries.AsyncAggregateByName[_AnyState, typing.Literal["Note"], _Note_Metrics, _Note_Checks]
 _Note_Object: typing.TypeAlias = dicts.Stored[_Note_Stored, _Note_Vectors]
 
 verify: wv.Verifier
@@ -268,7 +276,7 @@ class _AsyncBackup(_AsyncBackup_, typing.Generic[_State, _ReadyClass]):
 
 class _BatchAddDataObject(typing.Generic[_State, _ReadyClass, _Result]):
     @typing.overload
-    def add_data_object(self, data_object: _AnyDict_ | _PydanticModel_ | _Model_, class_name: _Computed_, uuid: _UUID_ | None = ..., vector: _VectorInput_ | None = ..., tenant: str | None = ..., *, _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _Result: "Add an object to the batch and return its uuid, which is random unless you give one.\n\n`vector` is a vector, or a dict of named vectors. An object that can't be sent raises at once, and later changes\nto `data_object` have no effect. If an earlier request or callback failed, its error is raised instead of adding\nthe object, which is then in `failed_objects` until you add it again."
+    def add_data_object(self, data_object: _AnyDict_ | _PydanticModel_ | _Model_, class_name: _Computed_, uuid: _UUID_ | None = ..., vector: _VectorInput_ | None = ..., tenant: str | None = ..., *, _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _Result: "Add an object to the batch and return its uuid, which is random unless you or the object give one.\n\n`vector` is a vector, or a dict of named vectors. An object that can't be sent raises at once, and later changes\nto `data_object` have no effect. If an earlier request or callback failed, its error is raised instead of adding\nthe object, which is then in `failed_objects` until you add it again."
     @typing.overload
     def add_data_object(self, data_object: queries.NeedsNoTenant, *, uuid: _UUID_ | None = ..., vector: dicts.Vectors[_KnownVector] | None = ..., tenant: str | None = ...) -> _Result: ...
     @typing.overload
@@ -320,24 +328,32 @@ class _BatchAddReference(typing.Generic[_State, _ReadyClass, _Result]):
     def add_reference(self, from_object_uuid: _UUID_ | _Model_, from_object_class_name: _ClassName_, from_property_name: str | _ReferenceExpression_[typing.Any, typing.Any], to_object_uuid: _UUID_ | _Model_, to_object_class_name: _Computed_, tenant: str | None = ..., *, _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _Result: ...
 class _BatchImportObjects(typing.Generic[_State, _ReadyClass, _Rows, _Result]):
     @typing.overload
-    def import_objects(self, objects: _Rows, class_name: _Computed_, *, uuid: _UuidSource_ = ..., vector: _VectorSource_ = ..., tenant: str | None = ..., progress: bool | None = ..., total: int | None = ..., objects_per_minute: float | None = ..., if_exists: _IfExists_ = ..., _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: typing.Unpack[_FileOptions_]) -> _Result: "Import any number of objects with the settings of this batch. The result accounts for every row.\n\nA warning reports objects that were not stored, and `result.failed` lists them with their reasons. That includes\nobjects that can't be sent. With `raise_on_error`, a `BatchError` is raised instead. If the import can't go on,\nfor example because the server is down, the error has the result so far as `error.result`.\n\n`objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars\ndataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,\nor of a folder of Parquet files. Datetimes of dataframes and tables without a time zone are UTC.\n`uuid`: the key or column with the uuid, or a function of the object. \"content\" derives the uuid from the class,\nthe tenant and the properties, so that you can repeat an import without duplicates.\n`vector`: the key or column with the vector, or a function of the object. For named vectors, a dict with the key\nof each: `vector={\"title\": \"title_embedding\"}`.\nWithout `uuid` and `vector`, the keys `id`, `vector` and `vectors.NAME` are taken, as in tables of an export.\n`progress`: show a progress bar. By default on terminals, if `rich` is installed (extra \"progress\").\n`total`: the number of objects, for the progress bar.\n`objects_per_minute`: replaces the setting of `configure` for this import.\n`if_exists`: \"skip\" leaves out the rows whose uuid the class has. They are not sent and not embedded.\n`options`: `rename`, `schema`, `decimal`, `date_order`, and for files `detect_types`, `columns`, `encoding`,\n`separator`, `quoting`, `null`, `skip_lines`, `sheet` and `rows_key`. They are those of `weaviate import`."
+    def import_objects(self, objects: _Rows, class_name: _Computed_, *, uuid: _UuidSource_ | _Selectable_[_Typed_] = ..., vector: _VectorSource_ = ..., tenant: str | None = ..., progress: bool | None = ..., total: int | None = ..., objects_per_minute: float | None = ..., if_exists: _IfExists_ = ..., _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: typing.Unpack[_FileOptions_]) -> _Result: "Import any number of objects with the settings of this batch. The result accounts for every row.\n\nA warning reports objects that were not stored, and `result.failed` lists them with their reasons. That includes\nobjects that can't be sent. With `raise_on_error`, a `BatchError` is raised instead. If the import can't go on,\nfor example because the server is down, the error has the result so far as `error.result`.\n\n`objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars\ndataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,\nor of a folder of Parquet files. Datetimes of dataframes and tables without a time zone are UTC.\n`uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. Uuids\nare derived from other values. \"content\" derives the uuid from the class, the tenant and the properties, so that\nyou can repeat an import without duplicates.\n`vector`: the key or column with the vector, or a function of the object. For named vectors, a dict with the key\nof each: `vector={\"title\": \"title_embedding\"}`.\nWithout `uuid` and `vector`, the keys `id`, `vector` and `vectors.NAME` are taken, as in tables of an export.\n`progress`: show a progress bar. By default on terminals, if `rich` is installed (extra \"progress\").\n`total`: the number of objects, for the progress bar.\n`objects_per_minute`: replaces the setting of `configure` for this import.\n`if_exists`: \"skip\" leaves out the rows whose uuid the class has. They are not sent and not embedded.\n`options`: `rename`, `schema`, `decimal`, `date_order`, and for files `detect_types`, `columns`, `encoding`,\n`separator`, `quoting`, `null`, `skip_lines`, `sheet` and `rows_key`. They are those of `weaviate import`."
     @typing.overload
     def import_objects(self, objects: _Rows, class_name: _ReadyClass, *, uuid: _UuidSource_ = ..., vector: _VectorSource_ = ..., tenant: str | None = ..., progress: bool | None = ..., total: int | None = ..., objects_per_minute: float | None = ..., if_exists: _IfExists_ = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
     @typing.overload
     def import_objects(self, objects: _Rows, class_name: _KnownClass, *, uuid: _UuidSource_ = ..., vector: _VectorSource_ = ..., tenant: str | None, progress: bool | None = ..., total: int | None = ..., objects_per_minute: float | None = ..., if_exists: _IfExists_ = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
     @typing.overload
-    def import_objects(self, objects: _Rows, class_name: queries.UnknownClassOrWrongPropertiesOrNoTenant | queries.Rough | type[typing.Never], *, uuid: _UuidSource_ = ..., vector: _VectorSource_ = ..., tenant: str | None = ..., progress: bool | None = ..., total: int | None = ..., objects_per_minute: float | None = ..., if_exists: _IfExists_ = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
+    def import_objects(self, objects: _Rows, class_name: type[_SameClassWithoutTenants], *, uuid: _Selectable_[_SameClassWithoutTenants], vector: _VectorSource_ = ..., tenant: str | None = ..., progress: bool | None = ..., total: int | None = ..., objects_per_minute: float | None = ..., if_exists: _IfExists_ = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
+    @typing.overload
+    def import_objects(self: _BatchImportObjects[queries.Ready, typing.Any, typing.Any, typing.Any], objects: _Rows, class_name: type[_SameClass], *, uuid: _Selectable_[_SameClass], vector: _VectorSource_ = ..., tenant: str | None = ..., progress: bool | None = ..., total: int | None = ..., objects_per_minute: float | None = ..., if_exists: _IfExists_ = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
+    @typing.overload
+    def import_objects(self, objects: _Rows, class_name: type[_SameClass], *, uuid: _Selectable_[_SameClass], vector: _VectorSource_ = ..., tenant: str | None, progress: bool | None = ..., total: int | None = ..., objects_per_minute: float | None = ..., if_exists: _IfExists_ = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
+    @typing.overload
+    def import_objects(self, objects: _Rows, class_name: _KnownName, *, uuid: _Selectable_[typing.Any], vector: _VectorSource_ = ..., tenant: str | None = ..., progress: bool | None = ..., total: int | None = ..., objects_per_minute: float | None = ..., if_exists: _IfExists_ = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
+    @typing.overload
+    def import_objects(self, objects: _Rows, class_name: queries.UnknownClassOrWrongPropertiesOrNoTenant | queries.Rough | type[typing.Never], *, uuid: _UuidSource_ | _Selectable_[_Typed_] = ..., vector: _VectorSource_ = ..., tenant: str | None = ..., progress: bool | None = ..., total: int | None = ..., objects_per_minute: float | None = ..., if_exists: _IfExists_ = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
 class _BatchUpdateObjects(typing.Generic[_State, _ReadyClass, _Rows, _Result]):
     @typing.overload
-    def update_objects(self, class_name: _Computed_, changes: _AnyDict_ | _A_ | _Rows, *, where: _Where_ | _AnyDict_ | _Condition_[_A_] | None = ..., all_objects: bool = ..., uuid: _UuidSource_ = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: typing.Unpack[_FileOptions_]) -> _Result: "Change some properties of any number of objects. Their other properties, references and own vectors stay.\n\nA warning reports objects that were not updated, and `result.failed` lists them. With `raise_on_error`, a\n`BatchError` is raised instead. An error that ends the update has the result so far as `error.result`.\n\n`changes`: one dict of new values, for the matches of `where` or for `all_objects`. Or rows, each with a key\nand its own values: whatever `import_objects` takes, or changed objects of a typed class. None removes a\nproperty, an empty cell leaves it as it is, and a list of references replaces the old ones.\n`uuid`, `vector`, `options`: as in `import_objects`.\n`upsert`: create the objects of rows that don't exist.\n`dry_run`: change nothing, and return what would happen.\n`parallel`: the number of requests at the same time. Each object takes one.\n`progress`: show a progress bar. By default on terminals, if `rich` is installed (extra \"progress\")."
+    def update_objects(self, class_name: _Computed_, changes: _AnyDict_ | _A_ | _Rows, *, where: _Where_ | _AnyDict_ | _Condition_[_A_] | None = ..., all_objects: bool = ..., uuid: _UuidSource_ | _Selectable_[_A_] = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: typing.Unpack[_FileOptions_]) -> _Result: "Change some properties of any number of objects. Their other properties, references and own vectors stay.\n\nA warning reports objects that were not updated, and `result.failed` lists them. With `raise_on_error`, a\n`BatchError` is raised instead. An error that ends the update has the result so far as `error.result`.\n\n`changes`: one dict of new values, for the matches of `where` or for `all_objects`. Or rows, each with a key\nand its own values: whatever `import_objects` takes, or changed objects of a typed class. None removes a\nproperty, an empty cell leaves it as it is, and a list of references replaces the old ones.\n`uuid`, `vector`, `options`: as in `import_objects`.\n`upsert`: create the objects of rows that don't exist.\n`dry_run`: change nothing, and return what would happen.\n`parallel`: the number of requests at the same time. Each object takes one.\n`progress`: show a progress bar. By default on terminals, if `rich` is installed (extra \"progress\")."
     @typing.overload
-    def update_objects(self, class_name: type[_SameClass], changes: _AnyDict_ | _SameClass | _Rows, *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass] | None = ..., all_objects: bool = ..., uuid: _UuidSource_ = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
+    def update_objects(self, class_name: type[_SameClass], changes: _AnyDict_ | _SameClass | _Rows, *, where: _Where_ | _AnyDict_ | _Condition_[_SameClass] | None = ..., all_objects: bool = ..., uuid: _UuidSource_ | _Selectable_[_SameClass] = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
     @typing.overload
-    def update_objects(self, class_name: typing.Literal["Note"], changes: _AnyDict_ | wv.Model | _Rows, *, where: NoteWhere | None = ..., all_objects: bool = ..., uuid: _UuidSource_ = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
+    def update_objects(self, class_name: typing.Literal["Note"], changes: _AnyDict_ | wv.Model | _Rows, *, where: NoteWhere | None = ..., all_objects: bool = ..., uuid: _UuidSource_ | _Selectable_[typing.Any] = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
     @typing.overload
-    def update_objects(self, class_name: queries.UnknownClassOrWrongPropertiesOrNoTenant | queries.Rough | type[typing.Never], changes: _AnyDict_ | _A_ | _Rows, *, where: _Where_ | _AnyDict_ | _Condition_[_A_] | None = ..., all_objects: bool = ..., uuid: _UuidSource_ = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
+    def update_objects(self, class_name: queries.UnknownClassOrWrongPropertiesOrNoTenant | queries.Rough | type[typing.Never], changes: _AnyDict_ | _A_ | _Rows, *, where: _Where_ | _AnyDict_ | _Condition_[_A_] | None = ..., all_objects: bool = ..., uuid: _UuidSource_ | _Selectable_[_A_] = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., **options: typing.Unpack[_FileOptions_]) -> _Result: ...
     @typing.overload
-    def update_objects(self, class_name: str | type[_A_], changes: _AnyDict_ | _A_ | _Rows, *, where: _BuiltDict_[_Computed_], all_objects: bool = ..., uuid: _UuidSource_ = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: typing.Unpack[_FileOptions_]) -> _Result: ...
+    def update_objects(self, class_name: str | type[_A_], changes: _AnyDict_ | _A_ | _Rows, *, where: _BuiltDict_[_Computed_], all_objects: bool = ..., uuid: _UuidSource_ | _Selectable_[_A_] = ..., vector: _VectorSource_ = ..., upsert: bool = ..., tenant: str | None = ..., dry_run: bool = ..., parallel: int = ..., progress: bool | None = ..., _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_, **options: typing.Unpack[_FileOptions_]) -> _Result: ...
 class _BatchDeleteObjects(typing.Generic[_State, _ReadyClass, _Result]):
     @typing.overload
     def delete_objects(self, class_name: _Computed_, where: _Where_ | _AnyDict_ | _Condition_[_A_], output: str = ..., dry_run: bool = ..., tenant: str | None = ..., *, all: bool = ..., _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _Result: "Delete the objects that match a filter, and return how many matched and how many were deleted.\n\nThe server deletes at most 10,000 objects at once (its setting QUERY_MAXIMUM_RESULTS). `all=True` repeats the\nrequest until no object matches, and returns the totals. `where` is a filter as in queries. `output=\"verbose\"`\nalso lists the objects, and `dry_run=True` deletes nothing.\n\n>>> import weaviate\n>>> client = weaviate.Client(\":memory:\")\n>>> uuid = client.data_object.create({\"title\": \"Tides\"}, \"Article\")\n>>> where = {\"path\": [\"title\"], \"operator\": \"Equal\", \"valueText\": \"Tides\"}\n>>> client.batch.delete_objects(\"Article\", where)[\"results\"][\"successful\"]\n1"
@@ -601,7 +617,7 @@ class _DataObjectIterate(typing.Generic[_State, _ReadyClass]):
     def iterate(self, class_name: _ReadyClass | type[wv.Model] | queries.ClassOf[_NeedsTenant], *, where: _Where_ | _AnyDict_ | _Condition_[typing.Any] | None = ..., tenant: str | None | queries.TenantOf[_NeedsTenant] = queries.NO_TENANT, include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: _Computed_, _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _Iterator_[typing.Any]: ...
 class _DataObjectExport(typing.Generic[_State, _ReadyClass]):
     @typing.overload
-    def export(self, class_name: _Computed_, *, where: _Where_ | _AnyDict_ | _Condition_[typing.Any] | None = ..., properties: _Sequence_[str] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: _ConsistencyLevel_ | str | None = ..., _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _Export_[_JsonObject_]: "Read all objects of a class, or those that match a filter, as dicts, Arrow tables or dataframes.\n\nIterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.\nObjects come in no order. Each object that exists during the whole export comes exactly once. With a filter,\nthat is not certain for objects that are changed meanwhile.\n\n`vectors`: True for all vectors, or a list of the names of vectors.\n`parallel`: the number of requests at the same time.\n`batch_size`: the largest number of objects in a batch.\n`resume`: the `position` of an earlier export, to continue after its last batch.\n`progress`: show a progress bar, which needs the package `rich`. By default, only on a terminal.\n`consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first, or an error says why they\ncan't be. Otherwise the objects are those of one replica, which may be behind after a restart.\n\n>>> import weaviate\n>>> client = weaviate.Client(\":memory:\")\n>>> uuid = client.data_object.create({\"title\": \"Tides\", \"wordCount\": 300}, \"Article\")\n>>> for batch in client.data_object.export(\"Article\"):\n...     for article in batch.to_dicts():\n...         print(article[\"properties\"])\n{'title': 'Tides', 'wordCount': 300}"
+    def export(self, class_name: _Computed_, *, where: _Where_ | _AnyDict_ | _Condition_[typing.Any] | None = ..., properties: _Sequence_[str] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: _ConsistencyLevel_ | str | None = ..., _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _Export_[_JsonObject_]: "Read all objects of a class, or those that match a filter, as dicts, Arrow tables or dataframes.\n\nIterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.\nObjects come in no order. Each object that exists during the whole export comes exactly once. With a filter,\nthat is not certain for objects that are changed meanwhile.\n\n`vectors`: True for all vectors, or a list of the names of vectors.\n`parallel`: the number of requests at the same time.\n`batch_size`: the largest number of objects in a batch.\n`resume`: the `position` of an earlier export, to continue after its last batch.\n`progress`: show a progress bar, which needs the package `rich`. By default, only on a terminal.\n`consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first, or a warning names the\npermission for that. Otherwise the objects are those of one replica, which may be behind after a restart.\n\n>>> import weaviate\n>>> client = weaviate.Client(\":memory:\")\n>>> uuid = client.data_object.create({\"title\": \"Tides\", \"wordCount\": 300}, \"Article\")\n>>> for batch in client.data_object.export(\"Article\"):\n...     for article in batch.to_dicts():\n...         print(article[\"properties\"])\n{'title': 'Tides', 'wordCount': 300}"
     @typing.overload
     def export(self, class_name: type[_SameClassWithoutTenants], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClassWithoutTenants] | None = ..., properties: _Sequence_[str] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _Export_[_SameClassWithoutTenants]: ...
     @typing.overload
@@ -717,7 +733,7 @@ class _AsyncDataObjectIterate(typing.Generic[_State, _ReadyClass]):
     def iterate(self, class_name: _ReadyClass | type[wv.Model] | queries.ClassOf[_NeedsTenant], *, where: _Where_ | _AnyDict_ | _Condition_[typing.Any] | None = ..., tenant: str | None | queries.TenantOf[_NeedsTenant] = queries.NO_TENANT, include: _Sequence_[str] | None = ..., batch_size: int | typing.Literal['auto'] = ..., after: _UUID_ | None = ..., consistency_level: _Computed_, _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _AsyncIterator_[typing.Any]: ...
 class _AsyncDataObjectExport(typing.Generic[_State, _ReadyClass]):
     @typing.overload
-    def export(self, class_name: _Computed_, *, where: _Where_ | _AnyDict_ | _Condition_[typing.Any] | None = ..., properties: _Sequence_[str] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: _ConsistencyLevel_ | str | None = ..., _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _AsyncExport_[_JsonObject_]: "Read all objects of a class, or those that match a filter, as dicts, Arrow tables or dataframes.\n\nIterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.\nObjects come in no order. Each object that exists during the whole export comes exactly once. With a filter,\nthat is not certain for objects that are changed meanwhile.\n\n`vectors`: True for all vectors, or a list of the names of vectors.\n`parallel`: the number of requests at the same time.\n`batch_size`: the largest number of objects in a batch.\n`resume`: the `position` of an earlier export, to continue after its last batch.\n`progress`: show a progress bar, which needs the package `rich`. By default, only on a terminal.\n`consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first, or an error says why they\ncan't be. Otherwise the objects are those of one replica, which may be behind after a restart."
+    def export(self, class_name: _Computed_, *, where: _Where_ | _AnyDict_ | _Condition_[typing.Any] | None = ..., properties: _Sequence_[str] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: _ConsistencyLevel_ | str | None = ..., _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _AsyncExport_[_JsonObject_]: "Read all objects of a class, or those that match a filter, as dicts, Arrow tables or dataframes.\n\nIterate over the batches, or convert everything at once with `to_dicts`, `to_arrow`, `to_pandas` or `to_polars`.\nObjects come in no order. Each object that exists during the whole export comes exactly once. With a filter,\nthat is not certain for objects that are changed meanwhile.\n\n`vectors`: True for all vectors, or a list of the names of vectors.\n`parallel`: the number of requests at the same time.\n`batch_size`: the largest number of objects in a batch.\n`resume`: the `position` of an earlier export, to continue after its last batch.\n`progress`: show a progress bar, which needs the package `rich`. By default, only on a terminal.\n`consistency_level`: with QUORUM or ALL, the replicas are compared and repaired first, or a warning names the\npermission for that. Otherwise the objects are those of one replica, which may be behind after a restart."
     @typing.overload
     def export(self, class_name: type[_SameClassWithoutTenants], *, where: _Where_ | _AnyDict_ | _Condition_[_SameClassWithoutTenants] | None = ..., properties: _Sequence_[str] | None = ..., vectors: bool | _Sequence_[str] = ..., tenant: str | None = ..., parallel: int = ..., batch_size: int = ..., resume: str | None = ..., progress: bool | None = ..., consistency_level: dicts.Level | None = ...) -> _AsyncExport_[_SameClassWithoutTenants]: ...
     @typing.overload
@@ -747,9 +763,9 @@ class _QueryGet(typing.Generic[_State, _ReadyClass]):
     @typing.overload
     def get(self, class_name: _Computed_, properties: typing.Any = ..., *, _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _GetBuilder_: "Create a query for objects of a class that returns `properties` of each.\n\n>>> import weaviate\n>>> client = weaviate.Client(\":memory:\")\n>>> client.query.get(\"Article\", [\"title\"]).with_limit(2).build()\n'{Get{Article(limit:2){title}}}'\n\nA typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its\nobjects. By default, it selects the uuid and all properties but references and blobs."
     @typing.overload
-    def get(self, class_name: queries.ClassWithTenants[_SameClass, _Vector], properties: _Selection_[_SameClass] | None = ...) -> wv.TypedGet[_SameClass, _Vector, _SameClass, typing.Never, _State]: ...
+    def get(self, class_name: queries.CheckedClassWithTenants[_SameClass, _Vector, _Checks], properties: _Selection_[_SameClass] | None = ...) -> wv.TypedGet[_SameClass, _Vector, _SameClass, typing.Never, _State, _Checks]: ...
     @typing.overload
-    def get(self, class_name: _WithVectorNames_[_SameClass, _Vector], properties: _Selection_[_SameClass] | None = ...) -> wv.TypedGet[_SameClass, _Vector, _SameClass, typing.Never, queries.Ready]: ...
+    def get(self, class_name: queries.CheckedClass[_SameClass, _Vector, _Checks], properties: _Selection_[_SameClass] | None = ...) -> wv.TypedGet[_SameClass, _Vector, _SameClass, typing.Never, queries.Ready, _Checks]: ...
     @typing.overload
     def get(self, class_name: type[_SameClass], properties: _Selection_[_SameClass] | None = ...) -> wv.TypedGet[_SameClass]: ...
     @typing.overload
@@ -764,9 +780,9 @@ class _QueryAggregate(typing.Generic[_State, _ReadyClass]):
     @typing.overload
     def aggregate(self, class_name: _Computed_, *, _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _AggregateBuilder_: "Create a query for metrics of a class: counts, means, most frequent values."
     @typing.overload
-    def aggregate(self, class_name: queries.ClassWithTenants[_SameClass, _Vector]) -> wv.TypedAggregate[_SameClass, _Vector, _State]: ...
+    def aggregate(self, class_name: queries.CheckedClassWithTenants[_SameClass, _Vector, _Checks]) -> wv.TypedAggregate[_SameClass, _Vector, _State, _Checks]: ...
     @typing.overload
-    def aggregate(self, class_name: _WithVectorNames_[_SameClass, _Vector]) -> wv.TypedAggregate[_SameClass, _Vector, queries.Ready]: ...
+    def aggregate(self, class_name: queries.CheckedClass[_SameClass, _Vector, _Checks]) -> wv.TypedAggregate[_SameClass, _Vector, queries.Ready, _Checks]: ...
     @typing.overload
     def aggregate(self, class_name: type[_SameClass]) -> wv.TypedAggregate[_SameClass]: ...
     @typing.overload
@@ -779,9 +795,9 @@ class _AsyncQueryGet(typing.Generic[_State, _ReadyClass]):
     @typing.overload
     def get(self, class_name: _Computed_, properties: typing.Any = ..., *, _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _AsyncGetBuilder_: "Create a query for objects of a class that returns `properties` of each.\n\nA typed class (from `weaviate-codegen classes`) takes its own properties, and `do()` returns a list of its\nobjects. By default, it selects the uuid and all properties but references and blobs."
     @typing.overload
-    def get(self, class_name: queries.ClassWithTenants[_SameClass, _Vector], properties: _Selection_[_SameClass] | None = ...) -> wv.AsyncTypedGet[_SameClass, _Vector, _SameClass, typing.Never, _State]: ...
+    def get(self, class_name: queries.CheckedClassWithTenants[_SameClass, _Vector, _Checks], properties: _Selection_[_SameClass] | None = ...) -> wv.AsyncTypedGet[_SameClass, _Vector, _SameClass, typing.Never, _State, _Checks]: ...
     @typing.overload
-    def get(self, class_name: _WithVectorNames_[_SameClass, _Vector], properties: _Selection_[_SameClass] | None = ...) -> wv.AsyncTypedGet[_SameClass, _Vector, _SameClass, typing.Never, queries.Ready]: ...
+    def get(self, class_name: queries.CheckedClass[_SameClass, _Vector, _Checks], properties: _Selection_[_SameClass] | None = ...) -> wv.AsyncTypedGet[_SameClass, _Vector, _SameClass, typing.Never, queries.Ready, _Checks]: ...
     @typing.overload
     def get(self, class_name: type[_SameClass], properties: _Selection_[_SameClass] | None = ...) -> wv.AsyncTypedGet[_SameClass]: ...
     @typing.overload
@@ -796,9 +812,9 @@ class _AsyncQueryAggregate(typing.Generic[_State, _ReadyClass]):
     @typing.overload
     def aggregate(self, class_name: _Computed_, *, _: _Computed_ = _COMPUTED_, __: _Computed_ = _COMPUTED_, ___: _Computed_ = _COMPUTED_) -> _AsyncAggregateBuilder_: "Create a query for metrics of a class: counts, means, most frequent values."
     @typing.overload
-    def aggregate(self, class_name: queries.ClassWithTenants[_SameClass, _Vector]) -> wv.AsyncTypedAggregate[_SameClass, _Vector, _State]: ...
+    def aggregate(self, class_name: queries.CheckedClassWithTenants[_SameClass, _Vector, _Checks]) -> wv.AsyncTypedAggregate[_SameClass, _Vector, _State, _Checks]: ...
     @typing.overload
-    def aggregate(self, class_name: _WithVectorNames_[_SameClass, _Vector]) -> wv.AsyncTypedAggregate[_SameClass, _Vector, queries.Ready]: ...
+    def aggregate(self, class_name: queries.CheckedClass[_SameClass, _Vector, _Checks]) -> wv.AsyncTypedAggregate[_SameClass, _Vector, queries.Ready, _Checks]: ...
     @typing.overload
     def aggregate(self, class_name: type[_SameClass]) -> wv.AsyncTypedAggregate[_SameClass]: ...
     @typing.overload
@@ -985,11 +1001,11 @@ class TypedClient(_Client_[_RestT_co_]):
     query: _Query[queries.TenantMissing, str]
     schema: _Schema[queries.TenantMissing, _ClassWithoutTenants]
     @typing.overload
-    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str) -> TenantClient[_RestT_co_]: ...
+    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str, repairs: bool | None = ...) -> TenantClient[_RestT_co_]: ...
     @typing.overload
-    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str | None) -> TypedClient[_RestT_co_]: ...
+    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str | None, repairs: bool | None = ...) -> TypedClient[_RestT_co_]: ...
     @typing.overload
-    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ...) -> typing.Self: ...
+    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., repairs: bool | None = ...) -> typing.Self: ...
 
 class TenantClient(TypedClient[_RestT_co_]):
     """The result of `client.with_options(tenant=...)`, for annotations."""
@@ -1009,11 +1025,11 @@ class AsyncTypedClient(_AsyncClient_[_AsyncRestT_co_]):
     query: _AsyncQuery[queries.TenantMissing, str]
     schema: _AsyncSchema[queries.TenantMissing, _ClassWithoutTenants]
     @typing.overload
-    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str) -> AsyncTenantClient[_AsyncRestT_co_]: ...
+    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str, repairs: bool | None = ...) -> AsyncTenantClient[_AsyncRestT_co_]: ...
     @typing.overload
-    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str | None) -> AsyncTypedClient[_AsyncRestT_co_]: ...
+    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str | None, repairs: bool | None = ...) -> AsyncTypedClient[_AsyncRestT_co_]: ...
     @typing.overload
-    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ...) -> typing.Self: ...
+    def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., repairs: bool | None = ...) -> typing.Self: ...
 
 class AsyncTenantClient(AsyncTypedClient[_AsyncRestT_co_]):
     """The result of `client.with_options(tenant=...)`, for annotations."""

@@ -58,6 +58,7 @@ class Article(_ArticleProperties, wv.Model):
     """A written work."""
 
     __collection__ = "Article"
+    uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A written work.",
         "properties": {"hasAuthors": {"description": "Who wrote it."}, "tags": {"tokenization": "field"}},
@@ -90,6 +91,7 @@ class Author(_AuthorProperties, wv.Model):
     """A person who writes."""
 
     __collection__ = "Author"
+    uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A person who writes.",
         "properties": {"name": {"description": "Full name."}},

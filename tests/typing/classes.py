@@ -72,6 +72,7 @@ def objects_have_python_values(article: Article, author: Author) -> None:
     assert_type(article.has_authors, list[Author] | None)
     assert_type(article.mentions, list[Article | Author | Category] | None)
     assert_type(article.uuid, UUID)
+    assert_type(Article(uuid=article.uuid, title="Tides").uuid, UUID)
     assert_type(Article.uuid == article.uuid, Condition[Article])
     assert_type(article.additional.id, UUID | None)
     assert_type(article.additional.distance, float | None)

@@ -30,9 +30,6 @@ GROUPS = {"wrong": WRONG, "corrected": CORRECTED, "right": PIECES["right"]}
 SCHEMA = DATA / "service.schema.json"
 MARKED = "strict_results.py"
 
-WAITING_RIGHT = {"object with its uuid", "import by a key"}
-WAITING_CORRECTED = {"number for a uuid", "key of another class"}
-"""Pieces for what the package does not have yet."""
 
 NEED_STRICT = set(list(WRONG)[:21])
 """The first 17 mistakes read what was not selected, and the next 4 compare words."""
@@ -44,8 +41,6 @@ REFUSED = {
 }
 CAUSES = {"unselected property": "Ticket.body", "equality of a file name": "UseHasWordsOrFieldTokenization"}
 CANNOT_RUN = {
-    *WAITING_RIGHT,
-    *(f"corrected {name}" for name in WAITING_CORRECTED),
     "REST body in a variable",  # local mode has no backups
     "corrected key of a REST body",
 }
@@ -115,8 +110,8 @@ def test_checkers_find_the_mistakes_and_refuse_only_the_listed_pieces(checker: s
         missed = WRONG.keys() - flagged[f"{mode}_wrong.py"]
         print(f"{checker}, {mode}: {len(WRONG) - len(missed)} of {len(WRONG)} mistakes, missed: {sorted(missed)}")
         assert missed == MISSED[mode] | (MISSED_BY_MYPY if checker == "mypy" else set[str]())
-        assert flagged[f"{mode}_right.py"] == REFUSED[mode] | WAITING_RIGHT
-        assert flagged[f"{mode}_corrected.py"] == WAITING_CORRECTED
+        assert flagged[f"{mode}_right.py"] == REFUSED[mode]
+        assert flagged[f"{mode}_corrected.py"] == set()
     lines = tmp_path.joinpath(MARKED).read_text().splitlines()
     marked = {number for number, line in enumerate(lines, 1) if line.endswith(("# mistake", f"# {checker}"))}
     assert {item.line for item in errors if item.file == MARKED} == marked
@@ -169,8 +164,8 @@ async def run_pieces(module: Any, functions: dict[str, Any]) -> dict[str, str]:
             client.data_object.create(customer)
             values = {"subject": "body", "body": "body", "status": "open", "meta": meta, "customer": [customer]}
             *others, ticket = (module.Ticket(number=str(number), priority=3, **values) for number in range(50))
-            client.batch.import_objects(others, module.Ticket)
-            uuid = client.data_object.create(ticket)
+            client.batch.import_objects([*others, ticket], module.Ticket, uuid=module.Ticket.number)
+            uuid = str(ticket.uuid)
             client.data_object.create(module.Comment(text="Thanks", ticket=[ticket]))
             for name, function in functions.items():
                 try:

@@ -108,6 +108,7 @@ class Article(_ArticleProperties, wv.Model):
 
     __collection__ = "Article"
     __vectors__ = ("body_vector", "title_vector")
+    uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A written work, with two named vectors",
         "properties": {"tags": {"tokenization": "field"}, "title": {"tokenization": "word"}},
@@ -193,6 +194,7 @@ class Author(_AuthorProperties, wv.Model):
     """A person who writes"""
 
     __collection__ = "Author"
+    uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A person who writes",
         "invertedIndexConfig": {"indexNullState": true, "indexPropertyLength": true, "indexTimestamps": true},
@@ -226,6 +228,7 @@ class Category(_CategoryProperties, wv.Model):
     """A subject heading"""
 
     __collection__ = "Category"
+    uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A subject heading",
         "properties": {"name": {"tokenization": "field"}}
@@ -258,6 +261,7 @@ class Journal(_JournalProperties, wv.Model):
 
     __collection__ = "Journal"
     __multi_tenant__ = True
+    uuid: wv.ObjectUuid = wv.ObjectUuid()
     __settings__ = r"""{
         "description": "A periodical, one tenant per publisher",
         "multiTenancyConfig": {"enabled": true},

@@ -37,8 +37,8 @@ if TYPE_CHECKING:
     from weaviate.batch.items import Kind
     from weaviate.batch.results import ImportResult, UpdateResult
     from weaviate.batch.settings import Callback
-    from weaviate.classes.expressions import Condition
-    from weaviate.classes.record import A, Model
+    from weaviate.classes.expressions import Condition, Selectable
+    from weaviate.classes.record import A, Model, Typed
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import Connection
     from weaviate.files.sources import FileOptions, IfExists, Objects, UuidSource, VectorSource
@@ -166,7 +166,7 @@ class Batch(BatchState[ThreadEngine]):
         vector: VectorInput | None = None,
         tenant: str | None = None,
     ) -> str:
-        """Add an object to the batch and return its uuid, which is random unless you give one.
+        """Add an object to the batch and return its uuid, which is random unless you or the object give one.
 
         `vector` is a vector, or a dict of named vectors. An object that can't be sent raises at once, and later changes
         to `data_object` have no effect. If an earlier request or callback failed, its error is raised instead of adding
@@ -255,9 +255,9 @@ class Batch(BatchState[ThreadEngine]):
     def import_objects(
         self,
         objects: Objects,
-        class_name: ClassName,
+        class_name: str | type[Typed],
         *,
-        uuid: UuidSource = None,
+        uuid: UuidSource | Selectable[Typed] = None,
         vector: VectorSource = None,
         tenant: str | None = None,
         progress: bool | None = None,
@@ -275,8 +275,9 @@ class Batch(BatchState[ThreadEngine]):
         `objects`: dicts, dataclasses, attrs objects, pydantic models or objects of a typed class; a pandas or polars
         dataframe; an Arrow table, record batch, stream or dataset; or the path of a CSV, JSON, Excel or Parquet file,
         or of a folder of Parquet files. Datetimes of dataframes and tables without a time zone are UTC.
-        `uuid`: the key or column with the uuid, or a function of the object. "content" derives the uuid from the class,
-        the tenant and the properties, so that you can repeat an import without duplicates.
+        `uuid`: the key or column with the uuid, a property such as `Article.isbn`, or a function of the object. Uuids
+        are derived from other values. "content" derives the uuid from the class, the tenant and the properties, so that
+        you can repeat an import without duplicates.
         `vector`: the key or column with the vector, or a function of the object. For named vectors, a dict with the key
         of each: `vector={"title": "title_embedding"}`.
         Without `uuid` and `vector`, the keys `id`, `vector` and `vectors.NAME` are taken, as in tables of an export.
@@ -288,7 +289,7 @@ class Batch(BatchState[ThreadEngine]):
         `separator`, `quoting`, `null`, `skip_lines`, `sheet` and `rows_key`. They are those of `weaviate import`.
         """
         from weaviate.files.bulk import BulkImport, import_objects
-        from weaviate.files.import_plan import ImportRequest
+        from weaviate.files.import_plan import ImportRequest, uuid_source
 
         settings = self.settings
         if objects_per_minute is not None:
@@ -297,7 +298,9 @@ class Batch(BatchState[ThreadEngine]):
         name, engine = class_name_of(class_name), self._engine.with_settings(settings)
         self._shards[Shard(name, tenant)] = None
         engine.send_in_background()
-        request = ImportRequest(name, uuid, vector, tenant, options, class_name, is_implied, if_exists)
+        request = ImportRequest(
+            name, uuid_source(uuid, name), vector, tenant, options, class_name, is_implied, if_exists
+        )
         return import_objects(engine, BulkImport(engine, objects, request, progress, total))
 
     def update_objects(
@@ -307,7 +310,7 @@ class Batch(BatchState[ThreadEngine]):
         *,
         where: Where | AnyDict | Condition[A] | None = None,
         all_objects: bool = False,
-        uuid: UuidSource = None,
+        uuid: UuidSource | Selectable[A] = None,
         vector: VectorSource = None,
         upsert: bool = False,
         tenant: str | None = None,

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from weaviate.classes.expressions import Condition, Ordering, R, Selectable, Step, all_of, any_of
     from weaviate.classes.property import GeoCoordinates, PhoneNumber
     from weaviate.classes.queries import Aggregated, TypedAggregate, TypedAggregateQuery, TypedGet, TypedGetQuery
-    from weaviate.classes.record import Model, Nested, Properties, Ref, VectorNames
+    from weaviate.classes.record import Model, Nested, ObjectUuid, Properties, Ref, VectorNames
     from weaviate.classes.relations import Behind, NestedPath, Object, ObjectList, Path, Reference
     from weaviate.classes.result_classes import pick, require
     from weaviate.classes.scalars import (
@@ -64,6 +64,7 @@ __all__ = [
     "NumberList",
     "Object",
     "ObjectList",
+    "ObjectUuid",
     "Ordering",
     "Path",
     "Phone",
@@ -100,7 +101,7 @@ if not TYPE_CHECKING:  # type checkers would accept any name
         expressions=["Condition", "Ordering", "R", "Selectable", "Step", "all_of", "any_of"],
         property=["GeoCoordinates", "PhoneNumber"],
         queries=["Aggregated", "TypedAggregate", "TypedAggregateQuery", "TypedGet", "TypedGetQuery"],
-        record=["Model", "Nested", "Properties", "Ref", "VectorNames"],
+        record=["Model", "Nested", "ObjectUuid", "Properties", "Ref", "VectorNames"],
         relations=["Behind", "NestedPath", "Object", "ObjectList", "Path", "Reference"],
         result_classes=["pick", "require"],
         typed_client=["client_name", "unchecked"],

@@ -45,6 +45,10 @@ class TypedProperty:
         def __set__(self, instance: Any, value: Any) -> None:
             instance._assign(self, value)
 
+    def belongs_to(self, collection: str) -> bool:
+        """Return True if the property was reached through a typed class for this class of the server."""
+        return any(getattr(owner, "__collection__", None) == collection for owner in self._expressions)
+
     def expression(self, step: Any) -> Any:
         """Return the query expression, behind a reference if `step` is one."""
         expression = self._new_expression(step)

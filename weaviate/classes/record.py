@@ -22,6 +22,7 @@ from typing import (
 )
 
 from weaviate._core.arguments import get_valid_uuid, property_name_of
+from weaviate._core.definitions import omit
 from weaviate._core.objects import with_lists
 from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.web_json import core_schema, json_schema, to_json
@@ -38,6 +39,7 @@ if TYPE_CHECKING:
 K = TypeVar("K", bound="Record")
 M = TypeVar("M", bound="Record")
 A = TypeVar("A", bound="Model")
+Typed = TypeVar("Typed", bound=TypedClass)
 C_co = TypeVar("C_co", bound="Model", covariant=True)
 V = TypeVar("V", bound=str)
 
@@ -45,13 +47,14 @@ V = TypeVar("V", bound=str)
 class Origin(NamedTuple):
     """The source of an object. `selectable` are the additional values that its query could have returned.
 
-    `uuid` is set if the query did not select it.
+    `uuid` is set if the query did not select it. `has_given_uuid` is True if the program chose the uuid.
     """
 
     tenant: str | None = None
     was_read: bool = False
     selectable: frozenset[str] = frozenset()
     uuid: str | None = None
+    has_given_uuid: bool = False
 
 
 _NEW = Origin()
@@ -107,6 +110,9 @@ class Record(metaclass=RecordType):
         self._read: dict[TypedProperty, tuple[Any, list[Any]]] | None = None
         for name, value in values.items():
             property_ = type(self)._attributes.get(name)
+            if property_ is None and name == "uuid" and isinstance(self, Model):
+                _give_uuid(self, value)
+                continue
             if property_ is None:
                 close = difflib.get_close_matches(name, type(self)._attributes, n=1)
                 hint = f", did you mean {close[0]!r}?" if close else ""
@@ -137,7 +143,7 @@ class Record(metaclass=RecordType):
             value = property_.decode(raw, complete=self._complete)
             if property_.is_reference:
                 for linked in value:
-                    linked._origin = self._origin._replace(selectable=frozenset(), uuid=linked._origin.uuid)
+                    linked._origin = Origin(self._origin.tenant, self._origin.was_read, uuid=linked._origin.uuid)
             self._read[property_] = value, _items(value)
         return self._read[property_][0]
 
@@ -206,7 +212,8 @@ class Record(metaclass=RecordType):
 
     def __repr__(self) -> str:
         identity = additional_of(self).get("id")
-        shown = [] if identity is None else [f"id={identity!r}"]
+        label = "additional.id" if "uuid" in type(self)._attributes else "uuid"
+        shown = [] if identity is None else [f"{label}={identity!r}"]
         shown += [f"{name}={_shown(value)}" for name, value in _values(self).items()]
         return f"{type(self).__name__}({', '.join(shown)})"
 
@@ -267,11 +274,29 @@ class _Uuid:
         except ValueError as error:  # so that `hasattr` and `getattr` with a default work
             raise AttributeError(*error.args) from None
 
+    if not TYPE_CHECKING:
+
+        def __set__(self, instance: Model, value: object) -> None:
+            _give_uuid(instance, value)
+
+
+class ObjectUuid(_Uuid):
+    """The attribute `uuid` of a class without such a property. Declaring it adds it to the constructor's types."""
+
+    if TYPE_CHECKING:
+
+        @overload
+        def __get__(self, instance: None, owner: type[A]) -> UuidExpression[A]: ...
+        @overload
+        def __get__(self, instance: Model, owner: object) -> uuid_lib.UUID: ...
+        def __get__(self, instance: Any, owner: Any) -> Any: ...  # pyright: ignore[reportIncompatibleMethodOverride]
+        def __set__(self, instance: Model, value: UUID | None) -> None: ...
+
 
 class Model(Record, TypedClass):
     """An object of a class.
 
-    The constructor takes properties. The methods that write objects take their uuid, vector and tenant.
+    The constructor takes properties and `uuid`. The methods that write objects take their vector and tenant.
     """
 
     __collection__: ClassVar[str]
@@ -375,8 +400,29 @@ def uuid_of(model: Model) -> str:
     """Return the uuid of an object. `ValueError` if it is not known."""
     uuid: str | None = additional_of(model).get("id") or model._origin.uuid
     if uuid is None:
-        raise ValueError(f"the uuid of this {type(model).__name__} is not known: write it first")
+        other_way = "" if "uuid" in type(model)._attributes else ", or create it with uuid=..."
+        raise ValueError(f"the uuid of this {type(model).__name__} is not known: write it first{other_way}")
     return uuid
+
+
+def knows_uuid(model: Model) -> bool:
+    """Return True for an object that was read or written, or that was given a uuid."""
+    return bool(additional_of(model).get("id") or model._origin.uuid)
+
+
+def given_uuid(model: Model) -> str | None:
+    """Return the uuid that the program gave an object. A read or a write gives none: writing it again makes a copy."""
+    return uuid_of(model) if model._origin.has_given_uuid else None
+
+
+def _give_uuid(model: Model, uuid: Any) -> None:
+    """Set the uuid that writes use. With None, the object has none."""
+    own = {} if uuid is None else {"id": get_valid_uuid(uuid)}
+    model._origin = model._origin._replace(uuid=None, has_given_uuid=bool(own))
+    if added := omit(additional_of(model), "id") | own:
+        model._data["_additional"] = added
+    else:
+        model._data.pop("_additional", None)
 
 
 def payload_of(record: Record) -> JsonObject:

@@ -3,24 +3,29 @@
 from __future__ import annotations
 
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, NamedTuple
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate._server.catalog import Catalog, look_up_class
+from weaviate.classes.property import MutableProperty, TypedProperty
 from weaviate.classes.record import find_property, properties_of
 from weaviate.exceptions import WeaviateBaseError
 from weaviate.types import is_list_or_tuple, is_mapping
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterator, Mapping, Sequence
 
     from weaviate.classes.record import Model, Record
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
+
+
+_Problem: TypeAlias = tuple[tuple[str, ...], str]
+"""The path of a field that a typed class lacks, and the sentence that says so."""
 
 
 class _Unknown(NamedTuple):
@@ -43,10 +48,7 @@ class RowNames:
     @cached_property
     def in_python(self) -> dict[str, str]:
         """The names on the server by those in Python, where they differ."""
-        names = {
-            item.attribute: _server_name(self._model, item.attribute) for item in properties_of(self._model).values()
-        }
-        return {attribute: name for attribute, name in names.items() if attribute != name}
+        return names_in_python(self._model)
 
     @cached_property
     def nested(self) -> set[str]:
@@ -91,13 +93,43 @@ class RowNames:
     def _report(self, unknown: Sequence[_Unknown], definition: JsonObject | None) -> None:
         if self._connection.validation == "off":
             return
-        for path, kind in unknown if self._model.__strict__ else _missing(unknown, definition):
-            hint = did_you_mean(path[-1], [item.attribute for item in properties_of(kind).values()]) or "."
-            problem = f"{self._model.__collection__} has no property {'.'.join(path)!r}{hint}"
+        for _, problem in _problems(self._model, unknown, definition):
             if self._is_strict:
                 advice = "Correct the name, leave the field out, or add the property to the class"
                 raise ValueError(f"{problem} {advice}{' and generate the module again' * self._model.__strict__}")
             Warnings.unknown_property(problem)
+
+
+def names_in_python(model: type[Model]) -> dict[str, str]:
+    """Return the names on the server by those in Python, where they differ."""
+    names = {item.attribute: _server_name(model, item.attribute) for item in properties_of(model).values()}
+    return {attribute: name for attribute, name in names.items() if attribute != name}
+
+
+def unknown_fields(model: type[Model], row: JsonObject, definition: JsonObject | None) -> list[_Problem]:
+    """Return what a write of this row would report, without a client."""
+    unknown: list[_Unknown] = []
+    _mapped(row, model, (), unknown)
+    return list(_problems(model, unknown, definition))
+
+
+def _problems(model: type[Model], unknown: Sequence[_Unknown], definition: JsonObject | None) -> Iterator[_Problem]:
+    for path, kind in unknown if model.__strict__ else _missing(unknown, definition):
+        hint = did_you_mean(path[-1], [item.attribute for item in properties_of(kind).values()]) or "."
+        yield path, f"{model.__collection__} has no property {'.'.join(path)!r}{hint}"
+
+
+def key_property(key: Any, class_name: str) -> TypedProperty:
+    """Return the property of `uuid=Ticket.number`. It must belong to the class, and have single values."""
+    found: TypedProperty | None = getattr(key, "_property", None)
+    if found is None or isinstance(found, MutableProperty) or key.path() != [found.name]:
+        raise TypeError(
+            f"uuid must be a property of {class_name} with one value, {key!r} was given: "
+            "choose another, or leave uuid out for objects that have their own"
+        )
+    if not found.belongs_to(class_name):
+        raise ValueError(f"uuid={found.owner}.{found.attribute} is of another class: give a property of {class_name}")
+    return found
 
 
 def _server_name(kind: type[Record], name: str) -> str:

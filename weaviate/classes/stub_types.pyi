@@ -23,9 +23,9 @@ from weaviate.classes import checked_queries as queries
 from weaviate.classes import selected_queries as selected
 from weaviate.classes.checked_rest import AsyncRest, Rest
 from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNames, Computed
-from weaviate.classes.expressions import Condition
+from weaviate.classes.expressions import Condition, Selectable
 from weaviate.classes.queries import Selection
-from weaviate.classes.record import A, Model, WithVectorNames
+from weaviate.classes.record import A, Model, Typed, WithVectorNames
 from weaviate.classes.relations import ReferenceExpression
 from weaviate.client import Client, RestT_co
 from weaviate.cluster.cluster import Cluster
@@ -110,10 +110,12 @@ __all__ = [
     "RestoreOptions",
     "Retry",
     "Schema",
+    "Selectable",
     "Selection",
     "SequenceNotStr",
     "Tenant",
     "TimeoutConfig",
+    "Typed",
     "UpdateResult",
     "UuidSource",
     "VectorInput",

@@ -25,9 +25,9 @@ def is_pydantic(value: object) -> bool:
 def plain_object(
     data_object: object, class_name: ClassName | None, uuid: UUID | None, *, only_given: bool = False
 ) -> tuple[Any, UUID | None]:
-    """Return the properties of a pydantic model, and its field `id` unless there is a uuid. Other objects stay."""
+    """Return the properties of a pydantic model, or any other object as it is. `uuid` comes before its own."""
     if not is_pydantic(data_object):
-        return data_object, uuid
+        return data_object, own_uuid(data_object) if uuid is None else uuid
     properties = model_properties(data_object, class_name, only_given=only_given)
     own = properties.pop("id", None)
     if own is None and isinstance(class_name, type) and "uuid" in properties:  # as `into` fills it
@@ -35,6 +35,15 @@ def plain_object(
 
         own = None if find_property(cast("Any", class_name), "uuid") else properties.pop("uuid")
     return properties, own if uuid is None else uuid
+
+
+def own_uuid(data_object: object) -> str | None:
+    """Return the uuid of `Ticket(uuid=...)`, and None for any other object."""
+    if type(data_object) is dict or not isinstance(data_object, TypedClass):
+        return None
+    from weaviate.classes.record import given_uuid
+
+    return given_uuid(cast("Any", data_object))
 
 
 def row_names(class_name: object, connection: BaseConnection) -> RowNames | None:

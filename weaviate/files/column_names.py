@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from difflib import get_close_matches
 from typing import TYPE_CHECKING
 
@@ -57,18 +57,33 @@ def name_key(name: str) -> str:
 
 
 @dataclass(frozen=True, slots=True)
+class PropertyKey:
+    """`uuid=Ticket.number`: the key is the column that holds this property, under its `name` or its `attribute`."""
+
+    name: str
+    attribute: str
+
+    def column(self, names: Collection[str], renamed: Mapping[str, str]) -> str:
+        """Return the column that holds the property, or the name of the property if there is none."""
+        spellings = {name_key(self.name), name_key(self.attribute)}
+        found = [name for name in names if name_key(renamed.get(name) or str(name)) in spellings]
+        return found[0] if found and self.name not in found else self.name
+
+
+@dataclass(frozen=True, slots=True)
 class ColumnRoles:
     """Options of the user for the columns of a source.
 
     `uuid`: the column with the uuids, None for `id`, or "" for none. `vectors`: the column of each vector, or None for
     `vector` and `vectors.NAME`. `renamed`: the new names of columns. `in_python`: the properties of a typed class by
-    their names in Python.
+    their names in Python. `key`: the property that the user gave in place of the column `uuid`.
     """
 
     uuid: str | None
     vectors: Mapping[str, str] | None
     renamed: Mapping[str, str]
     in_python: Mapping[str, str] = field(default_factory=dict[str, str])
+    key: PropertyKey | None = None
 
     def resolved(self, names: Collection[str]) -> ColumnRoles:
         """Return the same with the names that the file has. Raises `FileError` for columns that it lacks."""
@@ -103,6 +118,8 @@ class ColumnNames:
     def __init__(
         self, names: Collection[str], properties: Mapping[str, JsonObject], roles: ColumnRoles, *, is_file: bool
     ) -> None:
+        if roles.key:
+            roles = replace(roles, uuid=roles.key.column(names, roles.renamed))
         self._roles = roles.resolved(names if is_file else ())
         self._names, self._is_file = frozenset(names), is_file
         self.properties = properties

@@ -17,6 +17,7 @@ from weaviate.files.column_names import (
     UUID_NAMES,
     ColumnNames,
     ColumnRoles,
+    PropertyKey,
     check_names,
     is_pandas_index,
     is_unnamed,
@@ -51,7 +52,7 @@ class ImportRequest:
     """The arguments of an import. `class_name` is empty if the rows have to name their classes."""
 
     class_name: str
-    uuid: UuidSource = None
+    uuid: UuidSource | PropertyKey = None
     vector: VectorSource = None
     tenant: str | None = None
     options: FileOptions = field(default_factory=FileOptions)
@@ -72,10 +73,10 @@ class ImportRequest:
 
     def __post_init__(self) -> None:
         for name, source in dict[str, object](uuid=self.uuid, vector=self.vector).items():
-            if not (source is None or callable(source) or isinstance(source, (str, Mapping))):
+            if not (source is None or callable(source) or isinstance(source, (str, Mapping, PropertyKey))):
                 raise TypeError(
                     f"{name} must be the name of a key or column, or a function that takes an object, "
-                    f"{type(source).__name__} was given: put each {name} into its object"
+                    f"{type(source).__name__} was given: add each {name} to its row, or return it from a function"
                 )
         if self.if_exists not in {"replace", "skip"}:
             raise ValueError(f'if_exists must be "replace" or "skip", {self.if_exists!r} was given')
@@ -89,6 +90,14 @@ class ImportRequest:
     def has_functions(self) -> bool:
         """True if functions of the user compute uuids or vectors."""
         return callable(self.uuid) or callable(self.vector)
+
+    def finds_by_key(self, typed: Any) -> bool:
+        """Return True if an update takes the uuid of a typed object from the key. One that was read has its own."""
+        from weaviate.classes.record import given_uuid, knows_uuid
+
+        if self.uuid in (None, UUID_COLUMN, CONTENT) or callable(self.uuid):
+            return False
+        return not knows_uuid(typed) or given_uuid(typed) is not None
 
     def compute(self, item: Any) -> tuple[Any, Any]:
         """Return the uuid and the vector from the user's functions. An error that fails the row is its uuid."""
@@ -104,10 +113,21 @@ class ImportRequest:
     def roles(self) -> ColumnRoles:
         """The columns that the user has named."""
         uuid, vector = self.uuid, self.vector
-        column = "" if uuid == CONTENT or callable(uuid) else uuid
+        key = uuid if isinstance(uuid, PropertyKey) else None
+        column = uuid.name if isinstance(uuid, PropertyKey) else "" if uuid == CONTENT or callable(uuid) else uuid
         vectors = dict[str, str]() if callable(vector) else {"": vector} if isinstance(vector, str) else vector
         in_python = self.row_names.in_python if self.row_names else {}
-        return ColumnRoles(column, vectors, self.options.get("rename") or {}, in_python)
+        return ColumnRoles(column, vectors, self.options.get("rename") or {}, in_python, key)
+
+
+def uuid_source(uuid: object, class_name: str) -> UuidSource | PropertyKey:
+    """Return the argument `uuid` of an import or update. A property has to be one of the class."""
+    if uuid is None or isinstance(uuid, str) or not hasattr(type(uuid), "path"):
+        return cast("UuidSource", uuid)
+    from weaviate.classes.row_names import key_property
+
+    found = key_property(uuid, class_name)
+    return PropertyKey(found.name, found.attribute)
 
 
 class Target(NamedTuple):

@@ -124,7 +124,8 @@ class KeySpellings:
         existing = yield from older.find([(self._destination, candidates) for candidates in suspects.values()])
         lost = [(uuid, key) for uuid, key in self.sample if uuid in suspects and existing.isdisjoint(suspects[uuid])]
         if rows and (any(uuid in met for uuid, _ in lost) or 2 * len(lost) > len(self.sample)):
-            return self._warning(*lost[0])
+            items: list[object] = [item for read in parts for item in read.part.items[:1]]
+            return self._warning(*lost[0], items[0] if items else dict[str, Any]())
         return None
 
     def _keys(self, parts: Sequence[ReadPart]) -> Iterator[tuple[Any, Any, str]]:
@@ -143,12 +144,20 @@ class KeySpellings:
                 return float(text)
         return whole[1] if (whole := _WHOLE.fullmatch(text)) else text
 
-    def _warning(self, uuid: str, key: Any) -> str:
+    def _key_in(self, item: object) -> str:
+        """Return the code that reads the key from a row like this one."""
+        if hasattr(item, "__getitem__"):
+            return f'row["{self._column}"]'
+        spelling = self._column.replace("_", "").casefold()  # the column of a typed object has the server's name
+        names = [name for name in dir(item) if name.replace("_", "").casefold() == spelling and name[0] != "_"]
+        return f"row.{names[0] if names and self._column not in names else self._column}"
+
+    def _warning(self, uuid: str, key: Any, item: object) -> str:
         name, creates = self._destination.class_name, self._destination.plan.request.creates
         effect = "are stored a second time" if creates else "are not found"
         return (
             f"{name} has objects whose uuids are not derived from {self._column} as this call derives them, such as "
             f"{uuid} with the {self._property} {shortened(key)}. Rows with such keys {effect}. This happens after a "
             "copy from another class, or if keys are spelled in another way. Give each row the uuid of its object: "
-            f'for a copy, uuid=lambda row: generate_uuid5(row["{self._column}"], "FormerName").'
+            f'for a copy, uuid=lambda row: generate_uuid5({self._key_in(item)}, "FormerName").'
         )

@@ -18,8 +18,8 @@ from weaviate._core.objects import vector_column, vectors_of
 from weaviate._core.uuids import is_uuid
 from weaviate.data.object_origin import check_tenant, is_stored_object
 from weaviate.data.objects import class_and_properties, typed_object
-from weaviate.data.user_models import is_pydantic, model_properties
-from weaviate.files.column_names import UUID_COLUMN
+from weaviate.data.user_models import is_pydantic, model_properties, own_uuid
+from weaviate.files.column_names import UUID_COLUMN, PropertyKey
 from weaviate.files.sources import (
     PART_BYTES,
     ROW_ERRORS,
@@ -95,13 +95,14 @@ class ObjectSource(Source):
 
     def _changes(self, item: Any) -> JsonObject:
         """Return the row of an update. Its key may also be in `_additional`, or any attribute."""
-        if typed_object(item):  # it knows its uuid and its changes
-            return {}
+        if typed_object(item):  # it knows its changes
+            return self._values(item) if self._request.finds_by_key(item) else {}
         if is_pydantic(item) and not self._request.creates:
             row = _from_mapping(model_properties(item, self._class_name, only_given=True))
         else:
             row = self._values(item)
         key = self._request.uuid or UUID_COLUMN
+        key = key.column(row, {}) if isinstance(key, PropertyKey) else key
         if isinstance(key, str) and row.get(key) is None:
             found = section(row, ABOUT).get(key) if is_mapping(item) else getattr(item, key, None)
             row |= {} if found is None else {key: found}
@@ -118,9 +119,9 @@ class ObjectSource(Source):
             row = _from_mapping(cast("Mapping[str, Any]", item))
             return self._flattened(row) if self.takes_stored_objects and _is_whole_object(row) else row
         if typed_object(item):
-            return dict(
-                cast("JsonObject", class_and_properties(item, class_name_of(self._class_name), self._tenant)[1])
-            )
+            _, properties = class_and_properties(item, class_name_of(self._class_name), self._tenant)
+            uuid = own_uuid(item) if self._request.uuid in (None, UUID_COLUMN) else None
+            return {**properties, UUID_COLUMN: uuid} if uuid else {**properties}
         if is_dataclass(item) and not isinstance(item, type):
             row = {field.name: getattr(item, field.name) for field in fields(item)}
             return row if all(map(_is_flat, row.values())) else asdict(item)

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import NAMED_VECTOR, omit
-from weaviate.files.column_names import renaming_notes
+from weaviate.files.column_names import KEPT_ID, renaming_notes
 from weaviate.files.import_plan import is_named_vectors, is_vector
 from weaviate.files.import_report import Note
 from weaviate.files.values import DATABASE_NULL
@@ -20,10 +20,12 @@ if TYPE_CHECKING:
 def notes_of(plan: ImportPlan) -> list[Note]:
     """Return what the user must know before the first row is stored."""
     kept = plan.property_targets()
-    others = {name: target.name for name, target in kept.items() if name != plan.names.uuid}
+    key = plan.names.uuid or ""
+    is_expected = bool(plan.request.uuid) and key in kept and kept[key].name != KEPT_ID  # the user asked for it
+    others = {name: target.name for name, target in kept.items() if name != key or is_expected}
     others = omit(others, *plan.request.roles.in_python)
     notes = [*plan.source.notes, *renaming_notes(others), *notes_on_index(plan)]
-    if plan.derives_uuids and (key := plan.names.uuid) in kept:
+    if plan.derives_uuids and key in kept and not is_expected:
         text = f"{key} has no uuids: they are derived from its values, which are stored as {kept[key].name}"
         if plan.request.uuid or plan.merges_rows:
             notes.append(Note(f"{text}. Rows with the same {key} are one object"))

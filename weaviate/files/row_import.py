@@ -22,7 +22,7 @@ from weaviate.connect.encoding import encode_json
 from weaviate.data.objects import typed_object
 from weaviate.data.user_models import row_names
 from weaviate.files.class_setup import set_up
-from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, property_name
+from weaviate.files.column_names import UUID_COLUMN, UUID_NAMES, PropertyKey, property_name
 from weaviate.files.existing_rows import ExistingRows, OlderUuids, repeat_uuid
 from weaviate.files.exported_schema import needed_classes, read_classes
 from weaviate.files.import_plan import ImportPlan, ImportRequest
@@ -132,7 +132,7 @@ class RowImport:
         request = self.request
         if request.uuid == CONTENT or request.options or request.patches or self.source.index or self._existing:
             return True
-        if request.row_names or isinstance(request.uuid, str):
+        if request.row_names or isinstance(request.uuid, (str, PropertyKey)):
             return True
         vectors = self.request.roles.vectors or {}
         return not all(

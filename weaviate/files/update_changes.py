@@ -128,10 +128,11 @@ class Changes:
         tenant = object_origin.tenant_of(self._tenant, request.tenant, item)
         tenant = object_origin.check_tenant(item, tenant) if self._tenant is None else tenant
         typed = objects.typed_object(item)
-        if isinstance(values, Exception) and (typed is None or callable(request.uuid)):
+        has_key = typed is None or callable(request.uuid) or request.finds_by_key(typed)
+        if isinstance(values, Exception) and has_key:
             raise values
         if typed:
-            own = uuid if callable(request.uuid) else None
+            own = uuid if has_key else None
             change = Change(number, *objects.update_body(typed, request.class_name, own, vector, tenant), typed)
             self._check_names(change.whole_body["properties"], is_closed=request.is_strict)
             return change

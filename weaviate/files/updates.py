@@ -27,7 +27,7 @@ from weaviate.data.object_origin import tenant_of
 from weaviate.data.objects import class_and_properties, typed_object
 from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseError
 from weaviate.files.bulk import read_rows, read_rows_async, start_rows, start_rows_async
-from weaviate.files.import_plan import ImportRequest
+from weaviate.files.import_plan import ImportRequest, uuid_source
 from weaviate.files.kept_vectors import ReadRefusedError
 from weaviate.files.row_import import RowImport
 from weaviate.files.row_reader import ReadPart
@@ -43,6 +43,7 @@ if TYPE_CHECKING:
     from contextlib import AbstractContextManager
 
     from weaviate.batch.settings import BatchSettings
+    from weaviate.classes.expressions import Selectable
     from weaviate.connect.connection import AsyncConnection, BaseConnection, Connection
     from weaviate.connect.flow import Flow, Steps
     from weaviate.files.sources import UuidSource, VectorSource
@@ -71,7 +72,7 @@ class UpdateArguments:
     changes: Any
     where: Any
     all_objects: bool
-    uuid: UuidSource
+    uuid: UuidSource | Selectable[Any]
     vector: VectorSource
     upsert: bool
     tenant: str | None
@@ -172,8 +173,9 @@ async def update_objects_async(connection: AsyncConnection, arguments: UpdateArg
 
 def _rows_of(connection: BaseConnection, arguments: UpdateArguments) -> RowImport:
     """Return the rows of an update. The changes for the matches of a filter are one row."""
-    given, changes, uuid = arguments.class_name, arguments.changes, arguments.uuid
+    given, changes = arguments.class_name, arguments.changes
     name, tenant = class_name_of(given), tenant_of(arguments.tenant, connection.tenant, given)
+    uuid = uuid_source(arguments.uuid, name)
     if not arguments.has_rows:
         tenant = tenant_of(arguments.tenant, connection.tenant, changes, given)
         changes, uuid = [dict(class_and_properties(changes, given, tenant)[1])], _any_uuid

@@ -94,6 +94,8 @@ def _class(item: Class, *, is_stub: bool) -> Iterator[str]:
         lines.append("    __multi_tenant__ = True")
     if item.vectors:
         lines.append(f"    __vectors__ = ({vectors}{',' if len(item.vectors) == 1 else ''})")
+    if not any("uuid" in (each.attribute, each.old_attribute) for each in item.properties):
+        lines.append(f"    uuid: wv.ObjectUuid = {'...' if is_stub else 'wv.ObjectUuid()'}")
     if not is_stub:
         lines.append(_settings(item))
     else:

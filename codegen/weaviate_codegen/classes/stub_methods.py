@@ -184,13 +184,17 @@ class Methods:
         """Typed objects may know their tenant, so the call needs none."""
         yield _for_typed_class(method)
         changes = method.type_of("changes").replace("_A_", "wv.Model")
+        method = method.typed(uuid=method.type_of("uuid").replace("_A_", "typing.Any"))
         for item in self._classes:
             yield method.typed(
                 class_name=literal([item.name]), changes=changes, where=f"{self._name(item, 'Where')} | None"
             )
 
     def _import(self, method: Signature) -> Iterator[Signature]:
-        return self._of_any_class(method.required("class_name", "_KnownClass"))
+        by_property = method.required_keyword("uuid", "_Selectable_[_SameClass]")
+        yield from self._of_any_class(method.required("class_name", "_KnownClass").typed(uuid="_UuidSource_"))
+        yield from self._of_typed_class(by_property.typed(class_name="type[_SameClass]"))
+        yield by_property.typed(class_name="_KnownName", uuid="_Selectable_[typing.Any]")
 
     def _reference(self, method: Signature) -> Iterator[Signature]:
         source = method.parameters[0].name

@@ -374,7 +374,7 @@ def test_repr_shows_the_uuid_of_stored_objects(client):
 
     (stored,) = client.data_object.get(class_name=Category)
 
-    assert repr(stored) == f"Category(id='{UUID}', name='x')"
+    assert repr(stored) == f"Category(uuid='{UUID}', name='x')"
 
 
 def test_an_update_needs_a_uuid(client):
