@@ -305,7 +305,7 @@ def _reader(kind: Any, result_class: type, parents: tuple[type, ...]) -> ResultR
     readers: list[_FieldReader] = []
     for item in fields:
         choice, name = choices.get(item.name), f"{result_class.__name__}.{item.name}"
-        source = _checked_source(kind, choice.source, name) if choice else _source_by_name(kind, item, name)
+        source = _checked_source(kind, choice.source, name) if choice else source_by_name(kind, item, name)
         if source is not None:
             readers.append(_FieldReader(item, source, choice, (*parents, result_class)))
     if not readers:
@@ -326,7 +326,7 @@ def _checked_source(kind: Any, source: Selectable[Any], name: str) -> Selectable
     return source
 
 
-def _source_by_name(kind: Any, item: Field, name: str) -> Selectable[Any] | None:
+def source_by_name(kind: Any, item: Field, name: str) -> Selectable[Any] | None:
     """Return the property or additional value with the name of a field, or None if the field keeps its default."""
     if found := find_property(kind, item.name) or find_property(kind, item.key):
         return cast("Selectable[Any]", getattr(kind, found.attribute))

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import checked_class, vectorizers
 from weaviate.cli.check.interpreter import Interpreter
+from weaviate.cli.check.model_fields import ModelCheck
 from weaviate.cli.check.project_files import Project, name_of
 from weaviate.cli.check.query_calls import MAY_HAVE_QUERY, is_ours, is_wrong_on_purpose, query_kind
 from weaviate.cli.check.replay import Judge, Replay
@@ -26,9 +27,7 @@ from weaviate.types import printable
 
 if TYPE_CHECKING:
     from argparse import Namespace
-    from collections.abc import Callable, Iterator, Sequence
-
-    from graphql import DocumentNode
+    from collections.abc import Iterator, Sequence
 
     from weaviate.cli.check.project_files import Source
     from weaviate.cli.check.ways import Way
@@ -54,12 +53,13 @@ def run_check(args: Namespace) -> int:
     paths = [Path(path) for path in args.paths]
     if missing := [path for path in paths if not path.exists()]:
         raise UsageError(f"{missing[0]} does not exist: give Python files, notebooks or folders")
-    errors = _schema_check(args)
+    classes = _classes(args)
     project = Project(paths)
     has_tenant = any("with_options(" in text for text in project.texts.values())
-    check = ProjectCheck(project, Judge(errors, has_tenant))
+    check = ProjectCheck(project, Judge(classes.errors if classes else None, has_tenant))
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")  # Python's, about the files that it parses
+        check.check_models(classes)
         for path in project.texts:
             check.check_file(path)
     sys.stderr.writelines(f"{printable(line)}\n" for line in [*project.unreadable, *check.skipped])
@@ -70,7 +70,7 @@ def run_check(args: Namespace) -> int:
         f"{found} finding{'s' * (found != 1)}. Queries checked: {counts['whole']} whole, {counts['in part']} in part,"
         f" {counts['not at all']} not at all.\n"
     )
-    if errors is None:
+    if classes is None:
         sys.stdout.write("Classes and properties were not checked: add --url or --schema.\n")
     return int(bool(found))
 
@@ -84,6 +84,15 @@ class ProjectCheck:
         self.findings: set[tuple[Source, int, str]] = set()
         self.counts = Counter[str]()
         self.skipped: list[str] = []
+
+    def check_models(self, classes: ServerClasses | None) -> None:
+        """Check the fields of the models that are read from typed classes or written to them."""
+        models = ModelCheck(self._project, classes.definitions if classes else None)
+        for source, call, message in models.problems():
+            line = call.func.end_lineno or call.lineno
+            if not _is_silenced(source, call, line):
+                self.findings.add((source, line, message))
+        self.skipped += models.skipped
 
     def check_file(self, path: Path) -> None:
         """Check the queries that start in a file."""
@@ -145,7 +154,7 @@ def _is_silenced(source: Source, call: ast.Call, line: int) -> bool:
     return bool(is_marked) or is_wrong_on_purpose(source, call)
 
 
-def _schema_check(args: Namespace) -> Callable[[DocumentNode], list[str]] | None:
+def _classes(args: Namespace) -> ServerClasses | None:
     if args.url is not None:
         with connect(args.url, args, must_exist=True) as client:
             classes = connection_of(client).run(read_server_classes())
@@ -155,7 +164,7 @@ def _schema_check(args: Namespace) -> Callable[[DocumentNode], list[str]] | None
         return None
     if classes.schema is None:
         raise UsageError(f"{'--url' if args.url else '--schema'} has no classes: create them first, or leave it out")
-    return classes.errors
+    return classes
 
 
 def _classes_of_file(given: Sequence[JsonObject]) -> ServerClasses:

@@ -114,7 +114,7 @@ def body_of(node: ast.AST) -> list[ast.stmt]:
     return [ast.Expr(node.body)] if isinstance(node, ast.Lambda) else getattr(node, "body", [])
 
 
-def _own_nodes(root: ast.AST) -> Iterator[ast.AST]:
+def own_nodes(root: ast.AST) -> Iterator[ast.AST]:
     """Yield a node and all below it, without entering functions and classes."""
     waiting = [root]
     while waiting:
@@ -148,7 +148,7 @@ def bound_by(node: ast.AST) -> str | None:
 
 def _names_in(root: ast.AST) -> tuple[set[str], set[str]]:
     """Return the names that a statement or an expression uses, and those that it binds."""
-    nodes = [*_own_nodes(root)]
+    nodes = [*own_nodes(root)]
     return {*filter(None, map(name_of, nodes))}, {*filter(None, map(bound_by, nodes))}
 
 
@@ -162,7 +162,7 @@ def _indexed(scope: Scope) -> Iterator[Scope]:
     """Fill in a scope, and yield it after its inner scopes."""
     shared: set[str] = set()
     for statement in body_of(scope.node):
-        for node in _own_nodes(statement):
+        for node in own_nodes(statement):
             if name := bound_by(node):
                 scope.bound.add(name)
             if name := name or _mutated_by(node):

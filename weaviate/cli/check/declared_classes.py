@@ -1,0 +1,212 @@
+"""Read typed classes, pydantic models, dataclasses and attrs classes from their source. None of it is run."""
+
+from __future__ import annotations
+
+import ast
+import os
+import re
+from dataclasses import dataclass, field, replace
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from weaviate import classes as wv
+from weaviate.cli.check.declared_types import Alias, Many, argument, last_name, unquoted
+from weaviate.cli.check.known_values import Defined
+from weaviate.cli.check.project_files import body_of
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+    from weaviate.classes.property import TypedProperty
+    from weaviate.cli.check.declared_types import DeclaredTypes
+    from weaviate.cli.check.project_files import Scope
+
+_DECORATORS = frozenset({"dataclass", "define", "frozen", "mutable"})
+_PLAIN_BASES = frozenset({"ABC", "BaseModel", "Generic", "object"})
+_NO_FIELDS = frozenset({"ClassVar", "InitVar", "KW_ONLY"})
+_SPECIFIERS = frozenset({"Field", "field", "ib"})
+_OWN_OUTPUT = frozenset({"model_dump", "model_serializer", "to_dict"})
+_OWN_INPUT = frozenset({"__getattr__", "field_validator", "model_validator", "root_validator", "validator"})
+
+
+@dataclass(frozen=True)
+class DeclaredField:
+    """A field. `read_as` and `written_as` are its aliases or its name, and None if it is left out or in doubt."""
+
+    name: str
+    place: str
+    read_as: str | None
+    written_as: str | None
+    default: ast.expr | None
+    inner: Scope | None
+    """The class of its value, or of its items."""
+
+
+@dataclass
+class DeclaredModel:
+    """A pydantic model, a dataclass or an attrs class, with all that it inherits."""
+
+    name: str = ""
+    fields: dict[str, DeclaredField] = field(default_factory=dict[str, DeclaredField])
+    is_pydantic: bool = False
+    uses_camel_case: bool = False
+    hooks: set[str] = field(default_factory=set[str])
+    """The names of its methods and their decorators."""
+
+    @property
+    def has_own_output(self) -> bool:
+        """True if a method decides what is written."""
+        return bool(self.hooks & _OWN_OUTPUT)
+
+    @property
+    def has_own_input(self) -> bool:
+        """True if a method may fill any field."""
+        return bool(self.hooks & _OWN_INPUT)
+
+
+class DeclaredClasses:
+    """The classes of a project. Each is read once."""
+
+    def __init__(self, types: DeclaredTypes) -> None:
+        self._types = types
+        self.typed = cache(self._typed)
+        self.model = cache(self._model)
+
+    def _typed(self, scope: Scope) -> type[wv.Model] | None:
+        """Return a typed class with the names of a generated one. It has no other types than texts."""
+        bases: list[ast.expr] = getattr(scope.node, "bases", [])
+        if len(bases) != 2 or not re.match(r"wv\.(strict\.)?Model\b", base := ast.unparse(bases[1])):
+            return None
+        declared, collection = self._types.of(scope, bases[0]), _assigned(scope, "__collection__")
+        if not isinstance(declared, Defined) or not isinstance(collection, ast.Constant):
+            return None
+        own = {"additional": wv.Additional[Any](), **self._properties(declared.scope)}
+        kind: Any = type(_name_of(scope), (type(_name_of(declared.scope), (wv.Properties,), own), wv.Model), {})
+        kind.__collection__, kind.__strict__ = str(collection.value), "strict" in base
+        result: type[wv.Model] = kind
+        return result
+
+    def _properties(self, scope: Scope) -> dict[str, TypedProperty]:
+        found: dict[str, TypedProperty] = {}
+        for statement in body_of(scope.node):
+            match statement:
+                case ast.AnnAssign(target=ast.Name(id=attribute), value=ast.Name(id=other)) if other in found:
+                    found[attribute] = found[other]
+                case ast.AnnAssign(
+                    target=ast.Name(id=attribute), value=ast.Call(args=[ast.Constant(value=str(name)), *others])
+                ):
+                    found[attribute] = self._property(scope, name, others)
+                case _:
+                    pass
+        return found
+
+    def _property(self, scope: Scope, name: str, arguments: list[ast.expr]) -> TypedProperty:
+        if targets := [str(each.value) for each in arguments if isinstance(each, ast.Constant)]:
+            return wv.Reference[Any](name, *targets)
+        nested = self._types.of(scope.parent or scope, arguments[0]) if arguments else None
+        if isinstance(nested, Defined):
+            return wv.Object[Any](name, type(_name_of(nested.scope), (wv.Nested,), self._properties(nested.scope)))
+        return wv.Text(name)
+
+    def beside(self, scope: Scope) -> Iterator[Scope]:
+        """Yield the typed classes in the module of one."""
+        return (each for each in (scope.parent or scope).children if self.typed(each))
+
+    def _model(self, scope: Scope) -> DeclaredModel | None:
+        """Return None for another kind of class, and for one whose bases or names can't be seen."""
+        node = scope.node
+        model = self._inherited(scope, node) if isinstance(node, ast.ClassDef) else None
+        if model is None or not isinstance(node, ast.ClassDef):
+            return None
+        if generators := _alias_generators(node):
+            if generators != {"to_camel"}:
+                return None
+            model.uses_camel_case = True
+        has_fields = model.is_pydantic or bool(_DECORATORS.intersection(map(last_name, node.decorator_list)))
+        for statement in node.body:
+            if isinstance(statement, (ast.FunctionDef, ast.AsyncFunctionDef)):
+                model.hooks |= {statement.name, *map(last_name, statement.decorator_list)}
+            elif has_fields and isinstance(statement, ast.AnnAssign) and (found := self._field(scope, statement)):
+                model.fields[found.name] = found
+        if model.uses_camel_case:
+            model.fields = {name: _in_camel_case(item) for name, item in model.fields.items()}
+        return model
+
+    def _inherited(self, scope: Scope, node: ast.ClassDef) -> DeclaredModel | None:
+        model = DeclaredModel(node.name)
+        for base in reversed(node.bases):
+            found = self._types.of(scope.parent or scope, base.value if isinstance(base, ast.Subscript) else base)
+            if not isinstance(found, Defined) and last_name(base) in _PLAIN_BASES:
+                model.is_pydantic |= last_name(base) == "BaseModel"
+                continue
+            inherited = self.model(found.scope) if isinstance(found, Defined) and found.scope is not scope else None
+            if inherited is None:
+                return None
+            model.fields |= inherited.fields
+            model.hooks |= inherited.hooks
+            model.is_pydantic |= inherited.is_pydantic
+            model.uses_camel_case |= inherited.uses_camel_case
+        return model
+
+    def _field(self, scope: Scope, statement: ast.AnnAssign) -> DeclaredField | None:
+        name, hint, default = last_name(statement.target), unquoted(statement.annotation), statement.value
+        if name.startswith("_") or name == "model_config" or last_name(hint) in _NO_FIELDS:
+            return None
+        around = scope.parent or scope
+        alias = self._types.of(around, hint)
+        parts = [*ast.walk(alias.node if isinstance(alias, Alias) else hint), default]
+        options: dict[str | None, ast.expr] = {}
+        for call in parts:
+            if isinstance(call, ast.Call) and last_name(call) in _SPECIFIERS:
+                options |= {keyword.arg: keyword.value for keyword in call.keywords}
+                if call is default:
+                    default = argument(call, 0, "default")
+        default = default or options.get("default") or options.get("default_factory") or options.get("factory")
+        default = None if isinstance(default, ast.Constant) and default.value is ... else default
+        # `require` and `pick` name a property, which type checkers see. Another function may return a `Field`.
+        is_clear = None not in options and not (default is statement.value and isinstance(default, ast.Call))
+        is_read = is_clear and "init" not in options
+        is_written = is_clear and not {"exclude", "exclude_if"} & options.keys()
+        inner = self._types.annotated(around, hint)
+        return DeclaredField(
+            name,
+            scope.source.place(statement.lineno).removeprefix(f"{Path.cwd()}{os.sep}"),
+            _text(options.get("validation_alias") or options.get("alias"), name) if is_read else None,
+            _text(options.get("serialization_alias") or options.get("alias"), name) if is_written else None,
+            default,
+            inner.scope if isinstance(inner, (Defined, Many)) else None,
+        )
+
+
+def _name_of(scope: Scope) -> str:
+    return getattr(scope.node, "name", "")
+
+
+def _assigned(scope: Scope, name: str) -> ast.expr | None:
+    return next((each.value for each in scope.changes.get(name, ()) if isinstance(each, ast.Assign)), None)
+
+
+def _text(alias: ast.expr | None, name: str) -> str | None:
+    if alias is None:
+        return name
+    return alias.value if isinstance(alias, ast.Constant) and isinstance(alias.value, str) else None
+
+
+def _alias_generators(node: ast.ClassDef) -> set[str]:
+    """Return the functions that make the aliases of a model. Settings that are not written out give ""."""
+    settings: list[ast.AST] = [*node.keywords]
+    for statement in node.body:
+        text = ast.unparse(statement) if isinstance(statement, (ast.Assign, ast.AnnAssign, ast.ClassDef)) else ""
+        if text.startswith(("model_config", "class Config")):
+            if "**" in text or not re.match(r"class Config:|model_config[^=]*= ([\w.]*ConfigDict\(|\{)", text):
+                return {""}
+            settings.append(statement)
+    found = (re.findall(r"alias_generator\W+([\w.]*)", ast.unparse(each)) for each in settings)
+    return {name.rpartition(".")[2] for names in found for name in names}
+
+
+def _in_camel_case(item: DeclaredField) -> DeclaredField:
+    camel = re.sub(r"(?<=[0-9A-Za-z])_([0-9A-Za-z])", lambda found: found[1].upper(), item.name)
+    read_as, written_as = (camel if name == item.name else name for name in (item.read_as, item.written_as))
+    return replace(item, read_as=read_as, written_as=written_as)

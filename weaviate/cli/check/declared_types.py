@@ -1,0 +1,223 @@
+"""Find the class of an expression from annotations, constructors and imports. What is in doubt is None."""
+
+from __future__ import annotations
+
+import ast
+from collections import defaultdict
+from dataclasses import dataclass
+from functools import cache
+from typing import TYPE_CHECKING
+
+from weaviate.cli.check.known_values import Defined, Imported
+from weaviate.cli.check.project_files import body_of, bound_by, own_nodes
+
+if TYPE_CHECKING:
+    from weaviate.cli.check.project_files import Project, Scope
+
+_CONTAINERS = frozenset(
+    {"AsyncIterable", "AsyncIterator", "Collection", "Generator", "Iterable", "Iterator", "List", "Sequence"}
+    | {"list", "set", "tuple"}
+)
+_CONSTRUCTORS = frozenset({"model_construct", "model_validate", "model_validate_json"})
+_KEEPS_NAMES = frozenset({"exclude_defaults", "exclude_none", "exclude_unset", "mode"})
+"""The keywords of `model_dump` after which any field may be there, under its own name."""
+
+_PENDING = object()
+"""The value of a name while it is looked up, as on the right of `query = query.with_limit(3)`."""
+
+
+@dataclass(frozen=True)
+class Many:
+    """A list or another iterable of objects of a class."""
+
+    scope: Scope
+
+
+@dataclass(frozen=True)
+class Dump:
+    """The dict that `model_dump` makes of an object of a class."""
+
+    scope: Scope
+
+
+@dataclass(frozen=True)
+class Query:
+    """A query for a class."""
+
+    scope: Scope
+
+
+@dataclass(frozen=True)
+class Alias:
+    """An annotation that has a name: `Body = Annotated[Patch, ...]`."""
+
+    scope: Scope
+    node: ast.expr
+
+
+def last_name(node: ast.expr) -> str:
+    """Return "Field" for `Field`, `pydantic.Field`, `Field(...)` and `Field[...]`."""
+    match node:
+        case ast.Call(func=inner) | ast.Subscript(value=inner):
+            return last_name(inner)
+        case ast.Name(id=name) | ast.Attribute(attr=name):
+            return name
+        case _:
+            return ""
+
+
+def argument(call: ast.Call, position: int | None, name: str) -> ast.expr | None:
+    """Return an argument that is given by position or by name."""
+    if position is not None and position < len(call.args):
+        is_shifted = any(isinstance(each, ast.Starred) for each in call.args[: position + 1])
+        return None if is_shifted else call.args[position]
+    return next((keyword.value for keyword in call.keywords if keyword.arg == name), None)
+
+
+def unquoted(node: ast.expr) -> ast.expr:
+    """Return an annotation that is written as a string."""
+    if not (isinstance(node, ast.Constant) and isinstance(node.value, str)):
+        return node
+    try:
+        return ast.parse(node.value, mode="eval").body
+    except (SyntaxError, ValueError, MemoryError):
+        return node
+
+
+class DeclaredTypes:
+    """The values of a project's names. A name has one if all places that bind it agree. Each is looked up once."""
+
+    def __init__(self, project: Project) -> None:
+        self._project = project
+        self._names: dict[tuple[Scope, str], object] = {}
+        self._bindings = cache(_bindings)
+
+    def of(self, scope: Scope, node: ast.expr | None) -> object:
+        """Return what an expression is."""
+        match node:
+            case ast.Name(id=name):
+                return self._name(scope, name)
+            case ast.Attribute(value=value, attr=name):
+                owner = self.of(scope, value)
+                return self._imported(owner, name) if isinstance(owner, Imported) else None
+            case ast.Await(value=value):
+                return self.of(scope, value)
+            case ast.Call():
+                return self._result(scope, node)
+            case ast.List(elts=items) | ast.Tuple(elts=items):
+                return _many(_agreed([self.of(scope, item) for item in items]))
+            case ast.ListComp(elt=item) | ast.GeneratorExp(elt=item):
+                return _many(self.of(scope, item))
+            case _:
+                return Alias(scope, node) if isinstance(node, (ast.Subscript, ast.BinOp)) else None
+
+    def annotated(self, scope: Scope, node: ast.expr | None) -> object:
+        """Return the value that an annotation describes, apart from None."""
+        match node and unquoted(node):
+            case ast.BinOp(op=ast.BitOr(), left=left, right=right):
+                options = [each for each in (left, right) if ast.unparse(each) != "None"]
+                return _agreed([self.annotated(scope, each) for each in options])
+            case ast.Subscript(value=outer, slice=inner):
+                first, *others = inner.elts if isinstance(inner, ast.Tuple) and inner.elts else [inner]
+                if last_name(outer) in {"Annotated", "Optional"}:
+                    return self.annotated(scope, first)
+                is_mixed = last_name(outer) == "tuple" and [*map(ast.unparse, others)] != ["..."]
+                return _many(self.annotated(scope, first)) if last_name(outer) in _CONTAINERS and not is_mixed else None
+            case plain:
+                found = self.of(scope, plain)
+                return self.annotated(found.scope, found.node) if isinstance(found, Alias) else _instance(found)
+
+    def _result(self, scope: Scope, call: ast.Call) -> object:
+        if isinstance(call.func, ast.Attribute):
+            name = call.func.attr
+            if name == "get" and last_name(call.func.value) == "query":
+                found = self.of(scope, argument(call, 0, "class_name"))
+                return Query(found.scope) if isinstance(found, Defined) and not found.is_instance else None
+            owner = self.of(scope, call.func.value)
+            if not isinstance(owner, Imported):
+                return _method_result(owner, name, call)
+            function = self._imported(owner, name)
+        else:
+            function = self.of(scope, call.func)
+        if not isinstance(function, Defined) or function.is_instance:
+            return None
+        node, parent = function.scope.node, function.scope.parent
+        if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)) and parent is not None:
+            return None if node.decorator_list else self.annotated(parent, node.returns)
+        return _instance(function)
+
+    def _name(self, scope: Scope, name: str) -> object:
+        while name not in scope.bound and scope.parent is not None:
+            scope = scope.parent
+            while isinstance(scope.node, ast.ClassDef) and scope.parent is not None:
+                scope = scope.parent
+        if (scope, name) not in self._names:
+            self._names[scope, name] = _PENDING
+            values = [self._bound(scope, node) for node in self._bindings(scope).get(name, ())]
+            self._names[scope, name] = _agreed([value for value in values if value is not _PENDING])
+        return self._names[scope, name]
+
+    def _bound(self, scope: Scope, node: ast.AST) -> object:
+        """Return the value that a parameter, a definition, an import or a target gives its name."""
+        source = scope.source
+        if node in source.scopes:
+            return Defined(source.scopes[node])
+        match source.parents[node], node:
+            case ast.arguments(vararg=many, kwarg=named), ast.arg(annotation=hint) if node not in (many, named):
+                return self.annotated(scope.parent or scope, hint)
+            case ast.Import(), ast.alias(name=name, asname=asname):
+                return Imported(source, name if asname else name.partition(".")[0])
+            case ast.ImportFrom(module=module, level=level), ast.alias(name=name):
+                return self._imported(Imported(source, module or "", level), name)
+            case ast.AnnAssign(annotation=hint, value=value), _:
+                return self.of(scope, value) if last_name(hint) == "TypeAlias" else self.annotated(scope, hint)
+            case ast.Assign(value=value) | ast.NamedExpr(value=value), _:
+                return self.of(scope, value)
+            case ast.For(iter=items) | ast.AsyncFor(iter=items) | ast.comprehension(iter=items), _:
+                found = self.of(scope, items)
+                return Defined(found.scope, is_instance=True) if isinstance(found, Many) else None
+            case _:
+                return None
+
+    def _imported(self, module: Imported, name: str) -> object:
+        source = self._project.module(module.module, module.level, module.importer)
+        if source is not None and source is not module.importer and name in source.scopes[source.tree].bound:
+            return self._name(source.scopes[source.tree], name)
+        return Imported(module.importer, f"{module.module}.{name}".lstrip("."), module.level)
+
+
+def _bindings(scope: Scope) -> dict[str, list[ast.AST]]:
+    found: dict[str, list[ast.AST]] = defaultdict(list)
+    for node in ast.walk(getattr(scope.node, "args", ast.Pass())):
+        if isinstance(node, ast.arg):
+            found[node.arg].append(node)
+    for node in (node for statement in body_of(scope.node) for node in own_nodes(statement)):
+        if name := bound_by(node):
+            found[name].append(node)
+    return found
+
+
+def _method_result(owner: object, name: str, call: ast.Call) -> object:
+    if isinstance(owner, Query) or owner is _PENDING:
+        return owner if name.startswith("with_") or name in {"and_where", "copy"} else None
+    if not isinstance(owner, Defined):
+        return None
+    if not owner.is_instance:
+        return _instance(owner) if name in _CONSTRUCTORS else None
+    if name == "model_dump" and {keyword.arg for keyword in call.keywords} <= _KEEPS_NAMES:
+        return Dump(owner.scope)
+    return owner if name == "model_copy" else None
+
+
+def _agreed(values: list[object]) -> object:
+    return values[0] if len(set(values)) == 1 else None
+
+
+def _instance(value: object) -> Defined | None:
+    if isinstance(value, Defined) and not value.is_instance and isinstance(value.scope.node, ast.ClassDef):
+        return Defined(value.scope, is_instance=True)
+    return None
+
+
+def _many(value: object) -> Many | None:
+    return Many(value.scope) if isinstance(value, Defined) and value.is_instance else None

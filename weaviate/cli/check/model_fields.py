@@ -1,0 +1,277 @@
+"""Compare the fields of models with the typed classes that they are read from or written to.
+
+The rules for names are those of the calls themselves: they get stand-ins with the names of the classes in the source.
+"""
+
+from __future__ import annotations
+
+import ast
+import re
+from dataclasses import replace
+from functools import cached_property
+from types import SimpleNamespace
+from typing import TYPE_CHECKING, Any
+
+from weaviate._core.definitions import properties_by_name
+from weaviate._core.hints import did_you_mean
+from weaviate.classes.record import find_property, properties_of
+from weaviate.classes.result_classes import Field, source_by_name
+from weaviate.classes.row_names import names_in_python, unknown_fields
+from weaviate.cli.check.declared_classes import DeclaredClasses
+from weaviate.cli.check.declared_types import DeclaredTypes, Dump, Many, Query, argument, last_name
+from weaviate.cli.check.known_values import Defined
+from weaviate.data.user_models import model_properties, plain_object
+from weaviate.exceptions import QueryTypeError
+from weaviate.files.column_names import ColumnNames
+from weaviate.files.import_plan import ImportRequest
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from weaviate.classes.record import Model
+    from weaviate.cli.check.declared_classes import DeclaredField, DeclaredModel
+    from weaviate.cli.check.project_files import Project, Scope, Source
+    from weaviate.types import JsonObject
+
+_MAY_HAVE_USE = re.compile(r"\binto\b[\s\\]*\(|data_object|(?:import|update)_objects|model_dump")
+_WRITES = {
+    **dict.fromkeys(("create", "update", "replace", "add_data_object"), (0, "data_object", 1)),
+    "import_objects": (0, "objects", 1),
+    "update_objects": (1, "changes", 0),
+}
+"""The position and the name of the argument with the objects, and the position of the class."""
+
+
+class ModelCheck:
+    """Finds the fields that a typed class lacks. `definitions` are the server's classes, if they are known."""
+
+    def __init__(self, project: Project, definitions: Mapping[str, JsonObject] | None) -> None:
+        self._project, self._definitions = project, definitions
+        self._types = DeclaredTypes(project)
+        self._classes = DeclaredClasses(self._types)
+        self._unfilled: list[tuple[Source, ast.Call, DeclaredField, str]] = []
+        self._filled: set[str] = set()
+        """The places of the fields that some query may fill."""
+        self.skipped: list[str] = []
+
+    def problems(self) -> Iterator[tuple[Source, ast.Call, str]]:
+        """Yield each call with what is wrong in it."""
+        for path, text in self._project.texts.items():
+            if not _MAY_HAVE_USE.search(text):
+                continue
+            source = self._project.source(path)
+            for call in source.calls:
+                try:
+                    yield from ((source, call, message) for message in self._of_call(source, call))
+                except RecursionError:
+                    self.skipped.append(f"{source.place(call.lineno)}: skipped, because it is nested too deeply")
+        for source, call, item, message in self._unfilled:
+            if item.place not in self._filled and item.name not in self._set_names:
+                yield source, call, message
+
+    def _of_call(self, source: Source, call: ast.Call) -> Iterator[str]:
+        name = last_name(call)
+        if isinstance(call.func, ast.Attribute) and name == "into":
+            yield from self._of_into(source, call, call.func.value)
+        elif isinstance(call.func, ast.Attribute) and name in _WRITES:
+            if "_" in name or last_name(call.func.value) == "data_object":
+                yield from self._of_write(source.scope_of(call), call)
+        elif any(keyword.arg is None for keyword in call.keywords):
+            yield from self._of_constructor(source.scope_of(call), call)
+
+    def _typed(self, scope: Scope, node: ast.expr | None) -> type[Model] | None:
+        found = self._types.of(scope, node)
+        return self._classes.typed(found.scope) if isinstance(found, Defined) and not found.is_instance else None
+
+    # Reads
+
+    def _of_into(self, source: Source, call: ast.Call, receiver: ast.expr) -> Iterator[str]:
+        scope = source.scope_of(call)
+        query, result = self._types.of(scope, receiver), self._types.of(scope, argument(call, 0, "result_class"))
+        if not isinstance(result, Defined) or not (model := self._classes.model(result.scope)):
+            return
+        if not isinstance(query, Query) or not (kind := self._classes.typed(query.scope)):
+            self._filled.update(item.place for item in model.fields.values())
+            return
+        for owner, item, problem in self._unread(kind, model, query.scope, set()):
+            if item.default is None:
+                yield f"{problem} ({item.place})"
+            elif ast.unparse(item.default) == "None" and not owner.has_own_input:
+                self._unfilled.append((source, call, item, f"{problem} ({item.place})"))
+
+    def _unread(
+        self, kind: Any, model: DeclaredModel, home: Scope, seen: set[tuple[Any, int]]
+    ) -> Iterator[tuple[DeclaredModel, DeclaredField, str]]:
+        """Yield the fields that a query does not fill, also in nested objects and behind references to one class."""
+        seen.add((kind, id(model)))
+        for item in model.fields.values():
+            if item.read_as is None:
+                continue
+            name = f"{model.name}.{item.name}"
+            try:
+                found = source_by_name(kind, Field(item.name, item.read_as, Any, item.default is not None), name)
+            except QueryTypeError as error:
+                yield model, item, str(error)
+                continue
+            if found is None:
+                hint = did_you_mean(item.name, [each.attribute for each in properties_of(kind).values()])
+                yield model, item, f"{name} is always None, because it is not a property of {kind.__name__}{hint}"
+                continue
+            self._filled.add(item.place)
+            inner, target = item.inner and self._classes.model(item.inner), self._behind(kind, item, home)
+            if inner and target and (target, id(inner)) not in seen:
+                yield from self._unread(target, inner, home, seen)
+
+    def _behind(self, kind: Any, item: DeclaredField, home: Scope) -> Any:
+        found = find_property(kind, item.name) or find_property(kind, item.read_as or "")
+        targets: list[str] = [*getattr(found, "targets", ())]
+        if len(targets) != 1:
+            return getattr(found, "kind", None)
+        others = map(self._classes.typed, self._classes.beside(home))
+        return next((other for other in others if other and other.__collection__ == targets[0]), None)
+
+    @cached_property
+    def _set_names(self) -> set[str]:
+        """The names that the program may set in a result: as attributes, as keywords, or as the keys of dicts."""
+        wanted, found = {item.name for _, _, item, _ in self._unfilled}, set[str]()
+        for path, text in self._project.texts.items():
+            if wanted.isdisjoint(re.findall(r"\w+", text)):
+                continue
+            source = self._project.source(path)
+            for node in source.parents:
+                match node:
+                    case ast.Attribute(attr=name, ctx=ast.Store()):
+                        found.add(name)
+                    case ast.Dict(keys=keys):
+                        found.update(str(key.value) for key in keys if isinstance(key, ast.Constant))
+                    case ast.Call(args=given) if "setattr" in last_name(node):
+                        found.update(str(each.value) for each in given if isinstance(each, ast.Constant))
+                    case ast.Call() if wanted & (names := {keyword.arg or "" for keyword in node.keywords}):
+                        found.update(() if self._typed(source.scope_of(node), node.func) else names)
+                    case _:
+                        pass
+        return found
+
+    # Writes
+
+    def _of_constructor(self, scope: Scope, call: ast.Call) -> Iterator[str]:
+        """Check `Ticket(**body.model_dump())`."""
+        for given in (self._types.of(scope, keyword.value) for keyword in call.keywords if keyword.arg is None):
+            if not isinstance(given, Dump) or not (kind := self._typed(scope, call.func)):
+                continue
+            if (model := self._classes.model(given.scope)) is None:
+                continue
+            for item in _dumped(model):
+                try:
+                    kind(**{item.name: None})
+                except TypeError as error:
+                    yield f"{model.name}.{item.name} ({item.place}) is written, but {error}"
+
+    def _of_write(self, scope: Scope, call: ast.Call) -> Iterator[str]:
+        position, keyword, class_position = _WRITES[last_name(call)]
+        kind = self._typed(scope, argument(call, class_position, "class_name"))
+        given = self._types.of(scope, argument(call, position, keyword)) if kind else None
+        if kind is None or not isinstance(given, (Defined, Dump, Many)):
+            return
+        model = self._classes.model(given.scope)
+        if model is None or model.has_own_output or (isinstance(given, Defined) and not given.is_instance):
+            return
+        definition = (self._definitions or {}).get(kind.__collection__)
+        if isinstance(given, Dump):
+            row: JsonObject = {item.name: [] for item in _dumped(model)}
+        elif not model.is_pydantic:
+            row = self._values(model, kind)
+        elif isinstance(given, Many):
+            row = model_properties(self._stand_in(model, kind), kind)
+        else:
+            row, _ = plain_object(self._stand_in(model, kind), kind, None)
+        if keyword != "data_object":
+            row = self._imported(row, kind, definition, scope, call)
+        try:
+            problems = unknown_fields(kind, row, definition)
+        except ValueError:  # two fields for one property, of which the program may set only one
+            return
+        for path, problem in problems:
+            owner, item = self._field_at(model, kind, path)
+            place = f"{owner.name}.{item.name} ({item.place})" if item else owner.name
+            yield f"{place} is written, but {problem}"
+
+    def _nested(self, kind: Any, item: DeclaredField) -> tuple[DeclaredModel, Any] | None:
+        """Return the model in a field that holds a nested object, and the class of that."""
+        found = find_property(kind, item.name) or find_property(kind, item.written_as or "")
+        inner, nested = item.inner and self._classes.model(item.inner), getattr(found, "kind", None)
+        return (inner, nested) if inner and nested and not inner.has_own_output else None
+
+    def _values(self, model: DeclaredModel, kind: Any) -> JsonObject:
+        """Return an object as a dict. An empty list fits every property, and is not left out as None is."""
+        values: JsonObject = {}
+        for item in model.fields.values():
+            if item.written_as is not None:
+                nested = self._nested(kind, item)
+                is_same_kind = nested and nested[0].is_pydantic == model.is_pydantic
+                key = item.written_as if model.is_pydantic else item.name
+                values[key] = self._values(*nested) if nested and is_same_kind else []
+        return values
+
+    def _stand_in(self, model: DeclaredModel, kind: Any) -> object:
+        """Return an object with what writes use of a pydantic model."""
+        values, fields = self._values(model, kind), model.fields.values()
+
+        def model_dump(*_: object, **__: object) -> JsonObject:
+            return values
+
+        members: dict[str, Any] = {
+            item.name: self._stand_in(*nested) for item in fields if (nested := self._nested(kind, item))
+        }
+        members["model_fields"] = {item.name: SimpleNamespace(serialization_alias=item.written_as) for item in fields}
+        members["model_dump"] = model_dump
+        return type(model.name, (), members)()
+
+    def _imported(
+        self, row: JsonObject, kind: type[Model], definition: JsonObject | None, scope: Scope, call: ast.Call
+    ) -> JsonObject:
+        """Return the properties that an import makes of a row. None are known if an option is computed."""
+        options: dict[str | None, Any] = {}
+        for keyword in call.keywords:
+            node = keyword.value
+            is_property = isinstance(node, ast.Attribute) and self._typed(scope, node.value)
+            if keyword.arg in {"uuid", "vector"} and (is_property or self._is_function(scope, node)):
+                options[keyword.arg] = str  # any function, which takes no column
+            elif keyword.arg in {"uuid", "vector", "rename", "schema", None}:
+                try:
+                    options[keyword.arg] = ast.literal_eval(node)
+                except (TypeError, ValueError):
+                    return {}
+        if options.keys() & {"schema", None}:
+            return {}
+        known = {name: dict[str, Any]() for name in properties_of(kind)} | properties_by_name(definition or {})
+        try:
+            request = ImportRequest("", options.get("uuid"), options.get("vector"))
+            roles = replace(request.roles, renamed=options.get("rename") or {}, in_python=names_in_python(kind))
+            names = ColumnNames(list(row), known, roles, is_file=False)
+            kept = [name for name in row if not (names.may_be_uuid(name) or names.vectors_of(name))]
+        except (AttributeError, TypeError, ValueError):  # the call itself reports a wrong option
+            return {}
+        return {found: row[name] for name in kept if (found := names.property_of(name))}
+
+    def _is_function(self, scope: Scope, node: ast.expr) -> bool:
+        found = self._types.of(scope, node)
+        return isinstance(node, ast.Lambda) or (isinstance(found, Defined) and not found.is_instance)
+
+    def _field_at(
+        self, model: DeclaredModel, kind: Any, path: tuple[str, ...]
+    ) -> tuple[DeclaredModel, DeclaredField | None]:
+        """Return the field that is written to a path of properties, and the model that has it."""
+        for item in model.fields.values():
+            if len(path) == 1 and path[0] in {item.name, item.written_as}:
+                return model, item
+            nested = self._nested(kind, item)
+            if len(path) > 1 and nested and nested[1] is getattr(find_property(kind, path[0]), "kind", None):
+                return self._field_at(*nested, path[1:])
+        return model, None
+
+
+def _dumped(model: DeclaredModel) -> list[DeclaredField]:
+    """Return the fields that `model_dump` has under their names, whatever the settings of the model."""
+    fields = model.fields.values() if model.is_pydantic and not model.has_own_output else ()
+    return [item for item in fields if item.written_as == item.name]
