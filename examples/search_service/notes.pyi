@@ -93,6 +93,7 @@ from weaviate.classes.stub_types import VectorSource as _VectorSource_
 from weaviate.classes.stub_types import WeaviateErrorRetryConf as _WeaviateErrorRetryConf_
 from weaviate.classes.stub_types import Where as _Where_
 from weaviate.classes.stub_types import responses as _responses_
+from weaviate.classes.stub_types import AsyncRest as _AsyncRest_, Rest as _Rest_
 
 class _NoteProperties(wv.Properties):
     additional = wv.Additional[typing.Literal["meaning"]]()
@@ -1009,6 +1010,8 @@ class TypedClient(_Client_[_RestT_co_]):
     data_object: _DataObject[queries.TenantMissing, _ClassWithoutTenants]
     query: _Query[queries.TenantMissing, str]
     schema: _Schema[queries.TenantMissing, _ClassWithoutTenants]
+    rest: _Rest_
+    def __rest__(self, api: _RestT_co_, /) -> _RestT_co_: ...
     @typing.overload
     def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str, repairs: bool | None = ...) -> TenantClient[_RestT_co_]: ...
     @typing.overload
@@ -1033,6 +1036,8 @@ class AsyncTypedClient(_AsyncClient_[_AsyncRestT_co_]):
     data_object: _AsyncDataObject[queries.TenantMissing, _ClassWithoutTenants]
     query: _AsyncQuery[queries.TenantMissing, str]
     schema: _AsyncSchema[queries.TenantMissing, _ClassWithoutTenants]
+    rest: _AsyncRest_
+    def __rest__(self, api: _AsyncRestT_co_, /) -> _AsyncRestT_co_: ...
     @typing.overload
     def with_options(self, *, timeout: _TimeoutConfig_ | None = ..., headers: _Mapping_[str, str] | None = ..., retry: _Retry_ | typing.Literal[False] | None = ..., tenant: str, repairs: bool | None = ...) -> AsyncTenantClient[_AsyncRestT_co_]: ...
     @typing.overload
