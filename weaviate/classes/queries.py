@@ -29,8 +29,7 @@ from weaviate.types import is_list_or_tuple
 if TYPE_CHECKING:
     from collections.abc import Mapping
 
-    from weaviate.classes import checked_dicts, checked_queries
-    from weaviate.classes.checks import NoChecks
+    from weaviate.classes import checked_dicts, checked_queries, checks
     from weaviate.classes.expressions import Comparable, ListExpression, Sized
     from weaviate.classes.implied_uuids import Place
     from weaviate.classes.metrics import Tally
@@ -52,7 +51,7 @@ if TYPE_CHECKING:
     """The type of strings that a clause accepts besides the known ones. On a `TypedClient`, it is `Never`."""
     Tenancy_co = typing_extensions.TypeVar("Tenancy_co", covariant=True, default=AnyName)
     """On a `TypedClient`, whether the query lacks its tenant. The default makes every query fit `TypedGet[Article]`."""
-    Checks_co = typing_extensions.TypeVar("Checks_co", covariant=True, default=NoChecks)
+    Checks_co = typing_extensions.TypeVar("Checks_co", covariant=True, default=checks.NoChecks)
     """On a `TypedClient`, the names and dicts that the clauses take. See `checks.pyi`."""
     Ready: TypeAlias = "checked_queries.Ready"
     ReadyQuery = TypeVar("ReadyQuery", bound="checked_queries.HasTenant")

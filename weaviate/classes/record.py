@@ -31,8 +31,8 @@ from weaviate.types import TypedClass, is_list
 if TYPE_CHECKING:
     from collections.abc import Iterable
 
+    from weaviate.classes import checks
     from weaviate.classes.additional import Additional
-    from weaviate.classes.checks import NoChecks
     from weaviate.classes.expressions import UuidExpression
     from weaviate.types import UUID, JsonObject
 
@@ -318,7 +318,7 @@ class Model(Record, TypedClass):
             """In the stub of `TypedClient`, a multi-tenant class returns `str`."""
 
         @classmethod
-        def __checks__(cls) -> NoChecks:
+        def __checks__(cls) -> checks.NoChecks:
             """In the stub of `TypedClient`, a class returns the types of its clauses."""
             ...
 
