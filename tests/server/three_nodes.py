@@ -11,6 +11,16 @@ import httpx
 from tests import servers
 
 NODES = range(3)
+ROOT_KEY, APPLICATION_KEY = "root-key", "application-key"
+WITH_ROLES = {
+    "AUTHENTICATION_ANONYMOUS_ACCESS_ENABLED": "false",
+    "AUTHENTICATION_APIKEY_ALLOWED_KEYS": f"{ROOT_KEY},{APPLICATION_KEY}",
+    "AUTHENTICATION_APIKEY_ENABLED": "true",
+    "AUTHENTICATION_APIKEY_USERS": "root,application",
+    "AUTHORIZATION_RBAC_ENABLED": "true",
+    "AUTHORIZATION_RBAC_ROOT_USERS": "root",
+}
+"""The settings for two users. The user "application" has no role yet."""
 
 
 class ThreeNodes:
@@ -21,6 +31,7 @@ class ThreeNodes:
         self.binary = next(path for path in Path(servers.DEFAULT_BINARY_PATH).glob(pattern) if os.access(path, os.X_OK))
         self.folder, self.offset, self.processes = Path(folder), offset, {}
         self.settings = settings or {}
+        self.root_key = ROOT_KEY if WITH_ROLES.items() <= self.settings.items() else None
         self.urls = [f"http://127.0.0.1:{8090 + offset + node}" for node in NODES]
 
     def __enter__(self):
@@ -70,6 +81,11 @@ class ThreeNodes:
         self.processes[node].kill()
         self.processes[node].wait()
 
+    def http(self):
+        """Return a plain HTTP client that may do everything."""
+        headers = {"authorization": f"Bearer {self.root_key}"} if self.root_key else {}
+        return httpx.Client(trust_env=False, timeout=60, headers=headers)
+
     def check_running(self):
         for node, process in self.processes.items():
             if process.poll() is not None:
@@ -78,7 +94,7 @@ class ThreeNodes:
                 raise RuntimeError(f"node {node} has ended with status {process.returncode}:\n{log[start:][:2000]}")
 
     def wait_until_healthy(self):
-        with httpx.Client(trust_env=False) as http:
+        with self.http() as http:
             for _ in range(360):
                 with suppress(httpx.HTTPError):
                     for url in self.urls:
