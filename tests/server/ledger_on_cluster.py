@@ -1,10 +1,14 @@
 """Create, update and delete on three nodes, through a rolling restart and a frozen node.
 
-    python -m tests.server.ledger_on_cluster VERSION SEED
+    python -m tests.server.ledger_on_cluster VERSION SEED [--production]
 
 A ledger has every write that was acknowledged. A minute after the last one, each replica must agree with it. The seed
 chooses the calls and their nodes; which of them meet a fault depends on the timing. Two faults of the server, which no
-client can prevent at QUORUM, are printed apart and don't fail the run: see `cause_of`.
+client can prevent at QUORUM, are printed apart and don't fail the run: see `cause_of`. At the end, one node stays
+down for the calls of `calls_with_node_down.py`.
+
+With `--production`, the cluster has roles and no GraphQL. Calls name their class by an alias, and have an application's
+key: it may do anything with objects and read classes, but not nodes or aliases.
 """
 
 import argparse
@@ -21,11 +25,11 @@ from random import Random
 from typing import NamedTuple
 from uuid import UUID
 
-import httpx
-
 import weaviate
-from tests.server.three_nodes import NODES, ThreeNodes
+from tests.server.calls_with_node_down import CLASSES, LEVEL, SOURCE, failed_calls
+from tests.server.three_nodes import APPLICATION_KEY, NODES, ROOT_KEY, WITH_ROLES, ThreeNodes
 from weaviate.exceptions import WeaviateBaseError
+from weaviate.rbac import Permissions
 
 CLASS = "Entry"
 DEFINITION = {
@@ -34,13 +38,15 @@ DEFINITION = {
     "properties": [{"name": "number", "dataType": ["int"]}, {"name": "cites", "dataType": ["Source"]}],
     "replicationConfig": {"factor": 3, "asyncEnabled": True, "deletionStrategy": "TimeBasedResolution"},
 }
-SOURCE = "00000000-0000-0000-0000-000000000001"
 AT_ONCE = 4
 """The server's limit for one deletion, so that `all=True` needs several."""
 
 COUNTS = {"create_in_batch": 10, "delete_by_filter": AT_ONCE, "delete_all": 2 * AT_ONCE + 1}
-LEVEL = {"consistency_level": "QUORUM"}
-WRITERS = 3
+COUNTS |= {"import_new": 6, "import_again": 10, "import_few_again": 2}
+RETRIES = [weaviate.Retry(base=0.1)] * 3 + [weaviate.Retry()]
+"""One for each writer. The jobs of the last one wait for a node that is down, and so meet it while it starts."""
+
+OF_SKIPPED_ROW = -1
 READ_TIMEOUT = 4
 
 LOST = "differ from the ledger"
@@ -68,40 +74,77 @@ class Stored(NamedTuple):
         return "nothing" if self.number is None else f"{self[:2]} of {shown(self.time)}"
 
 
+class Deployment:
+    """How programs reach a cluster. In production they have an application's key, and name classes by aliases."""
+
+    def __init__(self, cluster, *, is_production):
+        self.cluster, self.is_production = cluster, is_production
+        if is_production:
+            objects = Permissions.data("*", create=True, read=True, update=True, delete=True)
+            with self._operator() as client:
+                client.roles.create("application", [objects, Permissions.classes("*", read=True)])
+                client.users.assign_roles("application", "application")
+
+    def name_of(self, name):
+        return f"Current{name}" if self.is_production else name
+
+    def create_classes(self, definitions):
+        with self._operator() as client:
+            for definition in definitions:
+                client.schema.create_class(definition)
+                if self.is_production:
+                    client.alias.create(self.name_of(definition["class"]), definition["class"])
+        time.sleep(2)
+
+    def client(self, node, **options):
+        key = weaviate.AuthApiKey(APPLICATION_KEY) if self.is_production else None
+        client = weaviate.Client(self.cluster.urls[node], key, **options)
+        client.batch.configure(callback=None, raise_on_error=True, connection_error_retries=1, **LEVEL)
+        return client
+
+    def _operator(self):
+        return weaviate.Client(self.cluster.urls[0], weaviate.AuthApiKey(ROOT_KEY) if self.is_production else None)
+
+
 class Writer:
     """Makes random calls, each by a random node, to objects of its own. Those of a failed call leave the ledger."""
 
-    def __init__(self, urls, seed):
+    def __init__(self, deployment, seed, retry):
         self.random, self.ledger, self.calls = Random(seed), {}, Counter()
-        self.history, self.timed_out = defaultdict(list), set()
-        config = weaviate.Config(retry=weaviate.Retry(base=0.1))
-        self.clients = [
-            weaviate.Client(url, timeout_config=(2, READ_TIMEOUT), additional_config=config) for url in urls
-        ]
-        for client in self.clients:
-            client.batch.configure(callback=None, raise_on_error=True, connection_error_retries=1, **LEVEL)
+        self.history, self.timed_out, self.taken_for_new = defaultdict(list), set(), Counter()
+        self.name = deployment.name_of(CLASS)
+        options = {"timeout_config": (2, READ_TIMEOUT), "additional_config": weaviate.Config(retry=retry)}
+        self.clients = [deployment.client(node, **options) for node in NODES]
 
     def run(self, is_over):
-        changes = [self.update, self.replace, self.add_reference, self.delete_reference]
+        creations = [self.create, self.create_in_batch, self.create_in_batch, self.import_new]
+        changes = [self.update, self.replace, self.upsert, self.add_reference, self.delete_reference]
         deletions = [self.delete, self.delete_without_class, self.delete_by_filter, self.delete_all]
+        imports = [self.import_few_again, self.import_again]
         while not is_over.wait(0.1):
             live = [uuid for uuid, entry in self.ledger.items() if entry.number is not None]
-            creations = [self.create, self.create_in_batch, self.create_in_batch]
-            call = self.random.choice(creations + changes + deletions if len(live) > 50 else creations)
+            call = self.random.choice(creations + changes + deletions + imports if len(live) > 50 else creations)
             count = COUNTS.get(call.__name__, 1)
+            if call in imports:  # even a failed one must change nothing. A node may have missed the latest objects
+                self.make(call, self.random.sample(live[-50:], count), None)
+                continue
             uuids = [self.new_uuid() for _ in range(count)] if call in creations else self.random.sample(live, count)
-            before = [self.ledger.pop(uuid, None) for uuid in uuids]
-            node, start = self.random.choice(NODES), time.time()
-            try:
-                after = call(self.clients[node], uuids, before[0])
-            except WeaviateBaseError:
-                after = None
-            for uuid in uuids:
-                self.history[uuid].append(f"{shown(start)} to {shown(time.time())}: {call.__name__} by node {node}")
-            if time.time() - start >= READ_TIMEOUT:
-                self.timed_out.update(uuids)
-            self.calls[call.__name__ if after else "failed"] += 1
-            self.ledger |= dict.fromkeys(uuids, Entry(*after, call.__name__, start)) if after else {}
+            before, start = [self.ledger.pop(uuid, None) for uuid in uuids], time.time()
+            if after := self.make(call, uuids, before[0]):
+                self.ledger |= dict.fromkeys(uuids, Entry(*after, call.__name__, start))
+
+    def make(self, call, uuids, entry):
+        node, start = self.random.choice(NODES), time.time()
+        try:
+            after = call(self.clients[node], uuids, entry)
+        except WeaviateBaseError:
+            after = None
+        for uuid in uuids:
+            self.history[uuid].append(f"{shown(start)} to {shown(time.time())}: {call.__name__} by node {node}")
+        if time.time() - start >= READ_TIMEOUT:
+            self.timed_out.update(uuids)
+        self.calls[call.__name__ if after else "failed"] += 1
+        return after
 
     def new_uuid(self):
         return str(UUID(int=self.random.getrandbits(128), version=4))
@@ -109,34 +152,52 @@ class Writer:
     # Each call returns the number and the references of its objects, or None if it was not acknowledged for all.
 
     def create(self, client, uuids, _):
-        client.data_object.create({"number": 0}, CLASS, uuids[0], **LEVEL)
+        client.data_object.create({"number": 0}, self.name, uuids[0], **LEVEL)
         return 0, 0
 
     def create_in_batch(self, client, uuids, _):
         with client.batch as batch:
             for uuid in uuids:
-                batch.add_data_object({"number": 0}, CLASS, uuid)
+                batch.add_data_object({"number": 0}, self.name, uuid)
         return 0, 0
 
+    def import_new(self, client, uuids, _):
+        client.batch.import_objects([{"id": uuid, "number": 0} for uuid in uuids], self.name, if_exists="skip")
+        return 0, 0
+
+    def import_again(self, client, uuids, _):
+        rows = [{"id": uuid, "number": OF_SKIPPED_ROW} for uuid in uuids]
+        self.taken_for_new["skip"] += client.batch.import_objects(rows, self.name, if_exists="skip").stored
+        return True
+
+    def import_few_again(self, client, uuids, entry):
+        """An import looks up a few uuids one by one."""
+        return self.import_again(client, uuids, entry)
+
+    def upsert(self, client, uuids, entry):
+        rows = [{"id": uuids[0], "number": entry.number + 1}]
+        self.taken_for_new["upsert"] += client.batch.update_objects(self.name, rows, upsert=True).created
+        return entry.number + 1, entry.references
+
     def update(self, client, uuids, entry):
-        client.data_object.update({"number": entry.number + 1}, CLASS, uuids[0], **LEVEL)
+        client.data_object.update({"number": entry.number + 1}, self.name, uuids[0], **LEVEL)
         return entry.number + 1, entry.references
 
     def replace(self, client, uuids, entry):
-        client.data_object.replace({"number": entry.number + 1}, CLASS, uuids[0], **LEVEL)
+        client.data_object.replace({"number": entry.number + 1}, self.name, uuids[0], **LEVEL)
         return entry.number + 1, 0
 
     def add_reference(self, client, uuids, entry):
-        client.data_object.reference.add(uuids[0], "cites", SOURCE, CLASS, "Source", **LEVEL)
+        client.data_object.reference.add(uuids[0], "cites", SOURCE, self.name, "Source", **LEVEL)
         return entry.number, entry.references + 1
 
     def delete_reference(self, client, uuids, entry):
         self.add_reference(client, uuids, entry)
-        client.data_object.reference.delete(uuids[0], "cites", SOURCE, CLASS, "Source", **LEVEL)
+        client.data_object.reference.delete(uuids[0], "cites", SOURCE, self.name, "Source", **LEVEL)
         return entry.number, 0
 
     def delete(self, client, uuids, _):
-        client.data_object.delete(uuids[0], CLASS, **LEVEL)
+        client.data_object.delete(uuids[0], self.name, **LEVEL)
         return None, 0
 
     def delete_without_class(self, client, uuids, _):
@@ -145,7 +206,7 @@ class Writer:
 
     def delete_by_filter(self, client, uuids, _, **options):
         where = {"path": ["id"], "operator": "ContainsAny", "valueText": uuids}
-        results = client.batch.delete_objects(CLASS, where, **options)["results"]
+        results = client.batch.delete_objects(self.name, where, **options)["results"]
         return (None, 0) if results["successful"] == len(uuids) else None
 
     def delete_all(self, client, uuids, entry):
@@ -161,8 +222,7 @@ def disturb(cluster, random):
     time.sleep(5)
     for node in random.sample(NODES, len(NODES)):
         print(shown(time.time()), "node", node, "stops")
-        cluster.processes[node].terminate()
-        cluster.processes[node].wait()
+        cluster.stop(node)
         time.sleep(5)
         cluster.start(node)
         cluster.wait_until_healthy()
@@ -180,7 +240,7 @@ def disturb(cluster, random):
 def disagreements(cluster, writer):
     """Count by cause and last call the objects that a replica has otherwise. Reads of one node repair nothing."""
     wrong = Counter()
-    with httpx.Client(trust_env=False, timeout=60) as http:
+    with cluster.http() as http:
         for uuid, entry in writer.ledger.items():
             found = [on_replica(http, cluster.urls[node], node, uuid) for node in NODES]
             if cause := cause_of(entry, found, has_timed_out=uuid in writer.timed_out):
@@ -196,6 +256,8 @@ def cause_of(entry, found, *, has_timed_out):
     wrong = [each for each in found if each[:2] != entry[:2]]
     if not wrong:
         return None
+    if any(each.number == OF_SKIPPED_ROW for each in wrong):
+        return LOST
     # A replica applies a partial update to the version that it has. With equal times, no repair sees the difference.
     if len(wrong) == 1 and len({each.time for each in found}) == 1:
         return MERGED
@@ -214,37 +276,63 @@ def on_replica(http, url, node, uuid):
     return Stored(properties["number"], len(properties.get("cites") or ()), item["lastUpdateTimeUnix"] / 1000)
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("version")
-    parser.add_argument("seed", type=int)
-    arguments = parser.parse_args()
-    warnings.simplefilter("ignore")
-    logging.disable()
-    settings = {"QUERY_MAXIMUM_RESULTS": AT_ONCE, "QUERY_DEFAULTS_LIMIT": AT_ONCE}
-    with tempfile.TemporaryDirectory() as folder, ThreeNodes(arguments.version, folder, settings=settings) as cluster:
-        with weaviate.Client(cluster.urls[0]) as client:
-            client.schema.create({"classes": [{"class": "Source", "replicationConfig": {"factor": 3}}, DEFINITION]})
-            time.sleep(2)
-            client.data_object.create({}, "Source", SOURCE, consistency_level="ALL")
-        writers = [Writer(cluster.urls, f"{arguments.seed} {number}") for number in range(WRITERS)]
-        is_over = threading.Event()
-        with ThreadPoolExecutor(WRITERS) as pool:
-            running = [pool.submit(writer.run, is_over) for writer in writers]
-            try:
-                disturb(cluster, Random(arguments.seed))
-            finally:
-                is_over.set()
-        for each in running:
-            each.result()
-        time.sleep(60)
-        wrong = sum((disagreements(cluster, writer) for writer in writers), Counter())
+def write_through_faults(deployment, seed):
+    """Return the writers, after they have written while the nodes were disturbed."""
+    writers = [Writer(deployment, f"{seed} {number}", retry) for number, retry in enumerate(RETRIES)]
+    is_over = threading.Event()
+    with ThreadPoolExecutor(len(writers)) as pool:
+        running = [pool.submit(writer.run, is_over) for writer in writers]
+        try:
+            disturb(deployment.cluster, Random(seed))
+        finally:
+            is_over.set()
+    for each in running:
+        each.result()
+    return writers
+
+
+def check_ledger(deployment, seed):
+    """Print how the replicas differ from the ledger, and return True if the client is to blame for nothing."""
+    writers = write_through_faults(deployment, seed)
+    time.sleep(60)
+    wrong = sum((disagreements(deployment.cluster, writer) for writer in writers), Counter())
     print("calls:", dict(sum((writer.calls for writer in writers), Counter()).most_common()))
     total = sum(len(writer.ledger) for writer in writers)
     for cause in (LATE, MERGED, LOST):
         by_call = {call: number for (each, call), number in wrong.items() if each == cause}
         print(f"{sum(by_call.values())} of {total} objects {cause}:", by_call)
-    sys.exit(any(cause == LOST for cause, _ in wrong))
+    taken_for_new = sum((writer.taken_for_new for writer in writers), Counter())
+    print(f"{taken_for_new.total()} objects that existed were taken for new:", dict(taken_for_new))
+    return not taken_for_new and all(cause != LOST for cause, _ in wrong)
+
+
+def check_with_node_down(deployment, seed):
+    """Print the calls that fail with one node down, and return True if there is none."""
+    kills = seed % 2 == 1
+    failed = failed_calls(deployment, kills=kills)
+    print(f"{len(failed)} of {len(CLASSES)} calls fail at QUORUM with one node {'killed' if kills else 'stopped'}")
+    for call, problem in failed.items():
+        print(f"  {call}: {problem}")
+    return not failed
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("version")
+    parser.add_argument("seed", type=int)
+    parser.add_argument("--production", action="store_true")
+    arguments = parser.parse_args()
+    warnings.simplefilter("ignore")
+    logging.disable()
+    settings = dict.fromkeys(["QUERY_MAXIMUM_RESULTS", "QUERY_HYBRID_MAXIMUM_RESULTS", "QUERY_DEFAULTS_LIMIT"], AT_ONCE)
+    settings |= WITH_ROLES | {"DISABLE_GRAPHQL": "true"} if arguments.production else {}
+    with tempfile.TemporaryDirectory() as folder, ThreeNodes(arguments.version, folder, settings=settings) as cluster:
+        deployment = Deployment(cluster, is_production=arguments.production)
+        deployment.create_classes([{"class": "Source", "replicationConfig": {"factor": 3}}, DEFINITION])
+        with deployment.client(0) as client:
+            client.data_object.create({}, "Source", SOURCE, consistency_level="ALL")
+        passed = [check(deployment, arguments.seed) for check in (check_ledger, check_with_node_down)]
+    sys.exit(not all(passed))
 
 
 if __name__ == "__main__":

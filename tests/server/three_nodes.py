@@ -81,6 +81,10 @@ class ThreeNodes:
         self.processes[node].kill()
         self.processes[node].wait()
 
+    def stop(self, node):
+        self.processes[node].terminate()
+        self.processes[node].wait()
+
     def http(self):
         """Return a plain HTTP client that may do everything."""
         headers = {"authorization": f"Bearer {self.root_key}"} if self.root_key else {}
@@ -92,6 +96,15 @@ class ThreeNodes:
                 log = (self.folder / f"{node}.log").read_text(errors="replace")
                 start = max(log.rfind("panic:"), log.rfind("fatal error:"), 0) or -2000
                 raise RuntimeError(f"node {node} has ended with status {process.returncode}:\n{log[start:][:2000]}")
+
+    def wait_for_leader(self, nodes):
+        """Wait until these nodes can read the schema again, which needs a new leader if the old one has left."""
+        with self.http() as http:
+            for _ in range(120):
+                if all(http.get(f"{self.urls[node]}/v1/schema").is_success for node in nodes):
+                    return
+                time.sleep(0.5)
+        raise TimeoutError(f"the cluster has no leader: see the logs in {self.folder}")
 
     def wait_until_healthy(self):
         with self.http() as http:
