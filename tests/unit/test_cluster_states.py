@@ -213,12 +213,12 @@ def test_without_queries_an_import_does_not_believe_a_starting_node_either():
 
 
 class WithoutAliases(Node):
-    """A starting node that refuses objects by an alias with `reason`."""
+    """A starting node that refuses items by an alias with `reason`."""
 
     reason = ""
 
     def while_loading(self, request):
-        if request.target.startswith("/v1/batch/objects"):
+        if request.target.startswith("/v1/batch/"):
             return answer(200, [{"result": {"errors": {"error": [{"message": self.reason}]}, "status": "FAILED"}}])
         return answer(404) if "/grpc-web/" in request.target else super().while_loading(request)
 
@@ -240,6 +240,16 @@ def test_a_block_waits_for_a_node_that_lacks_its_alias(reason):
         batch.add_data_object({"status": "paid"}, "Memo")
 
     assert node.statuses() == ["paid"]
+
+
+def test_a_reference_whose_target_class_is_not_found_takes_no_wait():
+    node = WithoutAliases(0)
+    node.loading_until, node.reason = node.clock() + 20, 'target class "Note" not found in schema'
+
+    with pytest.raises(WeaviateBaseError, match=node.reason), node.client.batch(raise_on_error=True) as batch:
+        batch.add_reference(IDS[0], "Note", "next", IDS[1], "Memo")
+
+    assert node.clock.slept == []
 
 
 def test_an_alias_whose_class_was_deleted_takes_no_wait():

@@ -85,7 +85,8 @@ def is_forbidden(text: str) -> bool:
 
 def may_lack_alias(text: str) -> bool:
     """Return True if a write did not find its class, and could not create it. A starting node says that of an alias."""
-    return _has(r"auto-schema: create collection: .*forbidden action|class \S+ not (found|present) in schema", text)
+    is_missing = _has(r"(?<!target )class \S+ not (found|present) in schema", text)  # not the target of a reference
+    return is_missing or _has(r"auto-schema: create collection: .*forbidden action", text)
 
 
 def class_of_hidden_alias(text: str) -> str | None:

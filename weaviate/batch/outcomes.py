@@ -145,8 +145,8 @@ def rejected_items(answers: Sequence[Answer]) -> dict[Item, str]:
 
 
 def unloaded_classes(connection: BaseConnection, rejected: Mapping[Item, str]) -> Steps[set[str]]:
-    """Return the classes that exist although a node has not found them for an object, because it is starting."""
-    names = {item.class_name for item, reason in rejected.items() if item.kind == "object" and may_lack_alias(reason)}
+    """Return the classes that exist although a node has not found them for an item, because it is starting."""
+    names = {item.class_name for item, reason in rejected.items() if may_lack_alias(reason)}
     unloaded: set[str] = set()
     for name in sorted(names):
         with suppress(WeaviateBaseError):

@@ -45,9 +45,9 @@ _CLAUSE = r"\b(?:(?:generate|rerank|summary|tokens)[\s,]*\(|ask[\s,]*:)"
 def is_repeatable(operation: Operation[Any]) -> bool:
     """Return True if sending an operation twice has the same result as sending it once.
 
-    That is true for reads, for writes of a whole object by uuid, for objects with a uuid, and for the batches of this
-    package, whose objects always have one. It is not for PATCH, references, schema, backups and classifications,
-    nor for queries that generate or rerank.
+    That is true for reads and dry runs, for writes of a whole object by uuid, for objects with a uuid, and for the
+    batches of this package, whose objects always have one. It is not for PATCH, references, schema, backups and
+    classifications, nor for queries that generate or rerank.
     """
     if operation.method in {"GET", "HEAD"}:
         return True
@@ -56,6 +56,8 @@ def is_repeatable(operation: Operation[Any]) -> bool:
         return is_object(body) and bool(body.get("id"))
     if operation.method == "POST" and operation.path == "/batch/objects":
         return isinstance(body, bytes)
+    if operation.operation_id == "BatchDelete" or (operation.method, operation.path) == ("DELETE", "/batch/objects"):
+        return is_object(body) and body.get("dryRun") is True
     return (operation.method, operation.path) in _REPEATABLE_WRITES and not is_paid(operation)
 
 

@@ -16,6 +16,9 @@ from weaviate._server.error_texts import has_no_index, is_class_missing
 from weaviate._server.replicas import Answering, ComparisonRefusedError, MatchesOnAnyReplica, ReplicasUnknownError
 from weaviate.connect.fallback import Fallback
 from weaviate.connect.message_api import RefusedCall, call
+from weaviate.connect.operations import unexpected_status
+from weaviate.connect.retry import will_pass
+from weaviate.connect.transport import Response
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
 from weaviate.gql.get import GetQuery
 from weaviate.gql.where import rest_where
@@ -170,13 +173,16 @@ def _dry_run_by_message(
         "consistencyLevel": f"CONSISTENCY_LEVEL_{level}",
     }
     try:
-        return (yield from Fallback.attempt(connection.apis, call("BatchDelete", message)))[1]
+        fallback, reply = yield from Fallback.attempt(connection.apis, call("BatchDelete", message))
     except UnexpectedStatusCodeException as error:
         if error.status_code != 403:
             raise
         return None
     except RefusedCall as refusal:
         raise WeaviateGraphQLError([{"message": str(refusal)}], None) from None
+    if isinstance(fallback.failure, Response) and will_pass(fallback.failure):  # an outage is no missing permission
+        raise unexpected_status(fallback.failure, f"Find the objects on the replicas of {name}")
+    return reply
 
 
 def repair_replicas(

@@ -207,6 +207,7 @@ REPEATABLE = [
     ("POST", "/objects/validate", {}),
     ("POST", "/objects", {"id": UUID}),
     ("POST", "/batch/objects", b"{}"),
+    ("DELETE", "/batch/objects", {"dryRun": True}),
 ]
 NOT_REPEATABLE = [
     ("POST", "/objects", {"class": "Article"}),
@@ -216,6 +217,7 @@ NOT_REPEATABLE = [
     ("POST", "/batch/objects", {"objects": [{"class": "Article"}]}),
     ("POST", "/batch/references", b"[]"),
     ("DELETE", "/batch/objects", {}),
+    ("DELETE", "/batch/objects", {"dryRun": False}),
     ("PATCH", ONE, {}),
     ("PUT", "/objects/{id}", {}),
     ("DELETE", "/objects/{id}", None),
