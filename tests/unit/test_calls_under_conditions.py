@@ -1,64 +1,201 @@
 """Each call that reads, writes or deletes objects, under each condition that one call may know and another forget.
 
-A cell of the table has the number of requests. With "!" the call raises and has changed nothing; otherwise it gives
-the result of `CALLS`. A letter says why a condition does not apply. Both clients have the same table.
+A column has one condition, or several with "+". `ARGUMENTS` and `FAULTS` explain them. A cell has the number of
+requests of a call that gives the result of `CALLS`, unless it has a mark. Both clients have the same table.
+
+    !   The call raises, and has changed nothing.
+    ?   The call changes nothing, and misses an object, because the node that it asks does. No job may do that silently.
+    w   The call warns.
+    P   The call needs no provider.
+    C   The call takes no typed class.
 """
 
 import asyncio
 import re
 import warnings
 from contextlib import contextmanager
-from dataclasses import dataclass
-from typing import Any
-from uuid import UUID
 
 import numpy as np
 import pytest
 
 import weaviate
 from tests.blocking_facade import blocking_client
-from tests.unit.support import URL, answer
-from weaviate import classes as wv
-from weaviate.exceptions import WeaviateBaseError, WeaviateConnectionError
-from weaviate.local import LocalTransport
+from tests.unit.conditions.calls import CALLS, VECTOR, Caller, Note, NoteOfTenant
+from tests.unit.conditions.cluster import ALIAS, BEFORE, CLASS, DRAFT, FAULTS, AsyncNode, Node
+from tests.unit.support import URL
+from weaviate.exceptions import WeaviateBaseError
 
 TABLE = """
-call                           plain  tenant   alias   typed   numpy    role     429     503 restart
-data_object.create                 1       1       1       1       1       1      1!       2      3!
-data_object.update                 1       1       1       1       1       1      1!      1!      1!
-data_object.replace                1       1       1       1       1       1      1!       2      3!
-data_object.delete                 1       1       1       1       1       1       P       2      3!
-data_object.validate               1       1       1       1       1       1       P       2      3!
-data_object.exists                 1       1       1       1       1       1       P       2      3!
-data_object.get_by_id              1       1       1       1       1       1       P       2      3!
-data_object.get                    1       1       1       1       1       1       P       2      3!
-data_object.iterate                2       2       2       2       2       2       P       3      23
-data_object.iterate:where          4       4       4       4       4       5       P       5      27
-data_object.export                 3       3       3       3       3      1!       P       4      25
-reference.add                      1       1       1       1       1       1       P      1!      1!
-reference.update                   1       1       1       1       1       1       P      1!      1!
-reference.delete                   1       1       1       1       1       1       P      1!      1!
-batch.add_data_object              1       1       1       1       1       1       4       2      4!
-batch.add_reference                1       1       1       1       1       1       P       3      4!
-batch.create_object                1       1       1       1       1       1       4       2      4!
-batch.create_objects               1       1       1       1       1       1       4       2      4!
-batch.create_references            1       1       1       1       1       1       P       3      4!
-batch.flush                        1       1       1       1       1       1       4       2      4!
-batch.import_objects               2       2       2       2       2       2       5       3      23
-batch.update_objects               2       3       2       2       2       2       5       3      23
-batch.update_objects:where         4       5       4       4       4       5       7       5      25
-batch.delete_objects               2       2       2       2       2       3       P       3      2!
-batch.delete_objects:all           2       2       2       2       2       3       P       3      24
-query.get                          1       1       1       1       1       1      3!       2      3!
-query.multi_get                    1       1       1       1       1       1      3!       2      3!
-query.aggregate                    1       1       1       1       1       1       P       2      3!
-query.raw                          1       T       1       C       1       1      3!       2      3!
+call                             plain  tenant  alias  typed  numpy  inactive  role   app   own  typed+numpy+own
+data_object.create                   1       1      1      1      1        1!     1     1     1                1
+data_object.update                   1       1      1      1      1        1!     1     1     1                1
+data_object.replace                  1       1      1      1      1        1!     1     1     1                1
+data_object.delete                   1       1      1      1      1        1!     1     1     1                1
+data_object.validate                 1       1      1      1      1         1     1     1     1                1
+data_object.validate:wrong           1       1      1      1      1         1     1     1     1                1
+data_object.exists                   1       1      1      1      1        1!     1     1     1                1
+data_object.exists:missing           1       1      1      1      1        1!     1     1     1                1
+data_object.get_by_id                1       1      1      1      1        1!     1     1     1                1
+data_object.get                      1       1      1      1      1        1!     1     1     4                4
+data_object.iterate                  2       2      2      2      2        1!     2     2     9                9
+data_object.iterate:where            4       4      4      4      4        7!     5     4     7                7
+data_object.export                   3       3      3      3      3        2!    1!     3    10               10
+data_object.export:where             4       4      4      4      4        7!    1!     4     7                7
+reference.add                        1       1      1      1      1        1!     1     1     1                1
+reference.update                     1       1      1      1      1        1!     1     1     1                1
+reference.delete                     1       1      1      1      1        1!     1     1     1                1
+batch.add_data_object                1       1      1      1      1        1!     1     1     1                1
+batch.add_reference                  1       1      1      1      1        1!     1     1     1                1
+batch.create_object                  1       1      1      1      1        1!     1     1     1                1
+batch.create_objects                 1       1      1      1      1        1!     1     1     1                1
+batch.create_references              1       1      1      1      1        1!     1     1     1                1
+batch.flush                          1       1      1      1      1        1!     1     1     1                1
+batch.import_objects                 2       2      2      2      2        2!     2     2     2                2
+batch.import_objects:skip            3       3      3      3      3       11!     5     3     3                3
+batch.import_objects:skip_many       3       3      3      3      3       11!     5     3     3                3
+batch.update_objects                 2       3      2      2      2        2!     2     2     3                2
+batch.update_objects:upsert          7      11      7      7      7        3!     6     7    12                7
+batch.update_objects:where           4       5      4      4      4        5!     5     4     5                5
+batch.delete_objects                 2       2      2      2      2        2!     3     2     3                3
+batch.delete_objects:all             2       2      2      2      2        2!     3     2     3                3
+query.get                            1       1      1      1      1        3!     1     1     1                1
+query.multi_get                      1       1      1      1      1        3!     1     1     1                1
+query.aggregate                      1       1      1      1      1        3!     1     1     1                1
+query.raw                            1       1      1      C      2        3!     1     1     1                C
+
+call                              429   503  restart  starting  starting+alias  QUORUM+starting+alias+own
+data_object.create                 1!     2       3!        1!              1!                         1!
+data_object.update                 1!    1!       1!        1!              1!                         1!
+data_object.replace                1!     2       3!        1!              1!                         1!
+data_object.delete                  P     2       3!        1!              1!                         1!
+data_object.validate                P     2       3!        1?              1?                         1?
+data_object.validate:wrong          P     2       3!         1               1                          1
+data_object.exists                  P     2       3!        1?              1?                         1?
+data_object.exists:missing          P     2       3!         1               1                          1
+data_object.get_by_id               P     2       3!        1?              1?                         1?
+data_object.get                     P     2       3!        1?              1?                         5!
+data_object.iterate                 P     3       23        12              22                        59w
+data_object.iterate:where           P     7       27        14              30                        50w
+data_object.export                  P     6       25        13              23                        54w
+data_object.export:where            P     7       27        14              30                        50w
+reference.add                       P    1!       1!        1!              1!                         1!
+reference.update                    P    1!       1!        1!              1!                         1!
+reference.delete                    P    1!       1!        1!              1!                         1!
+batch.add_data_object               4     3       4!         6               6                          6
+batch.add_reference                 P     6       4!         6              21                         21
+batch.create_object                 4     2       4!         6               6                          6
+batch.create_objects                4     2       4!         6               6                          6
+batch.create_references             P     4       4!         6              21                         21
+batch.flush                         4     2       4!         6               6                          6
+batch.import_objects                5     5       23         7               9                          9
+batch.import_objects:skip           6     6       24        10              12                         15
+batch.import_objects:skip_many      8     6       24        10              12                         15
+batch.update_objects                5     4       23        17              24                         20
+batch.update_objects:upsert        10    12       30        18              34                         45
+batch.update_objects:where          7     7       25        12              22                        48w
+batch.delete_objects                P    3!       2!        2!              2!                         3!
+batch.delete_objects:all            P     6       24        12              15                         20
+query.get                          3!     2       3!        3!              4!                         4!
+query.multi_get                    3!     2       3!        3!              4!                         4!
+query.aggregate                    3!     2       3!        3!              4!                         4!
+query.raw                          3!     2       3!        3!              4!                         4!
+
+call                             QUORUM+stale  ALL+stale  QUORUM+stale+down  QUORUM+viewer
+data_object.create                          1          1                  1             1!
+data_object.update                          1          1                  1             1!
+data_object.replace                         1          1                  1             1!
+data_object.delete                          1          1                  1             1!
+data_object.validate                        1          1                  1              1
+data_object.validate:wrong                  1          1                  1              1
+data_object.exists                          1          1                  1              1
+data_object.exists:missing                  1          1                  1              1
+data_object.get_by_id                       1          1                  1              1
+data_object.get                            1?         1?                 1?              1
+data_object.iterate                        11         11                 13             5w
+data_object.iterate:where                  12         12                 13             7w
+data_object.export                         12         12                 13             6w
+data_object.export:where                   12         12                 13             7w
+reference.add                               1          1                  1             1!
+reference.update                            1          1                  1             1!
+reference.delete                            1          1                  1             1!
+batch.add_data_object                       1          1                  1             2!
+batch.add_reference                         1          1                  1             2!
+batch.create_object                         1          1                  1             1!
+batch.create_objects                        1          1                  1             1!
+batch.create_references                     1          1                  1             1!
+batch.flush                                 1          1                  1             1!
+batch.import_objects                        2          2                  2             3!
+batch.import_objects:skip                   7          7                  7             9!
+batch.import_objects:skip_many              5          5                  5            15!
+batch.update_objects                        2          2                  2             2!
+batch.update_objects:upsert                 7          7                  7             3!
+batch.update_objects:where                 12         12                 13            7!w
+batch.delete_objects                        3          3                  3             2!
+batch.delete_objects:all                    3          3                  3             2!
+query.get                                  1?         1?                 1?              1
+query.multi_get                            1?         1?                 1?              1
+query.aggregate                             1          1                  1              1
+query.raw                                  1?         1?                 1?              1
+
+call                             QUORUM+stale+alias+app  QUORUM+stale+own+503
+data_object.create                                    1                     2
+data_object.update                                    1                    1!
+data_object.replace                                   1                     2
+data_object.delete                                    1                     2
+data_object.validate                                  1                     2
+data_object.validate:wrong                            1                     2
+data_object.exists                                    1                     2
+data_object.exists:missing                            1                     2
+data_object.get_by_id                                 1                     2
+data_object.get                                      1?                    6?
+data_object.iterate                                 11w                   28w
+data_object.iterate:where                           12w                   26w
+data_object.export                                  12w                   31w
+data_object.export:where                            12w                   26w
+reference.add                                         1                    1!
+reference.update                                      1                    1!
+reference.delete                                      1                    1!
+batch.add_data_object                                 1                     3
+batch.add_reference                                   1                     6
+batch.create_object                                   1                     2
+batch.create_objects                                  1                     2
+batch.create_references                               1                     4
+batch.flush                                           1                     2
+batch.import_objects                                  2                     5
+batch.import_objects:skip                             7                    15
+batch.import_objects:skip_many                        5                    12
+batch.update_objects                                  2                     7
+batch.update_objects:upsert                           7                    20
+batch.update_objects:where                          12w                   24w
+batch.delete_objects                                  3                    8!
+batch.delete_objects:all                              3                    13
+query.get                                            1?                    2?
+query.multi_get                                      1?                    2?
+query.aggregate                                       1                     2
+query.raw                                            1?                    2?
 """
-NOT_APPLICABLE = {
-    "T": "the call takes no tenant from its client",
-    "C": "the call takes no typed class",
-    "P": "the call asks no provider",
+ARGUMENTS = {
+    "plain": "the name of the class, and dicts",
+    "alias": "an alias in place of the class",
+    "typed": "a typed class and its objects",
+    "numpy": "own vectors as arrays, and arrays in results",
+    "QUORUM": "this consistency level, for a class with three replicas",
+    "ALL": "this consistency level, for a class with three replicas",
 }
+JOBS = ("iterate", "export", "import_objects", "update_objects", "delete_objects:all")
+MISSES = (False, [], [DRAFT], ["Waves"])
+"""The results of calls that miss the first object."""
+
+CAUSES = {
+    "inactive": "is not active|Check if object exists.*422",  # a response to HEAD has no text
+    **dict.fromkeys(["role", "viewer", "own"], "forbidden action"),
+    "429": "too many requests",
+    "503": "status code: 503",
+    "restart": "connection refused",
+    "starting": "404|could not find|index for|not found in schema|failed to get class|alias name|no graphql|Cannot query field",
+}
+"""What the error of a call must say under each fault that can make it raise."""
+
 NOT_ABOUT_OBJECTS = {
     *("data_object.reference", "batch.wait_for_vector_indexing"),
     *("batch.configure", "batch.start", "batch.shutdown", "batch.snapshot", "batch.settings", "batch.shape"),
@@ -72,189 +209,17 @@ NOT_ABOUT_OBJECTS = {
     *("batch.pop_object", "batch.pop_reference"),
 }
 
-ONE, TWO, NEW = (str(UUID(int=number)) for number in (1, 2, 3))
-FIRST = {"path": ["number"], "operator": "Equal", "valueInt": 1}
-RATE_LIMIT = "connection to Cohere failed with status: 429 error: too many requests"
-BEFORE = {ONE: ("Tides", [TWO]), TWO: ("Waves", [])}
+
+def cells_of(table):
+    cells = {call: {} for call in CALLS}
+    for part in table.strip().split("\n\n"):
+        (_, *columns), *rows = map(str.split, part.splitlines())
+        for call, *row in rows:
+            cells[call] |= zip(columns, row, strict=True)
+    return cells
 
 
-class NoteProperties(wv.Properties):
-    additional = wv.Additional()
-    number: wv.Int = wv.Int("number")
-    title: wv.Text = wv.Text("title")
-
-
-class Note(NoteProperties, wv.Model):
-    __collection__ = "Note"
-
-
-class Server(LocalTransport):
-    """Local mode behind a network, with the faults of a condition."""
-
-    def __init__(self, *, has_tenants):
-        super().__init__(vectorizer=self.embed)
-        self.condition, self.requests, self.refusals, self.last_request = "", 0, 0, 0
-        self.tenant = "anna" if has_tenants else None
-        self.owner = weaviate.Client(":memory:", transport=self).with_options(tenant=self.tenant)
-        kinds = {"title": "text", "number": "int", "next": "Note"}
-        properties = [{"name": name, "dataType": [kind]} for name, kind in kinds.items()]
-        settings = {"vectorizer": "text2vec-cohere", "multiTenancyConfig": {"enabled": has_tenants}}
-        self.owner.schema.create_class({"class": "Note", "properties": properties, **settings})
-        self.owner.alias.create("Memo", "Note")
-        if has_tenants:
-            self.owner.schema.add_class_tenants("Note", ["anna"])
-        for uuid, (title, _) in BEFORE.items():
-            self.owner.data_object.create({"title": title, "number": UUID(uuid).int}, "Note", uuid)
-        self.owner.data_object.reference.add(ONE, "next", TWO, "Note", "Note")
-
-    def embed(self, texts):
-        if self.condition == "429" and self.refusals < 3:
-            self.refusals += 1
-            raise RuntimeError(RATE_LIMIT)
-        return [[1.0, float(text.lower().count("tides"))] for text in texts]
-
-    def send(self, request, deadline):
-        self.requests += 1
-        if self.condition == "503" and self.requests == 1:
-            return answer(503)
-        if self.condition == "restart" and 0 <= self.requests - self.last_request < 20:
-            refused = WeaviateConnectionError("connection refused")
-            refused.sent = False
-            raise refused
-        if self.condition == "role" and re.match("/v1/(schema|aliases)", request.target):
-            return answer(403, {"error": [{"message": "forbidden"}]})
-        return super().send(request, deadline)
-
-    def close(self):
-        """Stay open, because several clients use it."""
-
-    def objects(self):
-        """Return the title and the targets of the references of each object."""
-        self.condition = ""
-        stored = {each["id"]: each["properties"] for each in self.owner.data_object.iterate("Note")}
-        return {
-            uuid: (values["title"], [item["beacon"][-36:] for item in values.get("next") or ()])
-            for uuid, values in stored.items()
-        }
-
-
-class AsyncServer:
-    def __init__(self, server):
-        self._server = server
-
-    async def send(self, request, deadline):
-        return self._server.send(request, deadline)
-
-    async def close(self):
-        pass
-
-
-@dataclass
-class Caller:
-    """A client, and the arguments that it gives under a condition."""
-
-    client: Any
-    name: Any
-    vector: Any
-
-    def __getattr__(self, resource):
-        return getattr(self.client, resource)
-
-    def values(self, title):
-        return Note(title=title) if self.name is Note else {"title": title}
-
-    def search(self):
-        query = self.query.get(self.name, [Note.title] if self.name is Note else ["title"]).with_limit(1)
-        return query.with_near_text("tides") if self.vector is None else query.with_near_vector({"vector": self.vector})
-
-
-def titles(result):
-    """Return the titles in a result of any call, and raise the errors in it."""
-    if isinstance(result, Note):
-        return [result.title]
-    if isinstance(result, dict):
-        if result.get("errors"):
-            raise WeaviateBaseError(str(result["errors"]))
-        return [result["title"]] if "title" in result else titles(list(result.values()))
-    return [title for item in result for title in titles(item)] if isinstance(result, (list, tuple)) else []
-
-
-def count(result):
-    return result[0].count if isinstance(result, list) else titles(result) or int(re.search(r"\d+", str(result))[0])
-
-
-def add_object(c):
-    return c.batch.add_data_object(c.values("Gulls"), c.name, NEW, c.vector)
-
-
-def add_reference(c):
-    return c.batch.add_reference(TWO, c.name, "next", ONE, "Note")
-
-
-def in_block(c, add):
-    with c.batch as batch:
-        add(Caller(type("Block", (), {"batch": batch}), c.name, c.vector))
-
-
-def by_hand(c, add, send):
-    c.batch.configure(batch_size=None, callback=None)
-    add(c)
-    with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
-        send(c.batch)
-
-
-def rows(c, uuid):
-    return [{"id": uuid, "title": "Gulls"} | ({} if c.vector is None else {"vector": c.vector})]
-
-
-ADDED, LINKED = BEFORE | {NEW: ("Gulls", [])}, BEFORE | {TWO: ("Waves", [ONE])}
-CHANGED, UNLINKED, DELETED = BEFORE | {ONE: ("Gulls", [TWO])}, BEFORE | {ONE: ("Tides", [])}, {TWO: BEFORE[TWO]}
-RAW = '{ Get { %s(nearText: {concepts: ["tides"]}, limit: 1) { title } } }'
-
-CALLS = {
-    "data_object.create": (lambda c: c.data_object.create(c.values("Gulls"), c.name, NEW, c.vector), ADDED),
-    "data_object.update": (lambda c: c.data_object.update(c.values("Gulls"), c.name, ONE, c.vector), CHANGED),
-    "data_object.replace": (
-        lambda c: c.data_object.replace(c.values("Gulls"), c.name, TWO, c.vector),
-        BEFORE | {TWO: ("Gulls", [])},
-    ),
-    "data_object.delete": (lambda c: c.data_object.delete(ONE, c.name), DELETED),
-    "data_object.validate": (lambda c: c.data_object.validate(c.values("Gulls"), c.name, NEW, c.vector)["valid"], True),
-    "data_object.exists": (lambda c: c.data_object.exists(ONE, c.name), True),
-    "data_object.get_by_id": (lambda c: titles(c.data_object.get_by_id(ONE, None, True, c.name)), ["Tides"]),
-    "data_object.get": (lambda c: sorted(titles(c.data_object.get(class_name=c.name))), ["Tides", "Waves"]),
-    "data_object.iterate": (lambda c: titles([*c.data_object.iterate(c.name, include=["vector"])]), ["Tides", "Waves"]),
-    "data_object.iterate:where": (
-        lambda c: titles([*c.data_object.iterate(c.name, where=FIRST, include=["vector"])]),
-        ["Tides"],
-    ),
-    "data_object.export": (
-        lambda c: titles(c.data_object.export(c.name, vectors=True, parallel=1).to_dicts()),
-        ["Tides", "Waves"],
-    ),
-    "reference.add": (lambda c: c.data_object.reference.add(TWO, "next", ONE, c.name, "Note"), LINKED),
-    "reference.update": (lambda c: c.data_object.reference.update(TWO, "next", [ONE], c.name, "Note"), LINKED),
-    "reference.delete": (lambda c: c.data_object.reference.delete(ONE, "next", TWO, c.name, "Note"), UNLINKED),
-    "batch.add_data_object": (lambda c: in_block(c, add_object), ADDED),
-    "batch.add_reference": (lambda c: in_block(c, add_reference), LINKED),
-    "batch.create_object": (lambda c: by_hand(c, add_object, lambda batch: batch.create_object()), ADDED),
-    "batch.create_objects": (lambda c: by_hand(c, add_object, lambda batch: batch.create_objects()), ADDED),
-    "batch.create_references": (lambda c: by_hand(c, add_reference, lambda batch: batch.create_references()), LINKED),
-    "batch.flush": (lambda c: by_hand(c, add_object, lambda batch: batch.flush()), ADDED),
-    "batch.import_objects": (lambda c: c.batch.import_objects(rows(c, NEW), c.name), ADDED),
-    "batch.update_objects": (lambda c: c.batch.update_objects(c.name, rows(c, ONE)), CHANGED),
-    "batch.update_objects:where": (lambda c: c.batch.update_objects(c.name, {"title": "Gulls"}, where=FIRST), CHANGED),
-    "batch.delete_objects": (lambda c: c.batch.delete_objects(c.name, FIRST), DELETED),
-    "batch.delete_objects:all": (lambda c: c.batch.delete_objects(c.name, FIRST, all=True), DELETED),
-    "query.get": (lambda c: titles(c.search().do()), ["Tides"]),
-    "query.multi_get": (lambda c: titles(c.query.multi_get([c.search()]).do()), ["Tides"]),
-    "query.aggregate": (lambda c: count(c.query.aggregate(c.name).with_meta_count().do()), 2),
-    "query.raw": (lambda c: titles(c.query.raw(RAW % c.name)), ["Tides"]),
-}
-"""Each call with its result: the objects that the server has afterwards, or what it returns."""
-
-(_, *CONDITIONS), *_ROWS = map(str.split, TABLE.strip().splitlines())
-CELLS = {call: dict(zip(CONDITIONS, cells, strict=True)) for call, *cells in _ROWS}
+CELLS = cells_of(TABLE)
 
 
 @pytest.fixture(autouse=True)
@@ -265,46 +230,86 @@ def _waits_take_no_time(monkeypatch):
 
 
 @contextmanager
-def connected(server, condition, *, is_asyncio):
-    config = weaviate.Config(vectors="numpy" if condition == "numpy" else "list")
-    connect, transport = (blocking_client, AsyncServer(server)) if is_asyncio else (weaviate.Client, server)
+def connected(node, conditions, level, *, is_asyncio):
+    config = weaviate.Config(vectors="numpy" if "numpy" in conditions else "list")
+    connect, transport = (blocking_client, AsyncNode(node)) if is_asyncio else (weaviate.Client, node)
     with connect(url=URL, transport=transport, additional_config=config) as client:
         client._connection.apis.prefers_messages = True  # as it does over a network
-        name = {"alias": "Memo", "typed": Note}.get(condition, "Note")
-        vector = np.array([1, 1], np.float32) if condition == "numpy" else None
-        yield Caller(client.with_options(tenant=server.tenant), name, vector)
+        typed = NoteOfTenant if node.tenant else Note
+        name = ALIAS if "alias" in conditions else typed if "typed" in conditions else CLASS
+        vector = np.array(VECTOR, np.float32) if "numpy" in conditions else None
+        caller = Caller(client.with_options(tenant=node.tenant), name, vector, level, node.tenant)
+        caller.batch.configure(callback=None, raise_on_error=True, consistency_level=level)
+        yield caller
 
 
-def cell_of(call, condition, last_request, *, is_asyncio):
-    """Make a call, check its result, and return its cell. A restart begins with `last_request`."""
-    (function, expected), server = CALLS[call], Server(has_tenants=condition == "tenant")
-    with connected(server, condition, is_asyncio=is_asyncio) as caller:
-        server.condition, server.requests, server.last_request = condition, 0, last_request
-        try:
-            result = function(caller)
-        except WeaviateBaseError:
-            cell, result, expected = f"{server.requests}!", None, BEFORE
-        else:
-            cell = str(server.requests)
-    assert (server.objects() if isinstance(expected, dict) else result) == expected
-    return "P" if condition == "429" and not server.refusals else cell
+def cell_of(name, column, *, is_asyncio):
+    """Make a call under the conditions of a column, check what it did, and return its cell."""
+    call, conditions = CALLS[name], set(column.split("+"))
+    (level,) = conditions & {"QUORUM", "ALL"} or [None]
+    node = Node(conditions, has_replicas=bool(level), restarts_at=int(CELLS[name].get("plain", 1)))
+    with connected(node, conditions, level, is_asyncio=is_asyncio) as caller:
+        node.begin(conditions)
+        with warnings.catch_warnings(record=True, action="always") as warned:
+            try:
+                result = call.make(caller)
+            except WeaviateBaseError as error:
+                result = error
+    mark = "!" if isinstance(result, WeaviateBaseError) else "" if result == call.returns else "?"
+    assert mark != "!" or any(re.search(CAUSES[each], str(result)) for each in conditions & CAUSES.keys()), column
+    assert mark != "?" or result in MISSES, column
+    assert node.objects() == (BEFORE if mark else call.stored_by(caller)), column
+    if level and call.takes_level and mark != "!":
+        check_level(node, level, column)
+    if "429" in conditions:
+        assert bool(node.embeddings) == needs_provider(name)
+    return "P" if column == "429" and not needs_provider(name) else f"{len(node.asked)}{mark}{'w' if warned else ''}"
+
+
+def check_level(node, level, column):
+    """Check that each write has the level, and that a call without writes asks at least so many replicas."""
+    if writes := [each for each in node.asked if each.is_write]:
+        assert {each.level for each in writes} == {level}, column
+    else:
+        assert {each.level for each in node.asked} & {level, "ALL"}, column
+
+
+def needs_provider(name):
+    """Return True for a call that can search by a text, or that stores one."""
+    return name.startswith("query.") or any(each.title == "Gulls" for each in CALLS[name].stores.values())
 
 
 @pytest.mark.parametrize("is_asyncio", [False, True], ids=["blocking", "asyncio"])
 @pytest.mark.parametrize("call", CALLS)
 def test_a_call_under_each_condition(call, is_asyncio):
-    expected = {condition: cell for condition, cell in CELLS[call].items() if cell not in {"T", "C"}}
+    expected = {column: cell for column, cell in CELLS[call].items() if cell != "C"}
 
-    found = {each: cell_of(call, each, int(expected["plain"]), is_asyncio=is_asyncio) for each in expected}
+    found = {column: cell_of(call, column, is_asyncio=is_asyncio) for column in expected}
 
     assert found == expected
 
 
-def test_each_public_call_has_a_row_with_a_count_or_a_reason():
+def test_jobs_outlast_each_fault_and_do_with_an_applications_key():
+    lasting = {"inactive", "role", "viewer"}
+    rows = {call: row for call, row in CELLS.items() if call.partition(".")[2].startswith(JOBS)}
+
+    given_up = [
+        (call, column)
+        for call, row in rows.items()
+        for column, cell in row.items()
+        if cell.endswith("?") or ("!" in cell and lasting.isdisjoint(column.split("+")))
+    ]
+
+    assert given_up == []
+
+
+def test_each_public_call_has_a_row_and_each_condition_a_column():
     client = weaviate.Client(":memory:")
     resources = {name: getattr(client, name) for name in ("data_object", "batch", "query")}
     resources["reference"] = client.data_object.reference
     public = {f"{owner}.{name}" for owner, each in resources.items() for name in dir(type(each)) if name[0] != "_"}
+    columns = {tuple(row) for row in CELLS.values()}
 
     assert public - NOT_ABOUT_OBJECTS == {call.partition(":")[0] for call in CELLS}
-    assert {cell for row in CELLS.values() for cell in row.values() if cell.isalpha()} == NOT_APPLICABLE.keys()
+    assert len(columns) == 1
+    assert {each for column in columns.pop() for each in column.split("+")} == {*ARGUMENTS, *FAULTS}
