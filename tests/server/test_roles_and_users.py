@@ -15,6 +15,7 @@ from weaviate.rbac import CurrentUser, Permissions, Role, RoleMember
 
 GUIDE = ROOT / "docs" / "guides" / "roles-and-users.md"
 SETTINGS = dict(line.split("=") for _, lines in blocks(GUIDE, ("sh",)) for line in lines)
+SETTINGS["OBJECTS_TTL_DELETE_SCHEDULE"] = "@yearly"  # without a schedule, classes can't have a time to live
 ALL = {"create": True, "read": True, "update": True, "delete": True}
 
 
@@ -135,6 +136,25 @@ def test_a_key_for_one_tenant_lists_its_objects_as_the_root_key_does(admin, name
     assert anna.batch.update_objects(notes, {"n": 9}, all_objects=True, tenant="anna").updated == 5
     with pytest.raises(UnexpectedStatusCodeException, match="403"):
         next(anna.data_object.iterate(notes, tenant="ben"))
+
+
+def test_a_key_for_one_tenant_gets_past_a_page_of_expired_objects(server, name):
+    url = server(NEWEST, SETTINGS).url
+    admin, notes = weaviate.Client(url, weaviate.AuthApiKey("root-key")), name.title()
+    expiry = {"enabled": True, "deleteOn": "end", "defaultTtl": 0, "filterExpiredObjects": True}
+    settings = {"multiTenancyConfig": {"enabled": True}, "objectTtlConfig": expiry}
+    admin.schema.create_class({"class": notes, "properties": [{"name": "end", "dataType": ["date"]}], **settings})
+    admin.schema.add_class_tenants(notes, ["anna"])
+    years = [2001, 2001, 2001, 2200, 2001, 2001, 2001, 2001, 2001, 2200, 2001, 2001, 2001]
+    rows = [{"id": str(UUID(int=n + 1)), "end": f"{year}-01-01T00:00:00Z"} for n, year in enumerate(years)]
+    admin.batch.import_objects(rows, notes, tenant="anna")
+    admin.roles.create(name, [Permissions.classes(notes, read=True), Permissions.data(notes, tenant="anna", read=True)])
+    anna = weaviate.Client(url, weaviate.AuthApiKey(admin.users.create(name)))
+    admin.users.assign_roles(name, name)
+
+    found = anna.data_object.iterate(notes, tenant="anna", batch_size=2)
+
+    assert [item["id"] for item in found] == [rows[3]["id"], rows[9]["id"]]
 
 
 def test_a_role_is_changed_and_deleted(admin, name):

@@ -23,8 +23,8 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-ReadObjects: TypeAlias = "Callable[[JsonObject, int], Flow[list[JsonObject] | None]] | None"
-"""Returns whole objects for a filter and a limit, or None if they can't be read that way. Optional."""
+ReadObjects: TypeAlias = "Callable[[JsonObject, int], Flow[list[JsonObject] | None]]"
+"""Returns whole objects for a filter and a limit, or None if they can't be read that way."""
 
 _FILLING = 0.7
 """How full a batch of matches should be. If a range has too many, its matches are read again."""
@@ -116,11 +116,7 @@ class MatchFinder:
     ) -> Flow[tuple[dict[str, JsonObject | None], bool]]:
         """Return some matches of a range, and True if these are all and at most `limit`."""
         within = (yield from self._within(where, start, end)) or where
-        if (
-            read_objects
-            and not self._may_expire
-            and (objects := (yield from read_objects(within, limit + 1))) is not None
-        ):
+        if not self._may_expire and (objects := (yield from read_objects(within, limit + 1))) is not None:
             return {item["id"]: item for item in objects}, len(objects) <= limit
         rows, is_complete = yield from self._read_rows(within, limit, ())
         return dict.fromkeys(rows), is_complete or end - start == 1

@@ -9,7 +9,6 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from weaviate._core.definitions import expiry_filter, omit, properties_by_name, vectors_by_name
-from weaviate._core.uuids import uuid_number
 from weaviate._server.catalog import ClassNotLoadedError, visible_class, when_loaded
 from weaviate._server.error_texts import is_forbidden, lower_limit
 from weaviate._server.objects import Pager, get_object
@@ -17,7 +16,6 @@ from weaviate.connect.flow import concurrently
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns, unpacked
 from weaviate.data.object_messages import search_objects
-from weaviate.data.uuid_ranges import END, UuidRange
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
 
 if TYPE_CHECKING:
@@ -105,22 +103,20 @@ class TenantPager(Pager):
 
     def _next_uuids(self, after: str, limit: int) -> Flow[list[str]]:
         """Return some of the uuids that follow one, without a gap. There are none only at the end."""
-        if not expiry_filter(self._definition or {}):
-            arguments = {"class": self.class_name, "tenant": self.tenant, "after": after, "limit": limit}
-            return (yield from _find_uuids(self._connection, arguments))
-        # Queries drop expired objects from a finished page, so that a cursor can't get past a page of them.
-        from weaviate._query.conditions import condition
-        from weaviate.data.match_finder import MatchFinder
+        arguments = {"class": self.class_name, "tenant": self.tenant, "after": after}
+        uuids = yield from _find_uuids(self._connection, arguments | {"limit": limit})
+        if uuids or not expiry_filter(self._definition or {}):
+            return uuids
+        # Queries drop expired objects from a finished page, but counts include them.
+        from weaviate._query.stages import QueryApi
 
-        anything = condition("id", "Like", valueText="*")
-        finder = MatchFinder(self._connection, self.class_name, self.tenant, anything, writes=False)
-        rest = UuidRange(uuid_number(after) + 1 if after else 0)
-        while rest.start < END:
-            found, end, step = yield from finder.next_matches(rest, max(self.limit - 1, 1), self._definition, None)
-            if found:
-                return sorted(found)[:limit]
-            rest = UuidRange(end, step=max(step, 1))
-        return []
+        where = {"path": ["id"], "operator": "GreaterThan", "valueText": after} if after else None
+        rest = yield from QueryApi(self._connection).count(self.class_name, self.tenant, where, as_written=True)
+        size = limit
+        while not uuids and size < rest:
+            size = min(2 * size, rest)
+            uuids = yield from _find_uuids(self._connection, arguments | {"limit": size})
+        return uuids[:limit]
 
 
 def list_by_query(connection: BaseConnection, arguments: Mapping[str, Any]) -> Flow[JsonObject]:
