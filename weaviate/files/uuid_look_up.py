@@ -93,9 +93,9 @@ class UuidLookUp:
         return self._level != "ONE" and (definition is None or replication_factor(definition) > 1)
 
     def _existing(self, name: str, tenant: str | None, uuids: list[str], *, asks_replicas: bool) -> Flow[set[str]]:
-        found = None
+        apis, found = self._connection.apis, None
         try:
-            if self._may_query:
+            if self._may_query and (apis.has_graphql or apis.allows_messages):
                 found = yield from self._patience.repeat(partial(self._queries.among, name, tenant, uuids), name)
         except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             if is_tenant_missing(str(error)):  # the first objects may create it
