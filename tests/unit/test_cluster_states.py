@@ -120,6 +120,18 @@ def test_two_replicas_of_three_are_a_quorum(job):
     assert (JOBS[job](node.client, "QUORUM"), sum(node.clock.slept)) == (8, 0)
 
 
+@pytest.mark.parametrize("status", [404, 500])
+def test_a_quorum_is_compared_while_the_server_lists_no_nodes(status):
+    class Unlisted(Node):
+        def send(self, request, deadline):
+            return answer(status) if request.target.startswith("/v1/nodes") else super().send(request, deadline)
+
+    node = Unlisted(3, leader=Node())
+    node.healthy = 2
+
+    assert (JOBS["iterate"](node.client, "QUORUM"), sum(node.clock.slept)) == (8, 0)
+
+
 def test_a_replica_that_returns_during_an_iteration_is_compared_before_its_pages_count():
     node = Node(leader=Node())
     node.healthy = 2

@@ -119,9 +119,10 @@ class Reconciliation:
         try:
             return (yield from replicas.check_nodes(definition, self._level, self._tenant_of(definition)))
         except UnexpectedStatusCodeException as error:
-            if error.status_code != 404 or self._level == "ALL":
+            # Servers answer 404 while a node has not loaded the class, and 1.30 answers 500 while one is down.
+            if error.status_code not in {404, 500} or self._level == "ALL":
                 raise
-            return _UNKNOWN_NODES  # servers list no nodes while one has not loaded the class
+            return _UNKNOWN_NODES
 
     def _repair(self, definition: JsonObject, where: JsonObject | None, level: str) -> Flow[None]:
         name, tenant = definition["class"], self._tenant_of(definition)
