@@ -11,6 +11,7 @@ from collections import Counter
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, cast
 
+from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import LONG_WAITS, is_after_storing
 from weaviate._server.patience import PROBE_SECONDS, Patience, may_be_restart, may_be_stored, seconds_before
 from weaviate.batch.items import SENT, batch_request, fit_single_rows, in_rounds, is_message, with_single_rows
@@ -488,6 +489,8 @@ def _doubt(items: Iterable[Item]) -> None:
 
 def _passing(error: WeaviateBaseError) -> SendError | None:
     """Return the error if a retry may help."""
+    if isinstance(error, ClassNotLoadedError):
+        return error
     if isinstance(error, UnexpectedStatusCodeException):
         return error if will_pass(cast("Response", error.response), _RETRIED_STATUSES) else None
     return error if isinstance(error, WeaviateConnectionError) else None

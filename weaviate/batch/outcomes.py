@@ -9,7 +9,7 @@ from math import inf
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeAlias, cast
 
 from weaviate._core.arguments import property_name_of, target_of
-from weaviate._server.catalog import visible_class
+from weaviate._server.catalog import visible_class, when_loaded
 from weaviate._server.error_texts import (
     LONG_WAITS,
     RACES,
@@ -259,7 +259,8 @@ def _source(reference: Item) -> Source:
 
 
 def _properties(item: Item, consistency_level: str | None) -> Flow[JsonObject]:
-    stored = yield from get_object(item.uuid, item.class_name, consistency_level=consistency_level, tenant=item.tenant)
+    read = get_object(item.uuid, item.class_name, consistency_level=consistency_level, tenant=item.tenant)
+    stored = yield from when_loaded(item.class_name, read)
     return (stored or {}).get("properties") or {}
 
 

@@ -15,6 +15,7 @@ from weaviate.batch.queue import ItemQueue
 from weaviate.batch.settings import BatchSettings
 from weaviate.batch.sizing import Sizer
 from weaviate.config import Retry
+from weaviate.connect import Response
 from weaviate.connect.flow import drive_async
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
@@ -407,6 +408,29 @@ def test_a_reference_is_looked_up_before_it_is_sent_again(make_batch, fault):
         ("Article", "a", IDS[1], "by", f"weaviate://localhost/Article/{IDS[0]}"): 1,
     }
     assert batch.snapshot().stored == 5
+
+
+def test_a_reference_is_not_sent_again_because_a_starting_node_misses_its_source(make_batch):
+    class StartingOnce(FaultServer):
+        is_starting = False
+
+        def send(self, request, deadline):
+            if self.is_starting and request.method == "GET":
+                self.is_starting = "ready" not in request.target
+                return Response(404 if request.target.startswith("/v1/objects/") else 503)
+            return super().send(request, deadline)
+
+    server = StartingOnce("", "reset stored")
+    batch = make_batch(server)
+    add(batch, *IDS[:2])
+    batch.flush()
+    server.is_starting = True
+
+    refer(batch, IDS[0], IDS[1])
+    batch.flush()
+
+    assert list(server.references.values()) == [1]
+    assert batch.snapshot().stored == 3
 
 
 def test_of_equal_references_as_many_are_sent_again_as_the_source_lacks(make_batch):
