@@ -100,9 +100,10 @@ class ThreeNodes:
     def wait_for_leader(self, nodes):
         """Wait until these nodes can read the schema again, which needs a new leader if the old one has left."""
         with self.http() as http:
-            for _ in range(120):
-                if all(http.get(f"{self.urls[node]}/v1/schema").is_success for node in nodes):
-                    return
+            for _ in range(60):
+                with suppress(httpx.TimeoutException):  # a request for the old leader may never get a response
+                    if all(http.get(f"{self.urls[node]}/v1/schema", timeout=2).is_success for node in nodes):
+                        return
                 time.sleep(0.5)
         raise TimeoutError(f"the cluster has no leader: see the logs in {self.folder}")
 
