@@ -72,6 +72,7 @@ class ProjectMetadata(MetadataHookInterface):
             if extra != "dev"
         }
         project["readme"] = {"content-type": "text/markdown", "text": GUIDE.read_text("utf-8")}
+        del project["scripts"]["weaviate"]  # weaviate-cli has it too, and uninstalling this package would delete it
         plugins = project["entry-points"]["pytest11"]
         plugins[NEW_NAME] = plugins.pop("weaviate")
         metadata.update({field: project[field] for field in metadata["dynamic"]})

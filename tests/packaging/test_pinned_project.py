@@ -78,7 +78,7 @@ def uv(run):
     return lambda *words, status=0: run(find_uv_bin(), *words, status=status)
 
 
-def test_uv_and_one_line_switch_the_project_and_its_pin_stays(uv, beside_wheel, tmp_path):
+def test_uv_and_one_line_or_one_command_switch_the_project_and_its_pin_stays(uv, beside_wheel, tmp_path):
     uv("add", beside_wheel)
     assert "graphql api is disabled" in uv("run", "app.py", status=1)
 
@@ -87,6 +87,14 @@ def test_uv_and_one_line_switch_the_project_and_its_pin_stays(uv, beside_wheel, 
 
     assert uv("run", "app.py") == ANSWER
     assert PIN in uv("pip", "freeze").split()
+
+    (tmp_path / "app.py").write_text(PROGRAM)
+    uv("run", "weaviate-typed", "switch", "on")
+    uv("sync", "--locked")
+    assert uv("run", "app.py") == ANSWER
+
+    uv("remove", "weaviate-typed-beside")
+    assert "graphql api is disabled" in uv("run", "app.py", status=1)
 
 
 def test_pip_and_one_line_switch_the_project(run, python, beside_wheel, tmp_path):

@@ -22,7 +22,7 @@ from weaviate.version import install_command
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping, Sequence
-    from types import ModuleType
+    from types import CodeType, ModuleType
 
 
 _EXTRAS = {"gql": "gql", "openpyxl": "excel", "pyarrow": "arrow"}
@@ -76,7 +76,7 @@ def install_as_weaviate() -> None:
 
     This is for the package weaviate-typed-beside, which is imported as `weaviate_typed`. The call lasts until the
     process ends and changes no file, so weaviate-client can stay installed. It does nothing if `weaviate` is this
-    client already.
+    client already. `weaviate-typed switch on` makes the call for every process of an environment.
 
     Raises:
         RuntimeError: if weaviate-client was imported before the call.
@@ -88,8 +88,9 @@ def install_as_weaviate() -> None:
     if imported is not None:
         raise RuntimeError(
             f"install_as_weaviate() came too late: {imported!r} is imported already, and its users would keep it. "
-            "Move the call above all other imports, in the first file that your program loads. "
-            "`python -X importtime` shows what is imported before it."
+            "Move the call above all other imports, in the first file that your program loads, or run "
+            "`weaviate-typed switch on` once for the whole environment. In a notebook, restart the kernel after that. "
+            "`python -X importtime` shows what is imported before the call."
         )
     sys.meta_path.insert(0, _SharedNames())
     sys.modules[_SHARED_NAME] = package
@@ -117,3 +118,9 @@ class _SharedNames:
         """Give the module its own spec back, which Python has replaced by that of the second name."""
         assert module.__spec__ is not None
         module.__spec__ = module.__spec__.loader_state
+
+    def get_code(self, name: str) -> CodeType | None:
+        """Return the code of a module, for `python -m`."""
+        own: Any = find_spec(_OWN_NAME + name.removeprefix(_SHARED_NAME))
+        code: CodeType | None = own.loader.get_code(own.name)
+        return code

@@ -14,11 +14,13 @@ from typing import TYPE_CHECKING, Any, NoReturn
 from weaviate._core.definitions import has_tenants
 from weaviate._core.terminal import CommandParser, escape_unknown_characters, without_secrets, write_document
 from weaviate.cli.connection_options import UsageError, add_connection_options, connect, connection_of
+from weaviate.cli.environment_switch import add_switch_options, run_switch
 from weaviate.cli.file_import import add_file_options, file_options
 from weaviate.cli.run_report import RunReport
 from weaviate.cli.schema_changes import add_apply_options, add_diff_options, run_apply, run_diff
 from weaviate.exceptions import AuthenticationFailedException, WeaviateBaseError
 from weaviate.types import printable
+from weaviate.version import BESIDE
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
@@ -80,7 +82,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 def _program() -> str:
     """Return the name of the command. weaviate-cli may have replaced the script `weaviate`."""
-    return "weaviate-typed" if Path(sys.argv[0]).stem == "weaviate-typed" else "weaviate"
+    return "weaviate-typed" if BESIDE or Path(sys.argv[0]).stem == "weaviate-typed" else "weaviate"
 
 
 def _warn(args: Namespace, message: Warning | str, *_: object) -> None:
@@ -353,6 +355,7 @@ _COMMANDS: dict[str, tuple[str, Callable[[argparse.ArgumentParser], None], Calla
     "copy": ("copy classes and objects to another server or file", _add_copy, _copy),
     "schema": ("show, compare and change the classes of a server", _add_schema, _schema),
     "check": ("find mistakes in the queries of a program, without running it", _add_check, _check),
+    "switch": ("give this client to all programs of an environment", add_switch_options, run_switch),
 }
 
 
