@@ -324,6 +324,9 @@ def _add_check(parser: argparse.ArgumentParser) -> None:
     schema = parser.add_mutually_exclusive_group()
     schema.add_argument("--url", metavar="URL_OR_FILE", help="check names by the classes of this server or local file")
     schema.add_argument("--schema", metavar="FILE", help="check them by a JSON file, as of `schema show --json`")
+    parser.add_argument(
+        "--verbose", action="store_true", help="show each query that was not checked whole, with its code"
+    )
     add_connection_options(parser)
 
 

@@ -105,7 +105,7 @@ class ServerClasses:
             errors = [error for error in found if not is_about_addition(error, tables)]
         if not errors and len(self._valid) < _CACHE_SIZE:
             self._valid.add(shape)
-        return errors + [error for node in _class_fields(document) for error in _field_errors(node, self.definitions)]
+        return errors + [error for node in class_fields(document) for error in _field_errors(node, self.definitions)]
 
 
 class SchemaCheck:
@@ -195,7 +195,8 @@ _INTERNAL = {"id": "text", "_id": "text", "_creationTimeUnix": "timestamp", "_la
 _DATE = re.compile(r"(\d{4}-\d\d-\d\d)T\d\d?:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:\d\d)")
 
 
-def _class_fields(document: DocumentNode) -> list[FieldNode]:
+def class_fields(document: DocumentNode) -> list[FieldNode]:
+    """Return the queries of a document: the fields of `Get` and `Aggregate`."""
     roots = (
         root for each in document.definitions if isinstance(each, OperationDefinitionNode) for root in fields_of(each)
     )

@@ -7,15 +7,20 @@ import re
 import sys
 import warnings
 from collections import Counter, defaultdict
+from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import checked_class, vectorizers
+from weaviate.cli.check.bounds import MOST_STEPS, TooMuchWorkError, counting_steps, spend
+from weaviate.cli.check.graphql_uses import MAY_NEED_GRAPHQL, graphql_uses
 from weaviate.cli.check.interpreter import Interpreter
-from weaviate.cli.check.project_files import Project, name_of
+from weaviate.cli.check.long_blocks import LongBlocks
+from weaviate.cli.check.project_files import Project
 from weaviate.cli.check.query_calls import MAY_HAVE_QUERY, is_ours, is_wrong_on_purpose, query_kind
-from weaviate.cli.check.replay import Judge, Replay
+from weaviate.cli.check.query_rules import ANY_CLASS
+from weaviate.cli.check.replay import Judge, Replay, replay_with_default
 from weaviate.cli.check.ways import Goal, all_ways, is_certain
 from weaviate.cli.connection_options import UsageError, connect, connection_of
 from weaviate.connect.json_source import json_object
@@ -26,24 +31,24 @@ from weaviate.types import printable
 
 if TYPE_CHECKING:
     from argparse import Namespace
-    from collections.abc import Callable, Iterator, Sequence
+    from collections.abc import Iterator, Sequence
 
-    from graphql import DocumentNode
-
+    from weaviate.cli.check.known_values import Trace
     from weaviate.cli.check.project_files import Source
     from weaviate.cli.check.ways import Way
     from weaviate.types import JsonObject
 
 Place = tuple["Source", ast.Call]
+Finding = tuple["Source", int, str]
 
 _SILENCED = re.compile(r"#.*\bweaviate: *ignore\b")
-_HAS_OWN_TYPES = re.compile(r"""Client\((?:[^()]|\([^()]*\))*\b(?:api|query_types) ?=|validation ?= ?["']off""")
+_HAS_OWN_TYPES = re.compile(r"""Client\((?:[^()]|\([^()]*\)){0,2000}\b(?:api|query_types) ?=|validation ?= ?["']off""")
 _MAY_BE_NEWER = re.compile(
     r"If a newer server has it|: use one of|Unknown argument|unknown field|is not defined|enum|on type '\w+Additional"
 )
 """Errors that don't hold for a client with the generated types of a newer server, or without validation."""
 _MISSING_NAME = re.compile(r"(?:Cannot query field '|has no (?:property|method) )(\w+)")
-_MOST_CALLERS = 5
+_MOST_CALLERS, _MOST_SHOWN = 5, 120
 _MODULES = ("ner-any", "qna-any", "reranker-any", "sum-any", "text-spellcheck")
 _ANY_VECTORIZER = "multi2vec-bind"
 """It has all kinds of searches."""
@@ -54,25 +59,66 @@ def run_check(args: Namespace) -> int:
     paths = [Path(path) for path in args.paths]
     if missing := [path for path in paths if not path.exists()]:
         raise UsageError(f"{missing[0]} does not exist: give Python files, notebooks or folders")
-    errors = _schema_check(args)
+    classes = _classes(args)
     project = Project(paths)
     has_tenant = any("with_options(" in text for text in project.texts.values())
-    check = ProjectCheck(project, Judge(errors, has_tenant))
+    check = ProjectCheck(project, Judge(classes, has_tenant))
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")  # Python's, about the files that it parses
         for path in project.texts:
             check.check_file(path)
-    sys.stderr.writelines(f"{printable(line)}\n" for line in [*project.unreadable, *check.skipped])
-    for source, line, message in sorted(check.findings, key=lambda item: (item[0].path, *item[1:])):
+        for path in project.texts:
+            check.find_graphql(path)
+    unchecked = sorted(check.unchecked, key=lambda item: (item.source.path, item.line))
+    notes = [*project.unreadable, *check.skipped, *(_in_full(unchecked) if args.verbose else _in_brief(unchecked))]
+    sys.stderr.writelines(f"{printable(line)}\n" for line in notes)
+    findings = sorted(_without_repeats(check.findings), key=lambda item: (item[0].path, *item[1:]))
+    for source, line, message in findings:
         sys.stdout.write(printable(f"{source.place(line)}: {' '.join(message.split())}") + "\n")
-    counts, found = check.counts, len(check.findings)
+    counts, found = check.counts, len(findings)
     sys.stdout.write(
         f"{found} finding{'s' * (found != 1)}. Queries checked: {counts['whole']} whole, {counts['in part']} in part,"
         f" {counts['not at all']} not at all.\n"
     )
-    if errors is None:
+    if classes is None:
         sys.stdout.write("Classes and properties were not checked: add --url or --schema.\n")
     return int(bool(found))
+
+
+def _without_repeats(findings: set[Finding]) -> Iterator[Finding]:
+    """Leave out that no class has a property, where another way to the same line has told which class lacks it."""
+    told = {(source, line, _missing_name(text)) for source, line, text in findings if ANY_CLASS not in text}
+    for source, line, text in findings:
+        if ANY_CLASS not in text or (source, line, _missing_name(text)) not in told:
+            yield source, line, text
+
+
+def _missing_name(message: str) -> str | None:
+    found = _MISSING_NAME.search(message)
+    return found[1] if found else None
+
+
+@dataclass(frozen=True)
+class Unchecked:
+    """A query that was not checked whole."""
+
+    source: Source
+    line: int
+    verdict: str
+
+
+def _in_brief(queries: Sequence[Unchecked]) -> Iterator[str]:
+    """Yield one line for the queries of a file that have the same reason."""
+    places: dict[tuple[Path, str], list[str]] = defaultdict(list)
+    for query in queries:
+        places[query.source.path, query.verdict].append(query.source.place(query.line)[len(f"{query.source.path}:") :])
+    return (f"{path}:{', '.join(dict.fromkeys(lines))}: {verdict}" for (path, verdict), lines in places.items())
+
+
+def _in_full(queries: Sequence[Unchecked]) -> Iterator[str]:
+    for query in queries:
+        yield f"{query.source.place(query.line)}: {query.verdict}"
+        yield f"    {query.source.lines[query.line - 1].strip()[:_MOST_SHOWN]}"
 
 
 class ProjectCheck:
@@ -80,43 +126,95 @@ class ProjectCheck:
 
     def __init__(self, project: Project, judge: Judge) -> None:
         self._project, self._judge = project, judge
+        self._blocks = LongBlocks()
         self._has_own_types = any(map(_HAS_OWN_TYPES.search, project.texts.values()))
-        self.findings: set[tuple[Source, int, str]] = set()
+        self.findings: set[Finding] = set()
+        self._asking: set[tuple[Source, int]] = set()
         self.counts = Counter[str]()
         self.skipped: list[str] = []
+        self.unchecked: list[Unchecked] = []
 
     def check_file(self, path: Path) -> None:
         """Check the queries that start in a file."""
         may_have_query = MAY_HAVE_QUERY.search(self._project.texts[path]) is not None
         source = self._project.source(path, keep=may_have_query)
         self.skipped += source.skipped
-        for call in filter(query_kind, source.calls if may_have_query else ()):
-            self._check_query(source, call)
+        calls = sorted(filter(query_kind, source.calls if may_have_query else ()), key=_line_of)
+        with counting_steps():
+            for call in calls:
+                try:
+                    self._check_query(source, call)
+                except RecursionError:
+                    self._skip(source, call, "because it is nested too deeply")
+                except TooMuchWorkError:
+                    self._skip(source, call, f"with the rest of the file, which takes more than {MOST_STEPS:,} steps")
+                    break
+
+    def find_graphql(self, path: Path) -> None:
+        """Add what needs GraphQL in a file, unless a query has shown it."""
+        if not MAY_NEED_GRAPHQL.search(self._project.texts[path]):
+            return
+        source = self._project.source(path)
+        try:
+            for node, message in graphql_uses(self._project, source):
+                line = node.end_lineno or node.lineno
+                if (source, line) not in self._asking and not _is_silenced(source, node, line):
+                    self.findings.add((source, line, message))
+        except RecursionError:
+            self.skipped.append(f"{path}: skipped, because it is nested too deeply")
+
+    def _skip(self, source: Source, call: ast.Call, why: str) -> None:
+        self.skipped.append(f"{source.place(_line_of(call))}: skipped, {why}")
 
     def _check_query(self, source: Source, call: ast.Call) -> None:
         ways = all_ways(Goal(source, call), self._follow)
         if not is_ours(source, call, [trace for way in ways for trace in way.traces]):
             return
-        replays = [] if is_wrong_on_purpose(source, call) else self._replay(ways)
-        is_checked, is_whole = any(each.is_checked for each in replays), all(each.is_whole for each in replays)
-        self.counts["not at all" if not is_checked else "whole" if is_whole else "in part"] += 1
+        if is_wrong_on_purpose(source, call):
+            self._count(source, call, ["a test expects it to fail"], is_checked=False)
+            return
+        replays = self._replay(ways)
+        reasons = [reason for replay in replays for reason in replay.reasons]
+        is_checked, is_whole = any(each.is_checked for each in replays), not reasons
+        unreached = "nothing of it is written out" if replays else "no way through the code to it could be followed"
+        self._count(source, call, reasons if reasons or is_checked else [unreached], is_checked=is_checked)
         name = getattr(source.scope_of(call).node, "name", None)
         if name is not None and not is_whole:  # calls of its function in this file may give the rest
-            callers = [caller for caller in source.calls if name_of(caller.func) in {name, f".{name}"}]
-            for caller in callers[:_MOST_CALLERS]:
+            for caller in source.calls_by_name.get(name, [])[:_MOST_CALLERS]:
                 if not is_wrong_on_purpose(source, caller):
                     self._replay(ways := all_ways(Goal(source, call, caller), self._follow, ways))
 
+    def _count(self, source: Source, call: ast.Call, reasons: Sequence[str], *, is_checked: bool) -> None:
+        self.counts["not at all" if not is_checked else "in part" if reasons else "whole"] += 1
+        if reasons:
+            verdict = f"{'checked in part' if is_checked else 'not checked'}: {', '.join(dict.fromkeys(reasons))}"
+            self.unchecked.append(Unchecked(source, _line_of(call), verdict))
+
     def _follow(self, way: Way) -> None:
-        Interpreter(self._project, way).run(way.goal.source.scope_of(way.goal.caller or way.goal.call))
+        Interpreter(self._project, self._blocks, way).run(way.goal.source.scope_of(way.goal.caller or way.goal.call))
 
     def _replay(self, ways: Sequence[Way]) -> list[Replay]:
-        replays = {way: [Replay(trace, self._judge) for trace in way.traces] for way in ways}
+        replays = {way: [self._replay_one(way, trace) for trace in way.traces] for way in ways}
         for (source, call), message in _certain_problems(replays):
-            line = call.func.end_lineno or call.lineno
+            line = _line_of(call)
             if not _is_silenced(source, call, line) and not (self._has_own_types and _MAY_BE_NEWER.search(message)):
                 self.findings.add((source, line, message))
+                if ".ask needs the GraphQL API" in message:
+                    self._asking.add((source, line))
         return [replay for way in ways for replay in replays[way]]
+
+    def _replay_one(self, way: Way, trace: Trace) -> Replay:
+        """Replay a query. A test of its class, as in `if name != "Note"`, may rule out the default."""
+        call = way.goal.call
+        given = call.args[:1] or [keyword.value for keyword in call.keywords if keyword.arg == "class_name"]
+        if any(ast.unparse(node) in subjects for node in given for subjects in way.subjects.values()):
+            return Replay(trace, self._judge)
+        return replay_with_default(trace, self._judge, self._project)
+
+
+def _line_of(call: ast.Call) -> int:
+    """Return the line with the name of the method."""
+    return call.func.end_lineno or call.lineno
 
 
 def _certain_problems(replays: dict[Way, list[Replay]]) -> Iterator[tuple[Place, str]]:
@@ -124,12 +222,12 @@ def _certain_problems(replays: dict[Way, list[Replay]]) -> Iterator[tuple[Place,
     failing: dict[tuple[Place, str], dict[Way, Any]] = defaultdict(dict)
     for way, each in replays.items():
         for problem in (problem for replay in each for problem in replay.problems):
-            missing = _MISSING_NAME.search(problem.message)
-            if missing and missing[1] in way.tested:  # the program asks whether it exists
+            if _missing_name(problem.message) in way.tested:  # the program asks whether it exists
                 continue
             if problem.step.place is not None:  # the position of an operand differs between ways
                 failing[problem.step.place, re.sub(r"\[\d+\]", "", problem.message)].setdefault(way, problem)
     for (place, _), problems in failing.items():
+        spend(sum(len(trace.steps) for way in replays for trace in way.traces) // 10)
         reaching = [way for way in replays if any(step.place == place for each in way.traces for step in each.steps)]
         first = next(iter(problems.values()))
         # A conflict raises an error, so callers avoid it: they give either a text or a vector.
@@ -137,15 +235,15 @@ def _certain_problems(replays: dict[Way, list[Replay]]) -> Iterator[tuple[Place,
             yield place, first.message
 
 
-def _is_silenced(source: Source, call: ast.Call, line: int) -> bool:
+def _is_silenced(source: Source, call: ast.expr, line: int) -> bool:
     """Return True if a test expects the mistake, or the comment is on its line or above its statement."""
     statement = next(node for node in source.ancestors(call) if isinstance(node, ast.stmt))
-    above = ["", *source.lines][statement.lineno - 1].lstrip()
+    above = source.lines[statement.lineno - 2].lstrip() if statement.lineno > 1 else ""
     is_marked = _SILENCED.search(source.lines[line - 1]) or _SILENCED.match(above)
     return bool(is_marked) or is_wrong_on_purpose(source, call)
 
 
-def _schema_check(args: Namespace) -> Callable[[DocumentNode], list[str]] | None:
+def _classes(args: Namespace) -> ServerClasses | None:
     if args.url is not None:
         with connect(args.url, args, must_exist=True) as client:
             classes = connection_of(client).run(read_server_classes())
@@ -155,7 +253,7 @@ def _schema_check(args: Namespace) -> Callable[[DocumentNode], list[str]] | None
         return None
     if classes.schema is None:
         raise UsageError(f"{'--url' if args.url else '--schema'} has no classes: create them first, or leave it out")
-    return classes.errors
+    return classes
 
 
 def _classes_of_file(given: Sequence[JsonObject]) -> ServerClasses:

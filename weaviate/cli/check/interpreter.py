@@ -2,16 +2,17 @@
 
 Calls, branches, loops and names of other scopes give a `Computed` that names them as its cause. They are followed only
 if they are in `Way.followed`, so that a function with many branches costs only those that its query depends on.
+The same holds for every statement of a long block, so that the time for a script is linear in its queries.
 """
 
 from __future__ import annotations
 
 import ast
 import builtins
-from dataclasses import dataclass, replace
 from typing import TYPE_CHECKING, Any
 
 from weaviate.cli.check import known_values as values
+from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import (
     Defined,
     Imported,
@@ -19,18 +20,20 @@ from weaviate.cli.check.known_values import (
     Trace,
     computed,
     forget,
-    is_unfinished,
     is_unknown,
     snapshot,
 )
+from weaviate.cli.check.long_blocks import Gap
+from weaviate.cli.check.name_lookup import Frame, NameLookup, decorators, parameter_defaults
 from weaviate.cli.check.project_files import SCOPES, body_of, bound_by, name_of
 from weaviate.cli.check.query_calls import SENDS, query_kind
 from weaviate.cli.check.ways import TooLongError
 from weaviate.types import is_list, is_list_or_tuple, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping, Sequence
+    from collections.abc import Sequence
 
+    from weaviate.cli.check.long_blocks import LongBlocks
     from weaviate.cli.check.project_files import Project, Scope
     from weaviate.cli.check.ways import Way
 
@@ -49,8 +52,8 @@ class _Exit(Exception):
 class Interpreter:
     """Follows one way, and records in it the queries that start at its call."""
 
-    def __init__(self, project: Project, way: Way) -> None:
-        self._way = way
+    def __init__(self, project: Project, blocks: LongBlocks, way: Way) -> None:
+        self._way, self._blocks = way, blocks
         self._lookup = NameLookup(project, way, self.run)
         self._stack: list[Frame] = []
         self._statements = 0
@@ -77,13 +80,39 @@ class Interpreter:
     # Statements
 
     def _block(self, statements: Sequence[ast.stmt]) -> None:
-        for node in statements:
-            self._statements += 1
-            if self._statements > _MOST_STATEMENTS:
-                raise TooLongError
-            self._statement(node)
+        scope = self._frame.scope
+        block = self._blocks.get(statements, scope.source.parents)
+        if block is None:
+            for node in statements:
+                self._statement(node)
+            return
+        is_called = len(self._stack) > 1 and scope.parent is not None  # any of its exits may give the result
+        start = 0
+        for position in block.needed(self._way, all_exits=is_called):
+            self._pass_over(Gap(block, start, position))
+            self._statement(statements[position])
+            start = position + 1
+        self._pass_over(Gap(block, start, len(statements)))
+
+    def _pass_over(self, gap: Gap) -> None:
+        """Make all unknown that some statements may change. The next round follows those that the query depends on."""
+        if gap.start == gap.end:
+            return
+        frame = self._frame
+        frame.gaps.append(gap)
+        spend(1 + len(frame.names))
+        for name, value in [*frame.names.items()]:
+            changes = gap.changes(name, value, most=1 + len(self._way.followed))  # twice as many in each round
+            if changes and values.can_be_changed(value):
+                forget(value, changes[0])
+                self._way.needs.setdefault(changes[0], set()).update(changes)
+            self._lookup.unbind(frame, name, gap)
 
     def _statement(self, node: ast.stmt) -> None:  # noqa: C901, PLR0912 - a table of cases
+        spend()
+        self._statements += 1
+        if self._statements > _MOST_STATEMENTS:
+            raise TooLongError
         match node:
             case ast.Expr(value=value) | ast.Assert(test=value):
                 self._value(value)
@@ -126,6 +155,7 @@ class Interpreter:
         """Make all unknown that a statement or an expression may change."""
         names, unknown = self._frame.names, computed(cause=node)
         used, bound = self._frame.scope.source.names_in(node)
+        spend(len(used) + len(bound))
         for name in used & names.keys():
             forget(names[name], node)
         for name in bound:
@@ -141,6 +171,7 @@ class Interpreter:
         if (holds := self._way.decide(node)) is not None:
             parts = [getattr(part, "value", self._frame.names.get(name_of(part) or "")) for part in ast.walk(node.test)]
             self._way.tested.update(part for part in parts if isinstance(part, str))
+            self._way.goal.for_tests |= values.causes_of(parts) & self._way.passed_over
         return holds
 
     def _truth(self, test: ast.expr) -> bool | None:
@@ -160,10 +191,10 @@ class Interpreter:
         else:  # any round, where a variable may have its value from the round before
             names = self._frame.names
             used, bound = self._frame.scope.source.names_in(node)
-            has_query = any(isinstance(names.get(name), Trace) for name in used)
+            has_query = any(isinstance(value, Trace) for name, value in names.items() if name in used)
             items = [computed(given)] * (2 if has_query and self._way.choose(node) else 1)
-            for name in bound:
-                if not isinstance(names.get(name), (Trace, list)):
+            for name, value in [*names.items()]:
+                if name in bound and not isinstance(value, (Trace, list)):
                     names[name] = computed()
             if not isinstance(node, ast.While):
                 forget(given, node)
@@ -183,7 +214,8 @@ class Interpreter:
         handler = next((handler for handler in node.handlers if handler in self._way.around), None)
         try:
             if handler is None:
-                self._block([*node.body, *node.orelse])
+                self._block(node.body)
+                self._block(node.orelse)
             else:
                 for statement in node.body:
                     self._skip(statement)
@@ -212,10 +244,8 @@ class Interpreter:
     def _bind(self, name: str, value: Any) -> None:
         scope = self._frame.scope
         self._frame.names[name] = computed() if name in scope.changed_inside else value
-        if values.is_unfinished(value):
-            inner = [each for child in scope.children if name not in child.bound for each in body_of(child.node)]
-            if any(name in scope.source.names_in(statement)[0] for statement in inner):
-                forget(value, name)
+        if name in scope.used_inside and values.is_unfinished(value):
+            forget(value, name)
 
     def _assign(self, target: ast.expr | None, value: Any, origin: ast.expr | None = None) -> None:
         if isinstance(target, (ast.Tuple, ast.List)):
@@ -246,11 +276,12 @@ class Interpreter:
     # Expressions
 
     def _value(self, node: ast.AST) -> Any:  # noqa: C901, PLR0912 - a table of cases
+        spend()
         match node:
             case ast.Constant():
                 return node.value
             case ast.Name():
-                return self._lookup.name(self._frame.scope, node.id, self._frame.names)
+                return self._lookup.local(self._frame, node.id)
             case ast.Attribute():
                 forget(owner := self._value(node.value), node)  # a method that is called later may change it
                 return self._lookup.attribute(owner, node.attr)
@@ -263,7 +294,7 @@ class Interpreter:
                 keys = [key and [self._value(key)] for key in node.keys]
                 return self._entries(list(zip(keys, node.values, strict=True)))
             case ast.JoinedStr():
-                return values.attempt("".join, [self._value(part) for part in node.values])
+                return values.joined([self._value(part) for part in node.values])
             case ast.FormattedValue():
                 value = values.as_text(self._value(node.value))
                 return computed(value) if node.format_spec or node.conversion > 0 else values.attempt(format, value)
@@ -280,6 +311,8 @@ class Interpreter:
                 first = next((part for part in parts if values.truth(part) != isinstance(node.op, ast.And)), parts[-1])
                 if values.truth(first) is not None:
                     return first
+                if isinstance(node.op, ast.Or) and all(isinstance(part, str) for part in parts):
+                    return computed(parts, default=getattr(first, "default", None) or parts[-1])
             case ast.IfExp():
                 holds = self._decide(node)
                 return self._skip(node) if holds is None else self._value(node.body if holds else node.orelse)
@@ -308,6 +341,7 @@ class Interpreter:
             if isinstance(node, ast.Starred):
                 value = self._value(node.value)
                 items += value if is_list_or_tuple(value) else [computed(value)]
+                spend(len(items))
             else:
                 items.append(self._value(node))
         return items
@@ -357,7 +391,7 @@ class Interpreter:
         if result is NotImplemented and not is_namesake:
             result = values.call_function(name, args, keywords)
         if result is NotImplemented:
-            result = computed(owner, cause=node)
+            result = computed(owner, cause=node, default=values.default_of(name, args, keywords))
             forget([owner, args, keywords], node)
             self._way.needs.setdefault(node, set()).update(result.causes)
         return result
@@ -392,124 +426,9 @@ class Interpreter:
         if callee.scope.is_generator or is_nested or has_stars or decorators(node) - _PLAIN_DECORATORS:
             return NotImplemented
         names = [item.arg for item in (*node.args.posonlyargs, *node.args.args)]
-        defaults = [*zip(names[::-1], node.args.defaults[::-1], strict=False)]
-        defaults += [
-            (item.arg, value) for item, value in zip(node.args.kwonlyargs, node.args.kw_defaults, strict=True) if value
-        ]
         if callee.receiver and "staticmethod" not in decorators(node):
             args = [callee.receiver, *args]
-        given = {name: value.value for name, value in defaults if isinstance(value, ast.Constant)}
+        given = {
+            name: value.value for name, value in parameter_defaults(node).items() if isinstance(value, ast.Constant)
+        }
         return self.run(callee.scope, given | dict(zip(names, args, strict=False)) | keywords)
-
-
-# Look up what a name of another scope, an attribute or an import stands for, if only one place sets it.
-
-
-@dataclass
-class Frame:
-    """The values of the names of a scope."""
-
-    scope: Scope
-    names: dict[str, Any]
-    is_running: bool = True
-
-
-class NameLookup:
-    """The look-ups of one way. `run` follows a scope with some arguments, and puts its frame into `frames`."""
-
-    def __init__(self, project: Project, way: Way, run: Callable[[Scope, dict[str, Any]], Any]) -> None:
-        self._project, self._way, self._run = project, way, run
-        self.frames: dict[Scope, Frame] = {}
-
-    def name(self, scope: Scope, name: str, local: Mapping[str, Any]) -> Any:
-        """Return the value of a variable, as code in `scope` sees it."""
-        if name in local and not isinstance(local[name], Imported):
-            return local[name]
-        if not self._way.follows(name):
-            return computed(cause=name)
-        while name not in scope.bound and scope.parent is not None:
-            scope = scope.parent
-            while isinstance(scope.node, ast.ClassDef) and scope.parent is not None:
-                scope = scope.parent
-        return self._shared(scope, name)
-
-    def attribute(self, owner: Any, name: str) -> Any:
-        """Return an attribute of a module, a class or an object."""
-        if name == "value" and type(owner) is str:  # the member of an enum
-            return owner
-        if not isinstance(owner, (Defined, Imported)) or not self._way.follows(f".{name}"):
-            return computed(owner if is_unknown(owner) else None, cause=f".{name}")
-        if isinstance(owner, Imported):
-            return self._imported(owner, name)
-        if not isinstance(node := owner.scope.node, ast.ClassDef) or name in self._project.changed_attributes:
-            return computed()
-        if any(_places(subclass, name) for subclass in self._project.subclasses(node.name)):
-            return computed()
-        return self._member(owner, owner.scope, name)
-
-    def _shared(self, scope: Scope, name: str) -> Any:
-        """Return a name of a scope. Once the scope has ended, only a name that one statement sets is constant."""
-        if scope not in self.frames:
-            self._run(scope, {})
-        frame = self.frames[scope]
-        value = frame.names.get(name, computed())
-        if name not in scope.bound and len(scope.changes.get("*", ())) == 1:
-            value = frame.names.get("*")
-            return self._imported(value, name) if isinstance(value, Imported) else computed()
-        # None, "" and [] are placeholders for what is set in ways that can't be seen.
-        if not frame.is_running and (len(scope.changes.get(name, ())) != 1 or not value or is_unfinished(value)):
-            return computed()
-        return self._imported(value, value.name) if isinstance(value, Imported) and value.name else value
-
-    def _imported(self, module: Imported, name: str) -> Any:
-        inner = Imported(module.importer, f"{module.module}.{name}".lstrip("."), module.level)
-        source = self._project.module(module.module, module.level, module.importer)
-        if source is None or source is module.importer:
-            return inner
-        scope = source.scopes[source.tree]
-        if name not in scope.bound and self._project.module(inner.module, inner.level, inner.importer):
-            return inner
-        return computed() if name in self._project.changed_attributes else self._shared(scope, name)
-
-    def _member(self, owner: Defined, class_: Scope, name: str) -> Any:
-        """Return an attribute that one place in a class sets, or else in its first base."""
-        node, places = class_.node, _places(class_, name)
-        if not isinstance(node, ast.ClassDef) or len(places) > 1:
-            return computed()
-        if not places:
-            base = self._base(class_, node.bases[0]) if node.bases else None
-            if isinstance(base, Defined) and base.scope is not class_:
-                return self._member(owner, base.scope, name)
-            return computed(base)
-        is_annotated = any(isinstance(each, ast.AnnAssign) for each in class_.changes.get(name, ()))
-        if owner.is_instance and is_annotated and (node.bases or node.decorator_list):
-            return computed()  # the default of a field, which arguments or the environment replace
-        value = self._shared(*places[0])
-        if not isinstance(value, Defined) or isinstance(value.scope.node, ast.ClassDef):
-            return value
-        marks, frame = decorators(value.scope.node), self.frames.get(value.scope)
-        if marks in ({"property"}, {"cached_property"}):
-            return computed() if frame and frame.is_running else self._run(value.scope, {"self": owner})
-        return replace(value, receiver=owner) if owner.is_instance or "classmethod" in marks else value
-
-    def _base(self, class_: Scope, node: ast.expr) -> Any:
-        if isinstance(node, ast.Attribute):
-            return self.attribute(self._base(class_, node.value), node.attr)
-        return self.name(class_.parent or class_, node.id, {}) if isinstance(node, ast.Name) else computed()
-
-
-def _places(class_: Scope, name: str) -> list[tuple[Scope, str]]:
-    """Return the scopes of a class that set or change an attribute, each with its name there."""
-    places = [(class_, name)] if name in class_.changes else []
-    methods = [*class_.children]
-    for method in methods:
-        methods += method.children
-        if f".{name}" in method.changes:
-            places.append((method, f".{name}"))
-    return places
-
-
-def decorators(node: ast.AST) -> set[str]:
-    """Return the names of a function's decorators, without their modules."""
-    given: list[ast.expr] = getattr(node, "decorator_list", [])
-    return {ast.unparse(getattr(each, "func", each)).rpartition(".")[2] for each in given}

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from string import Formatter
 from typing import TYPE_CHECKING, Any, TypeAlias
 
+from weaviate.cli.check.bounds import STEP_LENGTH, spend
 from weaviate.gql.selection import AdditionalProperties, LinkTo
 from weaviate.types import is_list, is_list_or_tuple, is_object
 
@@ -30,8 +31,10 @@ Cause: TypeAlias = ast.AST | str
 class Computed(str):
     """An unknown value, which equals `HOLE`, or a string with unknown parts. In a list, it is any number of items."""
 
-    __slots__ = ("causes",)
+    __slots__ = ("causes", "default")
     causes: set[Cause]
+    default: str | None
+    """The value of a setting unless someone sets another, as in `os.getenv("INDEX", "Note")`."""
 
 
 @dataclass(frozen=True, eq=False)
@@ -70,10 +73,13 @@ class Imported:
     name: str | None = None
 
 
-def computed(*parts: Any, cause: Cause | None = None, text: str = HOLE) -> Computed:
+def computed(*parts: Any, cause: Cause | None = None, text: str = HOLE, default: Any = None) -> Computed:
     """Return an unknown value that was made from `parts`."""
     value = Computed(text if text.strip(HOLE) else HOLE)
     value.causes = causes_of(parts) if parts else set()
+    value.default = default if type(default) is str else getattr(default, "default", None)
+    if isinstance(default, Computed):
+        value.causes |= default.causes
     if cause is not None:
         value.causes.add(cause)
     return value
@@ -81,6 +87,7 @@ def computed(*parts: Any, cause: Cause | None = None, text: str = HOLE) -> Compu
 
 def leaves(value: Any) -> Iterator[Any]:
     """Yield all that is not a container in a value, also the arguments of a query."""
+    spend(1 + len(value) // STEP_LENGTH if isinstance(value, (str, bytes)) else 1)
     if is_object(value):
         value = [*value, *value.values()]
     if isinstance(value, Trace):
@@ -110,8 +117,16 @@ def is_known(value: Any) -> bool:
 
 def is_unfinished(value: Any) -> bool:
     """Return True for a query, or a value with an empty list or dict. Code that can reach them probably adds more."""
+    spend()
     if is_list_or_tuple(value) or is_object(value):
         return not value or any(map(is_unfinished, value.values() if is_object(value) else value))
+    return isinstance(value, Trace)
+
+
+def can_be_changed(value: Any) -> bool:
+    """Return True for a query, and for a container of which something is known."""
+    if is_list_or_tuple(value) or is_object(value):
+        return is_unfinished(value) or any(not isinstance(leaf, Computed) or leaf != HOLE for leaf in leaves(value))
     return isinstance(value, Trace)
 
 
@@ -124,6 +139,7 @@ def truth(value: Any) -> bool | None:
 
 def forget(value: Any, cause: Cause) -> None:
     """Make the content of lists, dicts and queries unknown, because code that is not followed may have changed them."""
+    spend()
     if isinstance(value, Trace):
         value.steps.append(Step("", [computed(cause=cause)], {}))
     elif is_list_or_tuple(value) or is_object(value):
@@ -138,6 +154,7 @@ def forget(value: Any, cause: Cause) -> None:
 
 def snapshot(value: Any) -> Any:
     """Return a deep copy."""
+    spend()
     if is_object(value):
         return {key: snapshot(item) for key, item in value.items()}
     if is_list_or_tuple(value):
@@ -149,8 +166,31 @@ def attempt(function: Callable[..., Any], *args: Any, **keywords: Any) -> Any:
     """Call a function of Python or of this package. The result is unknown if the call fails."""
     with suppress(ArithmeticError, AttributeError, LookupError, MemoryError, TypeError, ValueError):
         result = function(*args, **keywords)
+        _count(result)
         return computed(args, keywords, text=result) if type(result) is str and HOLE in result else result
     return computed(args, keywords)
+
+
+def _count(value: Any) -> None:
+    """Spend the steps for reading all of a value, so that none grows without end."""
+    _size(value)
+
+
+def _size(value: Any) -> int:
+    return sum(1 + len(leaf) if isinstance(leaf, (str, bytes)) else 1 for leaf in leaves(value))
+
+
+def _attempt_text(function: Callable[..., Any], *args: Any, **keywords: Any) -> Any:
+    """Call a function that can repeat one argument for each part of another, unless its result could be huge."""
+    if _size(args[:1]) * _size([args[1:], keywords]) > _LONGEST_TEXT:
+        return computed(args, keywords)
+    return attempt(function, *args, **keywords)
+
+
+def joined(parts: list[Any]) -> Any:
+    """Return the text of an f-string."""
+    _count(parts)
+    return attempt("".join, parts)
 
 
 def as_text(value: Any) -> Any:
@@ -181,7 +221,9 @@ def _formatted(template: Any, values: Any) -> Any:
         given = tuple(map(as_text, values))  # pyright: ignore[reportUnknownArgumentType]
     if not is_known(values):  # a hole is no number
         template = computed(template, text=re.sub(r"(?<!%)%(\(\w+\))?[\d.]*[dfir]", r"%\1s", template))
-    return attempt(operator.mod, template, given)
+    if _WIDE_FIELD.search(template):
+        return computed(template, given)
+    return _attempt_text(operator.mod, template, given)
 
 
 def item_of(container: Any, key: Any) -> Any:
@@ -197,13 +239,14 @@ def call_method(receiver: Any, name: str, args: list[Any], keywords: dict[str, A
     if isinstance(receiver, str) and not is_unknown(receiver) and name in _TEXT_METHODS:
         if name == "format":
             args, keywords = [*map(as_text, args)], {key: as_text(value) for key, value in keywords.items()}
-            return attempt(_format_without_attributes, receiver, *args, **keywords)
+            return _attempt_text(_format_without_attributes, receiver, *args, **keywords)
         if name != "join" and not is_known(args[:1]):
             return NotImplemented
-        return attempt(getattr(str, name), receiver, *args, **keywords)
+        return _attempt_text(getattr(str, name), receiver, *args, **keywords)
     if name in {"extend", "update"} and args and is_unknown(args[0]):
         args = [[args[0]] if name == "extend" else {computed(args[0]): computed()}]
     if is_list(receiver) and name in {"append", "copy", "extend", "insert"} and is_known(args[:-1]):
+        _count(args)
         return attempt(getattr(receiver, name), *args)
     if is_object(receiver) and name in {"copy", "items", "keys", "update", "values"}:
         result = attempt(getattr(receiver, name), *args, **keywords)
@@ -213,6 +256,12 @@ def call_method(receiver: Any, name: str, args: list[Any], keywords: dict[str, A
     return NotImplemented
 
 
+def default_of(name: str, args: Sequence[Any], keywords: Mapping[str, Any]) -> Any:
+    """Return the default in a call that reads a setting, such as `os.getenv("INDEX", "Note")`."""
+    is_reader = name in {"get", "getattr", "getenv", "pop"} and len(args) > 1
+    return args[-1] if is_reader else keywords.get("default")
+
+
 class _FormatterWithoutAttributes(Formatter):
     """Reads no attributes. Through them, a checked file could reach the environment of this process."""
 
@@ -220,6 +269,11 @@ class _FormatterWithoutAttributes(Formatter):
         if "." in re.sub(r"\[[^]]*\]", "", field_name):
             raise AttributeError(field_name)
         return super().get_field(field_name, args, kwargs)
+
+    def format_field(self, value: Any, format_spec: str) -> Any:
+        if re.search(r"\d{3}", format_spec):
+            raise ValueError(format_spec)
+        return super().format_field(value, format_spec)
 
 
 def _format_without_attributes(template: str, /, *args: Any, **keywords: Any) -> str:
@@ -233,12 +287,15 @@ def call_function(name: str, args: list[Any], keywords: dict[str, Any]) -> Any:
     if name in {"dict", "list", "tuple", "dedent"} and not any(map(is_unknown, args)):
         return attempt(_FUNCTIONS[name], *args, **keywords)
     if name in _FUNCTIONS and is_known([args, keywords]):
-        return attempt(_FUNCTIONS[name], *args, **keywords)
-    return computed(args, keywords) if name in _FUNCTIONS or name in _READERS else NotImplemented
+        # An indent can be huge, and means nothing in a query.
+        return _attempt_text(_FUNCTIONS[name], *args, **{key: keywords[key] for key in keywords if key != "indent"})
+    return computed(args, keywords) if name in _FUNCTIONS or name in READERS else NotImplemented
 
 
+_LONGEST_TEXT = 20_000_000
+_WIDE_FIELD = re.compile(r"%(?:\([^)]*\))?[-+ #\d.]{0,9}(?:\d{3}|\*)")
 _TEXT_METHODS = frozenset({"capitalize", "format", "join", "lower", "replace", "strip", "upper"})
-_READERS = frozenset({"debug", "error", "info", "isinstance", "pprint", "print", "repr", "warning"})
+READERS = frozenset({"debug", "error", "info", "isinstance", "pprint", "print", "repr", "warning"})
 _FUNCTIONS: dict[str, Callable[..., Any]] = {
     function.__name__: function
     for function in (dict, len, list, str, tuple, json.dumps, textwrap.dedent, AdditionalProperties, LinkTo)

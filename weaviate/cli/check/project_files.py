@@ -5,6 +5,7 @@ from __future__ import annotations
 import ast
 import os
 import re
+from bisect import bisect_left
 from collections import defaultdict
 from contextlib import suppress
 from dataclasses import dataclass, field
@@ -15,18 +16,22 @@ from typing import TYPE_CHECKING
 
 import orjson
 
+from weaviate.cli.check.bounds import MOST_BYTES, MOST_CHARACTERS
+
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Sequence
+    from collections.abc import Callable, Iterator, Sequence
 
 SCOPES = (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef, ast.Lambda)
+EXITS = (ast.Return, ast.Raise, ast.Continue, ast.Break)
 MUTATORS = frozenset({"append", "clear", "extend", "insert", "pop", "remove", "setdefault", "update"})
 
 _INSTALLED = frozenset({"node_modules", "site-packages"})
 _MAGIC = re.compile(r"(?m)^([ \t]*)(\w+ *= *)?[!%].*")
 _CHANGED_ATTRIBUTE = re.compile(
-    rf"\.(?<!self\.)(?<!cls\.)(\w+)(?:\[[^\]\n]*\])*(?: *[+|]?=[^=]|\.(?:{'|'.join(MUTATORS)})\()"
+    rf"\.(?<!self\.)(?<!cls\.)(\w+)(?:\[[^\]\n]{{0,200}}\])*(?: *[+|]?=[^=]|\.(?:{'|'.join(MUTATORS)})\()"
 )
 _BASES = re.compile(r"class \w+\(([^)]*)")
+_QUOTED_NAME = re.compile(r"""(["']class["']:|\.get\(|\.aggregate\()?\s?["'](\w+)["']""")
 
 
 class UnreadableError(Exception):
@@ -48,6 +53,30 @@ class Scope:
     is_generator: bool = False
     children: list[Scope] = field(default_factory=list["Scope"])
 
+    @cached_property
+    def used_inside(self) -> set[str]:
+        """The names that the functions and classes in this scope take from it."""
+        uses = ((child, self.source.names_in(each)[0]) for child in self.children for each in body_of(child.node))
+        return {name for child, names in uses for name in names - child.bound}
+
+    @cached_property
+    def places(self) -> dict[str, list[tuple[Scope, str]]]:
+        """For each attribute of a class, the scopes that set or change it, each with its name there."""
+        places: dict[str, list[tuple[Scope, str]]] = {name: [(self, name)] for name in self.changes}
+        methods = [*self.children]
+        for method in methods:
+            methods += method.children
+            for name in method.changes:
+                if name[0] == ".":
+                    places.setdefault(name[1:], []).append((method, name))
+        return places
+
+    @cached_property
+    def strings(self) -> list[str]:
+        """The strings that are written in this scope."""
+        nodes = (node for statement in body_of(self.node) for node in own_nodes(statement))
+        return [node.value for node in nodes if isinstance(node, ast.Constant) and isinstance(node.value, str)]
+
 
 class Source:
     """A parsed file. The cells of a notebook form one module."""
@@ -56,32 +85,38 @@ class Source:
         self.path = path
         self.skipped: list[str] = []
         self.lines: list[str] = []
-        self._starts: dict[int, int] = {}
+        self._starts: list[tuple[int, int]] = []
         self.names_in = cache(_names_in)
+        self.mentions = cache(self._mentions)
         self.tree = ast.Module([], [])
         for number, text in cells.items():
             self._add_cell(number, text)
 
     def _add_cell(self, number: int, text: str) -> None:
         offset = len(self.lines)
-        self._starts[offset] = number
+        self._starts.append((offset, number))
         self.lines += text.split("\n")
         problem = ""
         for code in (text, _MAGIC.sub(r"\1\2magic()", text)) if number else (text,):
             try:
-                self.tree.body += ast.parse("\n" * offset + code).body
+                tree = ast.parse(code)
             except (SyntaxError, ValueError, RecursionError, MemoryError) as error:
-                place = self.place(getattr(error, "lineno", None) or offset + 1)
-                problem = f"{place}: skipped, because it does not parse: {getattr(error, 'msg', error)}"
+                place = self.place(offset + (getattr(error, "lineno", None) or 1))
+                problem = (
+                    f"{place}: skipped, because it does not parse: {getattr(error, 'msg', error) or 'too complex'}"
+                )
             else:
+                self.tree.body += (ast.increment_lineno(tree, offset) if offset else tree).body
                 return
         self.skipped.append(problem)
 
     def place(self, line: int) -> str:
         """Return "app.py:12", or "tour.ipynb:cell 3:2"."""
-        start = max(start for start in self._starts if start < line)
-        cell = self._starts[start]
+        start, cell = self._starts[bisect_left(self._starts, (line,)) - 1]
         return f"{self.path}:cell {cell}:{line - start}" if cell else f"{self.path}:{line}"
+
+    def _mentions(self, pattern: str) -> bool:
+        return re.search(pattern, "\n".join(self.lines)) is not None
 
     @cached_property
     def parents(self) -> dict[ast.AST, ast.AST]:
@@ -104,6 +139,14 @@ class Source:
         return [node for node in self.parents if isinstance(node, ast.Call)]
 
     @cached_property
+    def calls_by_name(self) -> dict[str, list[ast.Call]]:
+        """The calls of each function, and of each method of `self` or `cls`."""
+        found: dict[str, list[ast.Call]] = defaultdict(list)
+        for call in self.calls:
+            found[(name_of(call.func) or "").removeprefix(".")].append(call)
+        return found
+
+    @cached_property
     def scopes(self) -> dict[ast.AST, Scope]:
         """The scope that the module and each function and class opens."""
         return {scope.node: scope for scope in _indexed(Scope(self, self.tree, None))}
@@ -114,7 +157,7 @@ def body_of(node: ast.AST) -> list[ast.stmt]:
     return [ast.Expr(node.body)] if isinstance(node, ast.Lambda) else getattr(node, "body", [])
 
 
-def _own_nodes(root: ast.AST) -> Iterator[ast.AST]:
+def own_nodes(root: ast.AST) -> Iterator[ast.AST]:
     """Yield a node and all below it, without entering functions and classes."""
     waiting = [root]
     while waiting:
@@ -148,7 +191,7 @@ def bound_by(node: ast.AST) -> str | None:
 
 def _names_in(root: ast.AST) -> tuple[set[str], set[str]]:
     """Return the names that a statement or an expression uses, and those that it binds."""
-    nodes = [*_own_nodes(root)]
+    nodes = [*own_nodes(root)]
     return {*filter(None, map(name_of, nodes))}, {*filter(None, map(bound_by, nodes))}
 
 
@@ -162,7 +205,7 @@ def _indexed(scope: Scope) -> Iterator[Scope]:
     """Fill in a scope, and yield it after its inner scopes."""
     shared: set[str] = set()
     for statement in body_of(scope.node):
-        for node in _own_nodes(statement):
+        for node in own_nodes(statement):
             if name := bound_by(node):
                 scope.bound.add(name)
             if name := name or _mutated_by(node):
@@ -187,19 +230,26 @@ class Project:
     def __init__(self, paths: Sequence[Path]) -> None:
         self.unreadable: list[str] = []
         self._cells: dict[Path, dict[int, str]] = {}
-        self._sources: dict[Path, Source] = {}
+        self._sources: dict[str, Source] = {}
         self._modules: dict[tuple[Path, str, int], Source | None] = {}
         self.texts: dict[Path, str] = {}
-        for path in {path.resolve(): path for given in paths for path in _files(given)}.values():
+        self.subclasses = cache(self._subclasses)
+        found = (path for given in paths for path in _files(given, lambda error: self._skip(error.filename, error)))
+        for path in {os.path.realpath(path): path for path in found}.values():
             try:
+                if path not in paths and path.exists() and not path.is_file():
+                    raise UnreadableError("it is no regular file")  # noqa: TRY301 - a pipe would block
                 self._cells[path] = _read_cells(path)
                 self.texts[path] = "\n".join(self._cells[path].values())
-            except UnreadableError as error:
-                self.unreadable.append(f"{path}: skipped, because it can't be read: {error}")
+            except (OSError, UnreadableError) as error:
+                self._skip(path, error)
+
+    def _skip(self, path: object, error: Exception) -> None:
+        self.unreadable.append(f"{path}: skipped, because it can't be read: {error}")
 
     def source(self, path: Path, *, keep: bool = True) -> Source:
         """Return a parsed file. Raises `UnreadableError` for one that is not among `texts`, and can't be read."""
-        key = path.resolve()
+        key = os.path.realpath(path)
         source = self._sources.get(key) or Source(path, self._cells.get(path) or _read_cells(path))
         if path in self.texts:
             source.path = path
@@ -223,6 +273,17 @@ class Project:
         return frozenset(name for text in self.texts.values() for name in _CHANGED_ATTRIBUTE.findall(text))
 
     @cached_property
+    def quoted_words(self) -> frozenset[str]:
+        """The strings of one word that may reach a parameter, unlike the class in a definition or a query."""
+        found = (each for text in self.texts.values() for each in _QUOTED_NAME.findall(text))
+        return frozenset(word[0].upper() + word[1:] for before, word in found if not before)
+
+    @cached_property
+    def defines_with_ask(self) -> bool:
+        """True if the project has a method of its own with the name of that clause."""
+        return any("def with_ask(" in text for text in self.texts.values())
+
+    @cached_property
     def _files_by_base(self) -> dict[str, set[Path]]:
         found: dict[str, set[Path]] = defaultdict(set)
         for path, text in self.texts.items():
@@ -230,7 +291,7 @@ class Project:
                 found[name].add(path)
         return found
 
-    def subclasses(self, name: str) -> list[Scope]:
+    def _subclasses(self, name: str) -> list[Scope]:
         """Return the classes that inherit from a class of this name, directly or not."""
         names, found = [name], list[Scope]()
         for base in names:
@@ -258,11 +319,11 @@ def _module_paths(folder: Path, name: str, level: int) -> Iterator[Path]:
             yield path.with_suffix(".py")
 
 
-def _files(path: Path) -> Iterator[Path]:
+def _files(path: Path, on_error: Callable[[OSError], None]) -> Iterator[Path]:
     if not path.is_dir():
         yield path
         return
-    for folder, folders, names in os.walk(path):
+    for folder, folders, names in os.walk(path, onerror=on_error):
         if "pyvenv.cfg" in names or "conda-meta" in folders:
             if Path(folder) != path:
                 folders.clear()
@@ -274,8 +335,18 @@ def _files(path: Path) -> Iterator[Path]:
 
 def _read_cells(path: Path) -> dict[int, str]:
     """Return the code of a notebook by the numbers of its cells, or that of a Python file as cell 0."""
+    cells = _cells_of(path)
+    if sum(map(len, cells.values())) > MOST_CHARACTERS:
+        raise UnreadableError(f"it has more than {MOST_CHARACTERS:,} characters of code")
+    return {number: re.sub(r"\r\n?", "\n", text) for number, text in cells.items()}  # as Python counts lines
+
+
+def _cells_of(path: Path) -> dict[int, str]:
     try:
-        content = path.read_bytes()
+        if path.stat().st_size > MOST_BYTES:
+            raise UnreadableError(f"it has more than {MOST_BYTES:,} bytes")
+        with path.open("rb") as file:
+            content = file.read(MOST_BYTES)
         if path.suffix != ".ipynb":
             return {0: decode_source(content)}
         cells = enumerate(orjson.loads(content)["cells"], 1)

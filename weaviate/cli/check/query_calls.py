@@ -20,7 +20,7 @@ SENDS = frozenset({"ast", "build", "do"})
 """The methods that end a query."""
 
 MAY_HAVE_QUERY = re.compile(r"query[\s\\)]*\.\s*(?:get|aggregate|multi_get|raw)\b|delete_objects")
-_DOCUMENT = re.compile(r"\{\s*(?:Get|Aggregate|Explore)\s*[({]")
+DOCUMENT = re.compile(r"\{\s*(?:Get|Aggregate|Explore)\s*[({]")
 _OF_A_MOCK = re.compile(r"return_value|side_effect|assert_|call(?:ed|_args|_count)")
 
 
@@ -49,7 +49,7 @@ def is_ours(source: Source, call: ast.Call, traces: Sequence[Trace]) -> bool:
         if any(is_object(value) and {"operator", "path"} & value.keys() for value in arguments):
             return True
         return receiver.endswith(".batch") and _is_client(source, receiver.removesuffix(".batch"))
-    if kind == "raw" and any(isinstance(value, str) and _DOCUMENT.search(value) for value in arguments):
+    if kind == "raw" and any(isinstance(value, str) and DOCUMENT.search(value) for value in arguments):
         return True
     methods = chained | {step.name for trace in traces for step in trace.steps[1:]}
     if kind != "raw" and any(name == "do" or is_clause(name) for name in methods):
@@ -71,15 +71,15 @@ def is_clause(name: str) -> bool:
 
 
 def _is_client(source: Source, expression: str) -> bool:
-    name, text = expression.rpartition(".")[2], "\n".join(source.lines)
+    name = expression.rpartition(".")[2]
     is_model = re.fullmatch(r"[A-Z][a-z]\w*", name)  # SQLAlchemy's `WeaviateSource.query`
     if "weaviate" in expression.lower() and not is_model:
         return True
-    is_made = re.search(rf"\b{re.escape(name)}\s*[:=]\s*(?:weaviate\w*\.)?(?:Async)?(?:Typed)?Client\b", text)
-    return "weaviate" in text.lower() and (name.strip("_") == "client" or is_made is not None)
+    made = rf"\b{re.escape(name)}\s*[:=]\s*(?:weaviate\w*\.)?(?:Async)?(?:Typed)?Client\b"
+    return source.mentions("(?i)weaviate") and (name.strip("_") == "client" or source.mentions(made))
 
 
-def is_wrong_on_purpose(source: Source, call: ast.Call) -> bool:
+def is_wrong_on_purpose(source: Source, call: ast.expr) -> bool:
     """Return True for a call in a test that expects an error or a warning."""
     items = [item for node in source.ancestors(call) if isinstance(node, ast.With) for item in node.items]
     return any(re.match(r"[\w.]*(raises|warns|assertRaises|assertWarns)", ast.unparse(item)) for item in items)

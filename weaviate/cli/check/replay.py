@@ -5,41 +5,45 @@ from __future__ import annotations
 import inspect
 import re
 import warnings
-from dataclasses import dataclass, field
-from functools import cache
+from dataclasses import dataclass, field, replace
 from itertools import combinations, count, pairwise
 from typing import TYPE_CHECKING, Any, cast
 
 from graphql import GraphQLError
 
+from weaviate._core.arguments import class_name_of
 from weaviate._core.hints import did_you_mean
-from weaviate.cli.check.known_values import HOLE, Computed, Step, Trace, is_known, is_unknown
+from weaviate.cli.check.bounds import spend
+from weaviate.cli.check.known_values import Step, Trace, is_known, is_unknown
 from weaviate.cli.check.query_calls import SENDS
-from weaviate.connect.repeatable import STRING_OR_COMMENT
+from weaviate.cli.check.query_rules import CURSOR_CONFLICT, cursor_errors, name_errors
+from weaviate.cli.check.stand_ins import ABOUT_STAND_IN, NoStandInError, StandIns
 from weaviate.exceptions import GraphQLRequiredError, QueryAttributeError, WeaviateBaseError
 from weaviate.gql.aggregate import AggregateBuilder
-from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.execute import QueryText
 from weaviate.gql.get import GetBuilder
 from weaviate.gql.multi_get import MultiGetBuilder
-from weaviate.gql.where import VALUE_KEYS, refuse_misspelled_keys
+from weaviate.gql.where import refuse_misspelled_keys
 from weaviate.search.graphql_errors import is_unknown_class
 from weaviate.search.introspection import is_introspection
 from weaviate.search.translation import Translation
 from weaviate.types import is_list_or_tuple, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Collection, Iterator, Sequence
+    from collections.abc import Callable, Sequence
 
     from graphql import DocumentNode
 
+    from weaviate.cli.check.project_files import Project
     from weaviate.gql.argument_checker import Where
+    from weaviate.gql.validation import ServerClasses
 
 
 _ERRORS = (WeaviateBaseError, GraphQLError, KeyError, TypeError, ValueError)
 _ABOUT_A_NAME = re.compile("Cannot query field|Unknown (argument|type)|is not defined|has no (property|key)")
 _REPLACED = "replaces the earlier"
 _MOST_HOLES = 5
+_STEPS_OF_A_CALL = 10
 
 
 @dataclass(frozen=True)
@@ -55,26 +59,29 @@ class Problem:
 class Judge:
     """Checks whole queries, each text once. `may_have_tenant`: the program gives some client a tenant."""
 
-    schema_errors: Callable[[DocumentNode], list[str]] | None = None
+    classes: ServerClasses | None = None
     may_have_tenant: bool = False
     _known: dict[str, tuple[list[str], list[str]]] = field(default_factory=dict[str, Any])
 
     def errors(self, query: Any, *, is_complete: bool) -> list[str]:
         """Return the errors of a query. If it may have more clauses, only those that no clause can repair."""
         text = query.build()
+        spend(len(text) // (_STEPS_OF_A_CALL if text in self._known else 1))
         if text not in self._known:
             self._known[text] = self._errors(query.ast())
         sure, if_complete = self._known[text]
         return [*sure, *if_complete] if is_complete else sure
 
     def _errors(self, document: DocumentNode) -> tuple[list[str], list[str]]:
-        found = self.schema_errors(document) if self.schema_errors else []
+        found = [*cursor_errors(document)]
+        if self.classes is not None:
+            found += [*self.classes.errors(document), *name_errors(document, self.classes.definitions)]
         sure = [error for error in found if "use with_tenant" not in error]
         others = [] if self.may_have_tenant else [error for error in found if error not in sure]
         try:
             refused = [] if is_introspection(document) else [*map(str, Translation(document).refusals())]
         except GraphQLRequiredError as error:
-            return [*sure, str(error)], others
+            return [*sure, re.sub(r"^\w*[sS]tandIn\w*", "Get", str(error))], others
         except _ERRORS as error:
             # An aggregate's keywords become a filter before the translation, which takes the server's classes.
             refused = [] if str(error).endswith("has no key 'bm25'") else [str(error)]
@@ -110,12 +117,34 @@ _STARTS: dict[str, Callable[..., Any]] = {
 }
 
 
+def replay_with_default(trace: Trace, judge: Judge, project: Project) -> Replay:
+    """Replay a query. For a class that is a setting, take its default, unless the program names a better fit."""
+    start = trace.steps[0]
+    given = start.args[0] if start.args else start.keywords.get("class_name")
+    default, classes = getattr(given, "default", None), judge.classes.definitions if judge.classes else {}
+    if not default or start.name == "raw" or class_name_of(default) not in classes:
+        return Replay(trace, judge)
+
+    def replay_as(name: str) -> Replay:
+        changes: Any = (
+            {"args": [name, *start.args[1:]]} if start.args else {"keywords": start.keywords | {"class_name": name}}
+        )
+        return Replay(Trace([replace(start, **changes), *trace.steps[1:]]), judge)
+
+    replay = replay_as(default)
+    others = [name for name in classes if name in project.quoted_words] if replay.problems else []
+    if any(len(replay_as(name).problems) < len(replay.problems) for name in others):
+        return Replay(trace, judge)
+    return replay
+
+
 class Replay:
-    """The replay of one query on one way. `is_whole` and `is_checked` say how much of it was written out."""
+    """The replay of one query on one way. `reasons` say why a part of it was not checked."""
 
     def __init__(self, trace: Trace, judge: Judge) -> None:
         self.problems: list[Problem] = []
-        self.is_whole, self.is_checked = True, False
+        self.reasons: list[str] = []
+        self.is_checked = False
         self.builder: Any = None
         self._judge, self._numbers, self._hides_syntax = judge, count(1), False
         start, *steps = trace.steps
@@ -130,8 +159,13 @@ class Replay:
         for first, end in zip([0, *(index + 1 for index in ends)], [*ends, len(steps)], strict=True):
             if first == 0 or first < end:
                 is_sent = start.name in {"raw", "delete_objects"} or (end < len(steps) and steps[end].name in SENDS)
-                self.is_whole &= is_sent
+                self.reasons += [] if is_sent else ["other code may finish it"]
                 self._replay(start, steps[first:end], is_complete=first == 0 and start.name != "delete_objects")
+
+    @property
+    def is_whole(self) -> bool:
+        """True if nothing but values is computed."""
+        return not self.reasons
 
     def _replay(self, start: Step, steps: Sequence[Step], *, is_complete: bool) -> None:
         builder = self._call(_STARTS[start.name], start)
@@ -153,8 +187,19 @@ class Replay:
         # Clauses that are missing here may be in a computed part, or in code that is not followed.
         errors = self._errors(builder, is_complete=is_complete and self.is_whole)
         for message in errors:
+            if message.startswith(CURSOR_CONFLICT) and self._add_cursor_conflict(message, steps):
+                continue
             step = next((step for step, state in states if message in self._errors(state, is_complete=True)), start)
             self.problems.append(Problem(step, message))
+
+    def _add_cursor_conflict(self, message: str, steps: Sequence[Step]) -> bool:
+        """Return False if the cursor is in a text. Callers may avoid the conflict, as with an offset of 0."""
+        name = message.removeprefix(CURSOR_CONFLICT).partition(":")[0]
+        cursors = [step for step in steps if step.name == "with_after"]
+        given = [value for step in steps if step.name.endswith(name) for value in (*step.args, *step.keywords.values())]
+        if cursors and not all(map(is_unknown, given)):
+            self.problems.append(Problem(cursors[-1], message, is_conflict=True))
+        return bool(cursors)
 
     def _errors(self, builder: Any, *, is_complete: bool) -> list[str]:
         is_text = hasattr(builder, "text")  # its holes are all that is missing
@@ -173,7 +218,7 @@ class Replay:
     def _unknown_method(self, builder: Any, step: Step) -> None:
         from weaviate.classes.queries import TypedAggregate, TypedGet
 
-        self.is_whole = False
+        self.reasons.append(f"{step.name} is not followed")
         known = {*dir(builder), *dir(TypedGet), *dir(TypedAggregate)}
         if step.name not in known:  # a computed class may be a typed one
             hint = did_you_mean(step.name, [name for name in dir(builder) if name[0] != "_"])
@@ -186,7 +231,8 @@ class Replay:
         traces = [item for item in given if isinstance(item, Trace)]
         parts = [Replay(Trace([*trace.steps, Step("do", [], {})]), self._judge) for trace in traces]
         self.is_checked = bool(parts)
-        self.is_whole = bool(parts) and len(parts) == len(given) and all(part.is_whole for part in parts)
+        if not parts or len(parts) < len(given) or not all(part.is_whole for part in parts):
+            self.reasons.append("its queries are not written out")
         if self.is_whole:
             try:
                 MultiGetBuilder([part.builder for part in parts], None)
@@ -211,20 +257,23 @@ class Replay:
                 result = self._attempt(method, step, StandIns(self._numbers, omitted))
             except (NoStandInError, *_ERRORS):
                 continue
-            self.is_whole = False
+            self.reasons.append(f"an argument of {step.name} is computed")
             return result
-        self.is_whole = False
         message = str(getattr(failure, "message", None) or failure or "")
         is_conflict = isinstance(failure, QueryAttributeError)
         is_unsure = first.hides_syntax or (first.holes > _MOST_HOLES and not _ABOUT_A_NAME.search(message))
         if message and not ABOUT_STAND_IN.search(message) and not is_unsure and (may_conflict or not is_conflict):
             self.problems.append(Problem(step, message, is_conflict))
             self.is_checked = True
+            self.reasons.append(f"the builder refuses {step.name}")
+        else:
+            self.reasons.append(f"an argument of {step.name} is computed")
         return None
 
     def _attempt(self, method: Callable[..., Any], step: Step, stand_ins: StandIns) -> Any:
         if not is_known([*step.keywords]) or (step.name == "raw" and any(map(is_unknown, step.args))):
             raise NoStandInError
+        spend(_STEPS_OF_A_CALL)
         signature = inspect.signature(method)
         try:
             bound = signature.bind(*step.args, **step.keywords)
@@ -245,7 +294,7 @@ class Replay:
             result = method(*bound.args, **bound.kwargs)
         messages = [str(warning.message) for warning in caught]
         self.problems += [Problem(step, message) for message in messages if not ABOUT_STAND_IN.search(message)]
-        self.is_whole &= not stand_ins.hides_names
+        self.reasons += [f"{each} is computed" for each in stand_ins.hidden]
         self._hides_syntax |= stand_ins.hides_syntax
         self.is_checked |= not (step.args or step.keywords) or not all(
             map(is_unknown, [*step.args, *step.keywords.values()])
@@ -261,108 +310,3 @@ def _has_operand(where: Any, operand: Any) -> bool:
 
 def _returns_builder(method: Callable[..., Any]) -> bool:
     return cast("dict[str, Any]", getattr(method, "__annotations__", {})).get("return") == "Self"
-
-
-# Values of the right type in place of the computed arguments of a query, so that the builder checks all the others.
-
-
-ABOUT_STAND_IN = re.compile("standin|__typename", re.IGNORECASE)
-"""Finds errors that a stand-in has caused. They name its value or its type."""
-
-_SELECTIONS = frozenset({"field", "gql_query", "properties"})
-_NAMES = _SELECTIONS | {"class_name", "path"}
-_ALIASES = {"str": "String", "Media": "String", "int": "Int", "float": "Float", "bool": "Boolean"}
-
-
-class NoStandInError(Exception):
-    """Nothing can take the place of a computed value."""
-
-
-class _StandInText(str):
-    __slots__ = ()
-
-
-class _StandInInt(int):
-    pass
-
-
-class _StandInFloat(float):
-    pass
-
-
-class StandIns:
-    """Fills the holes in the arguments of one call. Those whose numbers are in `omitted` become None."""
-
-    def __init__(self, numbers: Iterator[int], omitted: Collection[int] = ()) -> None:
-        self._numbers, self._omitted = numbers, omitted
-        self.holes = 0
-        self.hides_names = False
-        """True if a class, a property, a filter or a whole dict is computed, not only a value."""
-        self.hides_syntax = False
-        """True if a part of a GraphQL text is computed, outside of its strings."""
-
-    def entry(self, key: str, value: Any, types: str | None = None) -> Any:
-        """Fill an argument or an entry of a dict. `types` is an annotation; by default, the generated tables say."""
-        if is_unknown(value):
-            self.holes += 1
-            if self.holes - 1 in self._omitted:
-                return None
-        return self._filled(key, value, types or _types_of_keys().get(key, "String"))
-
-    def _filled(self, key: str, value: Any, types: str) -> Any:
-        if is_unknown(value):
-            return self._stand_in(key, types)
-        if isinstance(value, Computed):
-            self.hides_names |= key in _NAMES
-            self.hides_syntax |= key in _SELECTIONS and HOLE in re.sub(STRING_OR_COMMENT, "", value)
-            return _StandInText(value.replace(HOLE, self._word()))
-        if is_list_or_tuple(value):
-            item = "Float" if "Vector" in types else re.sub(r"Sequence|[\[\]]", "", types)
-            items = [self._filled(key, each, item) for each in value]
-            return tuple(items) if isinstance(value, tuple) else items
-        if not is_object(value):
-            return value
-        try:
-            # The operator decides which keys a filter needs.
-            if any(isinstance(name, Computed) for name in value) or is_unknown(value.get("operator")):
-                raise NoStandInError  # noqa: TRY301
-            return {name: self.entry(name, item) for name, item in value.items()}
-        except NoStandInError:
-            if "Where" not in types:
-                raise
-            return self._stand_in(key, types)
-
-    def _stand_in(self, key: str, types: str) -> Any:
-        self.hides_names |= key in _NAMES or "Where" in types or "AnyDict" in types
-        if key in _SELECTIONS and key != "gql_query":
-            return "__typename"
-        number = next(self._numbers)
-        by_type: dict[str, Any] = {name: choices[0] for name, choices in default_checker().tables.ENUMS.items()} | {
-            "String": _StandInText(self._word()),
-            "Int": _StandInInt(number),
-            "Float": _StandInFloat(1 / (1 + number)),
-            "Boolean": True,
-            "Vector": [0.5],
-            "UUID": "00000000-0000-0000-0000-000000000001",
-            "Where": {"path": [self._word()], "operator": "Equal", "valueText": self._word()},
-        }
-        for name in re.split(r"\s*\|\s*", types):
-            if (inner := re.fullmatch(r"(?:Sequence)?\[(\w+)\]", name)) is not None:
-                return [self._stand_in(key, inner[1])]
-            if _ALIASES.get(name, name) in by_type:
-                return by_type[_ALIASES.get(name, name)]
-        raise NoStandInError
-
-    def _word(self) -> str:
-        """Return a name that no other stand-in has, so that two computed filters or aliases differ."""
-        return f"standIn{next(self._numbers)}"
-
-
-@cache
-def _types_of_keys() -> dict[str, str]:
-    """Return the type of each key of any input. Where inputs differ, an error names the stand-in."""
-    tables = default_checker().tables
-    inputs = [item for name in sorted(tables.INPUTS, reverse=True) for item in tables.INPUTS[name].items()]
-    types = {key: type_.replace("!", "") for key, type_ in inputs}
-    types = {key: tables.SCALARS.get(type_, type_) for key, type_ in types.items()} | {"id": "UUID", "vector": "Vector"}
-    return types | {key: types[plain].rpartition("|")[2] for key, plain in VALUE_KEYS.items() if key != plain}

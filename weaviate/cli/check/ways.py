@@ -3,12 +3,13 @@
 from __future__ import annotations
 
 import ast
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cached_property
 from typing import TYPE_CHECKING, TypeAlias
 
+from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import causes_of
-from weaviate.cli.check.project_files import name_of
+from weaviate.cli.check.project_files import EXITS, name_of
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
@@ -19,8 +20,7 @@ if TYPE_CHECKING:
 Branch: TypeAlias = "tuple[Hashable, bool]"
 """A test and its result."""
 
-_MOST_WAYS, _MOST_ROUNDS = 64, 30
-_EXITS = (ast.Return, ast.Raise, ast.Continue, ast.Break)
+_MOST_WAYS, _MOST_ROUNDS = 64, 60
 _FORKS = (ast.If, ast.IfExp, ast.Match)
 _OPPOSITES: dict[type[ast.cmpop], type[ast.cmpop]] = {ast.IsNot: ast.Is, ast.NotEq: ast.Eq, ast.NotIn: ast.In}
 
@@ -36,6 +36,8 @@ class Goal:
     source: Source
     call: ast.Call
     caller: ast.Call | None = None
+    for_tests: set[Cause] = field(default_factory=set["Cause"])
+    """The statements of long blocks that may decide a test on some way."""
 
     @cached_property
     def around(self) -> set[ast.AST]:
@@ -51,6 +53,8 @@ class Way:
         self.traces: list[Trace] = []
         self.needs: dict[Cause, set[Cause]] = {}
         """For each call, the others that must be followed with it."""
+        self.passed_over: set[Cause] = set()
+        """The statements of long blocks that this way did not follow, although they bind a name that it has read."""
         self.results: dict[Hashable, bool] = {}
         self.open: list[Hashable] = []
         """The tests whose other result is still to be taken."""
@@ -84,7 +88,7 @@ class Way:
         blocks: dict[bool, Sequence[ast.AST]] = {k: v if isinstance(v, list) else [v] for k, v in sides.items()}
         if key not in self.results:
             only = self._only_side(node, blocks)
-            has_exit = any(isinstance(block[-1], _EXITS) for block in blocks.values() if block)
+            has_exit = any(isinstance(block[-1], EXITS) for block in blocks.values() if block)
             if only is None and not has_exit and not self.follows(node):
                 return None
             self._take(key, test, None if only is None else only != is_negated)
@@ -103,13 +107,14 @@ class Way:
 
     def _only_side(self, node: ast.AST, blocks: Mapping[bool, Sequence[ast.AST]]) -> bool | None:
         """Return the side that has the query, or the other one of a side that raises or leaves before the query."""
-        siblings = [*ast.iter_child_nodes(self.goal.source.parents.get(node, node))]
-        is_before = node in siblings and not self.around.isdisjoint(siblings[siblings.index(node) + 1 :])
+        parents = self.goal.source.parents
+        siblings = [each for each in self.around if node in parents and parents.get(each) is parents[node]]
+        is_before = any(_position(each) > _position(node) for each in siblings)
         for side, block in blocks.items():
             if not self.around.isdisjoint(block):
                 return side
         for side, block in blocks.items():
-            if block and isinstance(block[-1], _EXITS if is_before else ast.Raise):
+            if block and isinstance(block[-1], EXITS if is_before else ast.Raise):
                 return not side
         return None
 
@@ -121,6 +126,7 @@ class Way:
 
     def _subjects(self, node: ast.AST, seen: set[str]) -> set[str]:
         """Return what a test is about: `mode` for `mode == "a"`, `args.get("year")` for `not args.get("year")`."""
+        spend()
         match node:
             case ast.Name(id=name):
                 origin = self._origins.get(name)
@@ -135,6 +141,10 @@ class Way:
                 return self._subjects(parts[0], seen)
             case _:
                 return {subject for child in ast.iter_child_nodes(node) for subject in self._subjects(child, seen)}
+
+
+def _position(node: ast.AST) -> tuple[int, int]:
+    return getattr(node, "lineno", 0), getattr(node, "col_offset", 0)
 
 
 def _positive(test: ast.expr) -> tuple[ast.expr, bool]:
@@ -160,6 +170,7 @@ def all_ways(goal: Goal, follow: Callable[[Way], object], before: Sequence[Way] 
     followed.update(cause for way in before[:1] for cause in way.followed if not isinstance(cause, _FORKS))
     ways: list[Way] = []
     for _ in range(_MOST_ROUNDS):
+        for_tests = len(goal.for_tests)
         try:
             found = _round(goal, followed, follow)
             causes = causes_of([way.traces for way in found])
@@ -167,10 +178,10 @@ def all_ways(goal: Goal, follow: Callable[[Way], object], before: Sequence[Way] 
             break
         ways = found
         causes |= {need for way in ways for cause in causes for need in way.needs.get(cause, ())}
-        if causes <= followed:
+        if causes <= followed and len(goal.for_tests) == for_tests:
             break
         forks = [cause for cause in causes - followed if isinstance(cause, _FORKS)]
-        forks.sort(key=lambda node: (node.lineno, node.col_offset))
+        forks.sort(key=_position)
         followed = followed | (causes - {*forks[1:]})
     return ways
 

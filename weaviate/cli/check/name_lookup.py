@@ -1,0 +1,154 @@
+"""Look up what a name of another scope, an attribute or an import stands for, if only one place sets it."""
+
+from __future__ import annotations
+
+import ast
+from dataclasses import dataclass, field, replace
+from typing import TYPE_CHECKING, Any
+
+from weaviate.cli.check.known_values import Defined, Imported, computed, is_unfinished, is_unknown
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Mapping
+
+    from weaviate.cli.check.long_blocks import Gap
+    from weaviate.cli.check.project_files import Project, Scope
+    from weaviate.cli.check.ways import Way
+
+
+@dataclass
+class Frame:
+    """The values of the names of a scope."""
+
+    scope: Scope
+    names: dict[str, Any]
+    is_running: bool = True
+    gaps: list[Gap] = field(default_factory=list["Gap"])
+    """The statements of long blocks that were passed over."""
+
+
+class NameLookup:
+    """The look-ups of one way. `run` follows a scope with some arguments, and puts its frame into `frames`."""
+
+    def __init__(self, project: Project, way: Way, run: Callable[[Scope, dict[str, Any]], Any]) -> None:
+        self._project, self._way, self._run = project, way, run
+        self.frames: dict[Scope, Frame] = {}
+
+    def local(self, frame: Frame, name: str) -> Any:
+        """Return the value of a name in the scope that is being followed."""
+        self._recall(frame, name)
+        return self.name(frame.scope, name, frame.names)
+
+    def unbind(self, frame: Frame, name: str, gap: Gap) -> bool:
+        """Make a name unknown, and return True, if a statement that was passed over binds it."""
+        statement = gap.last_binding(name)
+        if statement is not None:
+            frame.names[name] = computed(cause=statement)
+            self._way.note_binding(name, statement)
+            self._way.passed_over.add(statement)
+        return statement is not None
+
+    def _recall(self, frame: Frame, name: str) -> None:
+        """Find the binding of a name that no statement has given a value so far."""
+        if name not in frame.names:
+            any(self.unbind(frame, name, gap) for gap in reversed(frame.gaps))
+
+    def name(self, scope: Scope, name: str, local: Mapping[str, Any]) -> Any:
+        """Return the value of a variable, as code in `scope` sees it."""
+        if name in local and not isinstance(local[name], Imported):
+            return local[name]
+        if not self._way.follows(name):
+            return computed(cause=name)
+        while name not in scope.bound and scope.parent is not None:
+            scope = scope.parent
+            while isinstance(scope.node, ast.ClassDef) and scope.parent is not None:
+                scope = scope.parent
+        return self._shared(scope, name)
+
+    def attribute(self, owner: Any, name: str) -> Any:
+        """Return an attribute of a module, a class or an object."""
+        if name == "value" and type(owner) is str:  # the member of an enum
+            return owner
+        if not isinstance(owner, (Defined, Imported)) or not self._way.follows(f".{name}"):
+            return computed(owner if is_unknown(owner) else None, cause=f".{name}")
+        if isinstance(owner, Imported):
+            return self._imported(owner, name)
+        if not isinstance(node := owner.scope.node, ast.ClassDef) or name in self._project.changed_attributes:
+            return computed()
+        if any(name in subclass.places for subclass in self._project.subclasses(node.name)):
+            return computed()
+        return self._member(owner, owner.scope, name)
+
+    def _shared(self, scope: Scope, name: str) -> Any:
+        """Return a name of a scope. Once the scope has ended, only a name that one statement sets is constant."""
+        if scope not in self.frames:
+            self._run(scope, {})
+        frame = self.frames[scope]
+        if name not in scope.bound and len(scope.changes.get("*", ())) == 1:
+            self._recall(frame, "*")
+            value = frame.names.get("*")
+            return self._imported(value, name) if isinstance(value, Imported) else computed(value)
+        self._recall(frame, name)
+        if name not in frame.names:
+            default = parameter_defaults(scope.node).get(name)
+            return computed(default=default and self._constant(scope, default))
+        value = frame.names[name]
+        # None, "" and [] are placeholders for what is set in ways that can't be seen.
+        if not frame.is_running and (len(scope.changes.get(name, ())) != 1 or not value or is_unfinished(value)):
+            return computed()
+        return self._imported(value, value.name) if isinstance(value, Imported) and value.name else value
+
+    def _imported(self, module: Imported, name: str) -> Any:
+        inner = Imported(module.importer, f"{module.module}.{name}".lstrip("."), module.level)
+        source = self._project.module(module.module, module.level, module.importer)
+        if source is None or source is module.importer:
+            return inner
+        scope = source.scopes[source.tree]
+        if name not in scope.bound and self._project.module(inner.module, inner.level, inner.importer):
+            return inner
+        return computed() if name in self._project.changed_attributes else self._shared(scope, name)
+
+    def _member(self, owner: Defined, class_: Scope, name: str) -> Any:
+        """Return an attribute that one place in a class sets, or else in its first base."""
+        node, places = class_.node, class_.places.get(name, [])
+        if not isinstance(node, ast.ClassDef) or len(places) > 1:
+            return computed()
+        if not places:
+            base = self._constant(class_, node.bases[0]) if node.bases else None
+            if isinstance(base, Defined) and base.scope is not class_:
+                return self._member(owner, base.scope, name)
+            return computed(base)
+        is_annotated = any(isinstance(each, ast.AnnAssign) for each in class_.changes.get(name, ()))
+        value = self._shared(*places[0])
+        if owner.is_instance and is_annotated and (node.bases or node.decorator_list):
+            return computed(default=value)  # of a field, which arguments or the environment replace
+        if not isinstance(value, Defined) or isinstance(value.scope.node, ast.ClassDef):
+            return value
+        marks, frame = decorators(value.scope.node), self.frames.get(value.scope)
+        if marks in ({"property"}, {"cached_property"}):
+            return computed() if frame and frame.is_running else self._run(value.scope, {"self": owner})
+        return replace(value, receiver=owner) if owner.is_instance or "classmethod" in marks else value
+
+    def _constant(self, scope: Scope, node: ast.expr) -> Any:
+        """Return a literal or a name in the head of a class or function."""
+        if isinstance(node, ast.Attribute):
+            return self.attribute(self._constant(scope, node.value), node.attr)
+        if isinstance(node, ast.Name):
+            return self.name(scope.parent or scope, node.id, {})
+        return node.value if isinstance(node, ast.Constant) else computed()
+
+
+def parameter_defaults(function: ast.AST) -> dict[str, ast.expr]:
+    """Return the defaults of a function's parameters."""
+    if not isinstance(function, (ast.FunctionDef, ast.AsyncFunctionDef)):
+        return {}
+    args = function.args
+    positional = zip([*args.posonlyargs, *args.args][::-1], args.defaults[::-1], strict=False)
+    pairs = [*positional, *zip(args.kwonlyargs, args.kw_defaults, strict=True)]
+    return {parameter.arg: default for parameter, default in pairs if default is not None}
+
+
+def decorators(node: ast.AST) -> set[str]:
+    """Return the names of a function's decorators, without their modules."""
+    given: list[ast.expr] = getattr(node, "decorator_list", [])
+    return {ast.unparse(getattr(each, "func", each)).rpartition(".")[2] for each in given}

@@ -1,0 +1,83 @@
+"""Mistakes that neither the builders nor the GraphQL schema see: in cursors, in prompts, and with a computed class."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING, Any
+
+from graphql import value_from_ast_untyped
+
+from weaviate._core.definitions import properties_by_name
+from weaviate._core.hints import did_you_mean
+from weaviate.gql.document import fields_of
+from weaviate.gql.validation import argument_errors, class_fields
+from weaviate.search.generative import prompt_properties
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator, Mapping
+
+    from graphql.language import DocumentNode, FieldNode
+
+    from weaviate.types import JsonObject
+
+ANY_CLASS = "the schema has"
+CURSOR_CONFLICT = "after can't be combined with "
+_STAND_IN = re.compile(r"[sS]tandIn\d+")
+_NOT_PROPERTIES = frozenset({"__typename", "_additional", "groupedBy", "meta"})
+
+
+def cursor_errors(document: DocumentNode) -> Iterator[str]:
+    """Yield the arguments that no server takes together with a cursor."""
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/filters/cursor_validator.go
+    for query in class_fields(document):
+        if isinstance(_argument(query, "after"), str):
+            for name in ("where", "sort", "offset"):
+                if _argument(query, name):
+                    way_out = "data_object.iterate(class_name, where=...)" if name == "where" else "one of them"
+                    yield f"{CURSOR_CONFLICT}{name}: use {way_out}"
+
+
+def name_errors(document: DocumentNode, classes: Mapping[str, JsonObject]) -> Iterator[str]:
+    """Yield unknown properties in prompts, and those of a computed class that no class has which it can be."""
+    for query in class_fields(document):
+        name = query.name.value
+        if name in classes:
+            yield from _prompt_errors(query, classes[name])
+        elif _STAND_IN.search(name):
+            yield from _errors_in_any_class(query, classes)
+
+
+def _errors_in_any_class(query: FieldNode, classes: Mapping[str, JsonObject]) -> Iterator[str]:
+    name = query.name.value
+    pattern = _STAND_IN.sub("*", name)
+    fitting = [item for each, item in classes.items() if re.fullmatch(pattern.replace("*", ".*"), each)]
+    if not fitting:  # the program may create it
+        return
+    merged = {"class": name, "properties": [each for item in fitting for each in properties_by_name(item).values()]}
+    selected = [field.name.value for field in fields_of(query) if field.name.value not in _NOT_PROPERTIES]
+    errors = [_no_property("properties", each, merged) for each in selected if each not in properties_by_name(merged)]
+    arguments = {argument.name.value: argument.value for argument in query.arguments or ()}
+    errors += [*argument_errors(name, arguments, {**classes, name: merged}), *_prompt_errors(query, merged)]
+    subject = ANY_CLASS if pattern == "*" else f"class {pattern} has"
+    # Other errors, such as a value of the wrong type, depend on which class it is.
+    yield from (error.replace(f"class {name} has", subject) for error in errors if "has no property" in error)
+
+
+def _prompt_errors(query: FieldNode, definition: JsonObject) -> Iterator[str]:
+    """Yield the unknown names of a single prompt. In a grouped task, servers take them for text."""
+    additional = [field for each in fields_of(query) if each.name.value == "_additional" for field in fields_of(each)]
+    for single in (_argument(field, "singleResult") for field in additional if field.name.value == "generate"):
+        prompt = single.get("prompt") if is_object(single) else None
+        for name in map(str.strip, prompt_properties(prompt) if isinstance(prompt, str) else ()):
+            if name and name not in properties_by_name(definition):
+                yield _no_property("prompt", name, definition)
+
+
+def _no_property(place: str, name: str, definition: JsonObject) -> str:
+    hint = did_you_mean(name, properties_by_name(definition))
+    return f"{place}: class {definition['class']} has no property {name}{hint}"
+
+
+def _argument(field: FieldNode, name: str) -> Any:
+    return next((value_from_ast_untyped(each.value) for each in field.arguments or () if each.name.value == name), None)
