@@ -3,6 +3,7 @@
 Renamed are imports, `python -m weaviate`, and `weaviate.NAME` where the package has that name, also in docstrings,
 error messages and the code that `weaviate-codegen` writes. Everything else stays, because servers and stored data rely
 on it: `weaviate://`, `weaviate.v1.`, host names, file names. A line that ends with `# the official client` stays too.
+The command `weaviate` becomes `weaviate-typed`, except in a constant `..._MARK`, whose text is stored on servers.
 """
 
 from __future__ import annotations
@@ -23,6 +24,8 @@ PROJECT = Path(__file__).resolve().parents[1]
 GUIDE = PROJECT / "docs" / "installation.md"
 NEW_NAME = "weaviate_typed"
 OFFICIAL = "# the official client"
+COMMAND = re.compile(r"(?<![\w./-])(?<!from )weaviate(?= (?:check|copy|export|import|schema|switch)\b)")
+STORED_TEXT = re.compile(r"\w+_MARK = ")
 RENAMED_FOLDERS = ("weaviate/", "weaviate_codegen/")
 LEFT_OUT = ("weaviate/compat.py", "weaviate.py")
 """The stand-in for weaviate-client would replace the official client, and the name `weaviate` is not ours here."""
@@ -45,8 +48,12 @@ class Renamer:
 
     def __call__(self, source: str) -> str:
         """Return the source with the new name."""
-        lines = source.splitlines(keepends=True)
-        return "".join(line if line.rstrip().endswith(OFFICIAL) else self._uses.sub(NEW_NAME, line) for line in lines)
+        return "".join(map(self._renamed, source.splitlines(keepends=True)))
+
+    def _renamed(self, line: str) -> str:
+        if line.rstrip().endswith(OFFICIAL) or STORED_TEXT.match(line):
+            return line
+        return COMMAND.sub("weaviate-typed", self._uses.sub(NEW_NAME, line))
 
 
 def _names_in_package() -> list[str]:

@@ -34,9 +34,12 @@ KEEP_BOTH = (
     f"{install_command(beside=True)}. Then this one is imported as weaviate_typed."
 )
 
+_NAME_OF_V4 = (
+    "Version 4 is imported as weaviate, unless the program calls install_as_weaviate(), or the environment is "
+    "switched: see `weaviate-typed switch status`."
+)
 V4_NAME = (
     "{} is part of weaviate-client 4. This is weaviate-typed, which has the API of weaviate-client 3: use "
-    "weaviate.Client('http://localhost:8080'). "
-    + ("Version 4 is imported as weaviate, unless the program calls install_as_weaviate()." if BESIDE else KEEP_BOTH)
+    "weaviate.Client('http://localhost:8080'). " + (_NAME_OF_V4 if BESIDE else KEEP_BOTH)
 )
 """The error for names that programs for weaviate-client 4 import."""

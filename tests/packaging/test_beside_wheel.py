@@ -142,6 +142,19 @@ def test_docstrings():
     assert "from weaviate_typed.classes.stub_types import Client as" in (tmp_path / "library.pyi").read_text()
 
 
+def test_only_the_marks_that_servers_store_name_the_command_weaviate(installed):
+    sources = "".join(path.read_text() for path in installed.rglob("*.py"))
+    lines = re.findall(r"^.*(?<!from )\bweaviate (?:copy|export|import|schema)\b.*", sources, re.MULTILINE)
+
+    assert sorted(line.split()[0] for line in lines) == ["CHECKPOINT_MARK", "REFILL_MARK"]
+
+
+def test_an_error_names_the_command_that_is_installed(python):
+    error = python("-m", "weaviate_typed", "schema", "diff", "missing.json", "--url", ":memory:", status=2)
+
+    assert error.startswith("weaviate-typed schema: missing.json does not exist: `weaviate-typed schema show --json`")
+
+
 def test_help_has_the_new_name(python):
     assert "usage: python -m weaviate_typed.local" in python("-m", "weaviate_typed.local", "--help")
 
@@ -151,6 +164,7 @@ def test_help_has_the_new_name(python):
     [
         ("import sys; sys.modules['ray'] = None; import weaviate_typed.ray", "beside[ray]"),
         ("from weaviate_typed import connect_to_local", "Version 4 is imported as weaviate, unless"),
+        ("from weaviate_typed import connect_to_local", "`weaviate-typed switch status`"),
         ("from weaviate_typed import connect_to_local", "use weaviate_typed.Client("),
     ],
 )

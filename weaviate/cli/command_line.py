@@ -103,7 +103,7 @@ def _message(error: Exception) -> str:
 
 def _complain(args: Namespace, text: str) -> None:
     text = without_secrets(text, args.given, are_valid=True)
-    sys.stderr.write(f"weaviate {args.command}: {printable(' '.join(text.split()))}\n")
+    sys.stderr.write(f"{_program()} {args.command}: {printable(' '.join(text.split()))}\n")
 
 
 def _add_import(parser: argparse.ArgumentParser) -> None:
