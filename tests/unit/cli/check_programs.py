@@ -129,6 +129,15 @@ client.query.aggregate(name()).with_fields("yaer { mean }").do()  # ! no propert
 client.query.raw("{ Get { %s { titel } } }" % name())  # ! no property titel
 client.batch.delete_objects(name(), {"path": ["yaer"], "operator": "Equal", "valueInt": 1})  # ! no property yaer
 client.query.get("Art" + rest(), "name").do()  # ! class Art. has no property name
+## a filter that is collected in a dict, and used if it has operands
+def search(title, year):
+    where = {"operator": "And", "operands": []}
+    if title is not None:
+        where["operands"].append({"path": ["titel"], "operator": "Equal", "valueText": title})
+    query = client.query.get("Article", "title")
+    if where["operands"]:
+        query = query.with_where(where)  # ! no property titel
+    return query.do()
 ## the default of a setting
 INDEX = os.getenv("INDEX", "Article")
 def search():
@@ -374,6 +383,26 @@ class Store:
     def names(self):
         return client.query.get(self.index, "name").do()
 Store("Author").names()
+## a default that a subclass replaces
+class Store:
+    def __init__(self, index="Article"):
+        self.index = index
+class People(Store):
+    def __init__(self):
+        super().__init__(os.environ["PEOPLE"])
+    def names(self):
+        return client.query.get(self.index, "name").do()
+## an option for other classes than the default
+def count(index="Article", tenant=None):
+    query = client.query.aggregate(index).with_meta_count()
+    if tenant:
+        query = query.with_tenant(tenant)
+    return query.do()
+## a class that the program creates for a while
+def try_out(name):
+    client.schema.create_class({"class": name, "properties": [{"name": "score", "dataType": ["int"]}]})
+    client.query.get(name, "score").do()
+    client.schema.delete_class(name)
 ## a default that a test rules out
 def search(index="Article"):
     if index != "Article":

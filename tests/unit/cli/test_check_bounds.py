@@ -7,10 +7,11 @@ from textwrap import indent
 
 import pytest
 
-from weaviate.cli.check import bounds
+from weaviate.cli.check import bounds, project_files
 
 HEAD = 'import weaviate\nclient = weaviate.Client("http://localhost:8080")\nFIELDS = ["title"]\nresults = []\n'
 WRONG = 'client.query.get("Article", ["title"]).with_limt(1).do()\n'
+DOUBLED_FILTER = 'w = {"operator": "And", "operands": [w, w]}\n'
 QUERIES = """\
 where = {"path": ["year"], "operator": "Equal", "valueInt": 2020}
 query = client.query.get("Article", FIELDS).with_where(where)
@@ -25,6 +26,7 @@ def few_steps(tmp_path, monkeypatch):
     """Steps are counted, so a lower limit shows the same in less time."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(bounds, "MOST_STEPS", 100_000)
+    monkeypatch.setattr(project_files, "MOST_NODES", 20_000)
 
 
 @pytest.mark.parametrize(
@@ -61,6 +63,8 @@ def test_a_query_takes_few_steps_however_many_others_its_file_has(command, code)
         pytest.param("s = [1]\n" + "s = [*s, *s]\n" * 40 + 'client.query.get("A", s).do()', "steps", id="stars"),
         pytest.param("s = [1]\n" + "s.extend(s)\n" * 40 + 'client.query.get("A", s).do()', "steps", id="extend"),
         pytest.param("s = 'a'\n" + "s = f'{s}{s}'\n" * 40 + 'client.query.get("A", s).do()', "steps", id="f-strings"),
+        pytest.param(f"w = {{}}\n{DOUBLED_FILTER * 12}client.query.get('A').with_where(w).do()", "steps", id="filter"),
+        pytest.param("a = b\n" * 5_000, "more than 20,000 nodes", id="dense"),
         pytest.param("#" * 2_000_000, "more than 2,000,000 characters", id="large"),
     ],
 )
@@ -74,6 +78,7 @@ def test_a_file_beyond_a_limit_is_named_and_the_others_are_checked(command, code
     assert "skipped" in note
     assert reason in note
     assert (finished.status, finished.out[:11]) == (1, "usual.py:5:")
+    assert "Skipped files or parts of files: 1." in finished.out
 
 
 @pytest.mark.skipif(os.name == "nt", reason="needs symbolic links and named pipes")

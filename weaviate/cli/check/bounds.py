@@ -14,6 +14,8 @@ MOST_BYTES = 200_000_000
 """Of a file. Notebooks are large because of their outputs."""
 MOST_CHARACTERS = 2_000_000
 """Of the code in a file."""
+MOST_NODES = 500_000
+"""Of its syntax tree. Usual code reaches `MOST_CHARACTERS` first."""
 MOST_STEPS = 3_000_000
 """A step is an expression that is followed, an item of a value that is read, or `STEP_LENGTH` characters of a text."""
 STEP_LENGTH = 20

@@ -19,7 +19,7 @@ from weaviate.cli.check.interpreter import Interpreter
 from weaviate.cli.check.long_blocks import LongBlocks
 from weaviate.cli.check.project_files import Project
 from weaviate.cli.check.query_calls import MAY_HAVE_QUERY, is_ours, is_wrong_on_purpose, query_kind
-from weaviate.cli.check.query_rules import ANY_CLASS
+from weaviate.cli.check.query_rules import ANY_CLASS, missing_name
 from weaviate.cli.check.replay import Judge, Replay, replay_with_default
 from weaviate.cli.check.ways import Goal, all_ways, is_certain
 from weaviate.cli.connection_options import UsageError, connect, connection_of
@@ -47,7 +47,6 @@ _MAY_BE_NEWER = re.compile(
     r"If a newer server has it|: use one of|Unknown argument|unknown field|is not defined|enum|on type '\w+Additional"
 )
 """Errors that don't hold for a client with the generated types of a newer server, or without validation."""
-_MISSING_NAME = re.compile(r"(?:Cannot query field '|has no (?:property|method) )(\w+)")
 _MOST_CALLERS, _MOST_SHOWN = 5, 120
 _MODULES = ("ner-any", "qna-any", "reranker-any", "sum-any", "text-spellcheck")
 _ANY_VECTORIZER = "multi2vec-bind"
@@ -62,7 +61,7 @@ def run_check(args: Namespace) -> int:
     classes = _classes(args)
     project = Project(paths)
     has_tenant = any("with_options(" in text for text in project.texts.values())
-    check = ProjectCheck(project, Judge(classes, has_tenant))
+    check = ProjectCheck(project, Judge(classes, has_tenant, project.defined_properties))
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")  # Python's, about the files that it parses
         for path in project.texts:
@@ -70,7 +69,8 @@ def run_check(args: Namespace) -> int:
         for path in project.texts:
             check.find_graphql(path)
     unchecked = sorted(check.unchecked, key=lambda item: (item.source.path, item.line))
-    notes = [*project.unreadable, *check.skipped, *(_in_full(unchecked) if args.verbose else _in_brief(unchecked))]
+    skipped = [*project.unreadable, *check.skipped]
+    notes = [*skipped, *(_in_full(unchecked) if args.verbose else _in_brief(unchecked))]
     sys.stderr.writelines(f"{printable(line)}\n" for line in notes)
     findings = sorted(_without_repeats(check.findings), key=lambda item: (item[0].path, *item[1:]))
     for source, line, message in findings:
@@ -80,6 +80,8 @@ def run_check(args: Namespace) -> int:
         f"{found} finding{'s' * (found != 1)}. Queries checked: {counts['whole']} whole, {counts['in part']} in part,"
         f" {counts['not at all']} not at all.\n"
     )
+    if skipped:
+        sys.stdout.write(f"Skipped files or parts of files: {len(skipped)}. Their queries are not counted.\n")
     if classes is None:
         sys.stdout.write("Classes and properties were not checked: add --url or --schema.\n")
     return int(bool(found))
@@ -87,15 +89,10 @@ def run_check(args: Namespace) -> int:
 
 def _without_repeats(findings: set[Finding]) -> Iterator[Finding]:
     """Leave out that no class has a property, where another way to the same line has told which class lacks it."""
-    told = {(source, line, _missing_name(text)) for source, line, text in findings if ANY_CLASS not in text}
+    told = {(source, line, missing_name(text)) for source, line, text in findings if ANY_CLASS not in text}
     for source, line, text in findings:
-        if ANY_CLASS not in text or (source, line, _missing_name(text)) not in told:
+        if ANY_CLASS not in text or (source, line, missing_name(text)) not in told:
             yield source, line, text
-
-
-def _missing_name(message: str) -> str | None:
-    found = _MISSING_NAME.search(message)
-    return found[1] if found else None
 
 
 @dataclass(frozen=True)
@@ -222,7 +219,7 @@ def _certain_problems(replays: dict[Way, list[Replay]]) -> Iterator[tuple[Place,
     failing: dict[tuple[Place, str], dict[Way, Any]] = defaultdict(dict)
     for way, each in replays.items():
         for problem in (problem for replay in each for problem in replay.problems):
-            if _missing_name(problem.message) in way.tested:  # the program asks whether it exists
+            if missing_name(problem.message) in way.tested:  # the program asks whether it exists
                 continue
             if problem.step.place is not None:  # the position of an operand differs between ways
                 failing[problem.step.place, re.sub(r"\[\d+\]", "", problem.message)].setdefault(way, problem)

@@ -333,6 +333,7 @@ class Interpreter:
                 return self._skip(node)
         result = computed(parts)
         forget(parts, node)
+        self._way.needs.setdefault(node, set()).update(result.causes)
         return result
 
     def _items(self, nodes: Sequence[ast.expr]) -> list[Any]:

@@ -116,7 +116,9 @@ class NameLookup:
         if not places:
             base = self._constant(class_, node.bases[0]) if node.bases else None
             if isinstance(base, Defined) and base.scope is not class_:
-                return self._member(owner, base.scope, name)
+                inherited = self._member(owner, base.scope, name)
+                # A constructor of its own may give the base another value than the default.
+                return computed(inherited) if is_unknown(inherited) and "__init__" in class_.bound else inherited
             return computed(base)
         is_annotated = any(isinstance(each, ast.AnnAssign) for each in class_.changes.get(name, ()))
         value = self._shared(*places[0])

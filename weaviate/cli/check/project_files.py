@@ -11,12 +11,13 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import cache, cached_property
 from importlib.util import decode_source
+from itertools import islice
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 import orjson
 
-from weaviate.cli.check.bounds import MOST_BYTES, MOST_CHARACTERS
+from weaviate.cli.check.bounds import MOST_BYTES, MOST_CHARACTERS, MOST_NODES
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
@@ -31,6 +32,7 @@ _CHANGED_ATTRIBUTE = re.compile(
     rf"\.(?<!self\.)(?<!cls\.)(\w+)(?:\[[^\]\n]{{0,200}}\])*(?: *[+|]?=[^=]|\.(?:{'|'.join(MUTATORS)})\()"
 )
 _BASES = re.compile(r"class \w+\(([^)]*)")
+_DEFINED_NAME = re.compile(r"""["']name["']\s*:\s*["'](\w+)["']""")
 _QUOTED_NAME = re.compile(r"""(["']class["']:|\.get\(|\.aggregate\()?\s?["'](\w+)["']""")
 
 
@@ -91,6 +93,10 @@ class Source:
         self.tree = ast.Module([], [])
         for number, text in cells.items():
             self._add_cell(number, text)
+        is_long = sum(map(len, self.lines)) > MOST_NODES // 4  # counting the nodes of all files would take long
+        if is_long and any(islice(ast.walk(self.tree), MOST_NODES, None)):
+            self.tree.body.clear()
+            self.skipped.append(f"{path}: skipped, because its syntax tree has more than {MOST_NODES:,} nodes")
 
     def _add_cell(self, number: int, text: str) -> None:
         offset = len(self.lines)
@@ -277,6 +283,12 @@ class Project:
         """The strings of one word that may reach a parameter, unlike the class in a definition or a query."""
         found = (each for text in self.texts.values() for each in _QUOTED_NAME.findall(text))
         return frozenset(word[0].upper() + word[1:] for before, word in found if not before)
+
+    @cached_property
+    def defined_properties(self) -> frozenset[str]:
+        """The names of the properties in the class definitions of the code."""
+        texts = (text for text in self.texts.values() if "dataType" in text)
+        return frozenset(name[0].lower() + name[1:] for text in texts for name in _DEFINED_NAME.findall(text))
 
     @cached_property
     def defines_with_ask(self) -> bool:

@@ -15,7 +15,7 @@ from weaviate.search.generative import prompt_properties
 from weaviate.types import is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Iterator, Mapping
+    from collections.abc import Collection, Iterator, Mapping
 
     from graphql.language import DocumentNode, FieldNode
 
@@ -24,7 +24,14 @@ if TYPE_CHECKING:
 ANY_CLASS = "the schema has"
 CURSOR_CONFLICT = "after can't be combined with "
 _STAND_IN = re.compile(r"[sS]tandIn\d+")
+_MISSING_NAME = re.compile(r"(?:Cannot query field '|has no (?:property|method) )(\w+)")
 _NOT_PROPERTIES = frozenset({"__typename", "_additional", "groupedBy", "meta"})
+
+
+def missing_name(message: str) -> str | None:
+    """Return the property or method of which an error says that it does not exist."""
+    found = _MISSING_NAME.search(message)
+    return found[1] if found else None
 
 
 def cursor_errors(document: DocumentNode) -> Iterator[str]:
@@ -38,14 +45,17 @@ def cursor_errors(document: DocumentNode) -> Iterator[str]:
                     yield f"{CURSOR_CONFLICT}{name}: use {way_out}"
 
 
-def name_errors(document: DocumentNode, classes: Mapping[str, JsonObject]) -> Iterator[str]:
-    """Yield unknown properties in prompts, and those of a computed class that no class has which it can be."""
+def name_errors(document: DocumentNode, classes: Mapping[str, JsonObject], defined: Collection[str]) -> Iterator[str]:
+    """Yield unknown properties in prompts, and those of a computed class that no class has which it can be.
+
+    The program has definitions of the properties in `defined`, so a class that it creates may have them.
+    """
     for query in class_fields(document):
         name = query.name.value
         if name in classes:
             yield from _prompt_errors(query, classes[name])
         elif _STAND_IN.search(name):
-            yield from _errors_in_any_class(query, classes)
+            yield from (error for error in _errors_in_any_class(query, classes) if missing_name(error) not in defined)
 
 
 def _errors_in_any_class(query: FieldNode, classes: Mapping[str, JsonObject]) -> Iterator[str]:

@@ -16,7 +16,7 @@ from weaviate._core.hints import did_you_mean
 from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import Step, Trace, is_known, is_unknown
 from weaviate.cli.check.query_calls import SENDS
-from weaviate.cli.check.query_rules import CURSOR_CONFLICT, cursor_errors, name_errors
+from weaviate.cli.check.query_rules import CURSOR_CONFLICT, cursor_errors, missing_name, name_errors
 from weaviate.cli.check.stand_ins import ABOUT_STAND_IN, NoStandInError, StandIns
 from weaviate.exceptions import GraphQLRequiredError, QueryAttributeError, WeaviateBaseError
 from weaviate.gql.aggregate import AggregateBuilder
@@ -61,6 +61,7 @@ class Judge:
 
     classes: ServerClasses | None = None
     may_have_tenant: bool = False
+    defined_properties: frozenset[str] = frozenset()
     _known: dict[str, tuple[list[str], list[str]]] = field(default_factory=dict[str, Any])
 
     def errors(self, query: Any, *, is_complete: bool) -> list[str]:
@@ -75,7 +76,8 @@ class Judge:
     def _errors(self, document: DocumentNode) -> tuple[list[str], list[str]]:
         found = [*cursor_errors(document)]
         if self.classes is not None:
-            found += [*self.classes.errors(document), *name_errors(document, self.classes.definitions)]
+            found += self.classes.errors(document)
+            found += name_errors(document, self.classes.definitions, self.defined_properties)
         sure = [error for error in found if "use with_tenant" not in error]
         others = [] if self.may_have_tenant else [error for error in found if error not in sure]
         try:
@@ -118,7 +120,11 @@ _STARTS: dict[str, Callable[..., Any]] = {
 
 
 def replay_with_default(trace: Trace, judge: Judge, project: Project) -> Replay:
-    """Replay a query. For a class that is a setting, take its default, unless the program names a better fit."""
+    """Replay a query. For a class that is a setting, take its default, unless another class fits better.
+
+    For unknown properties, the program must name that class. A tenant or a search that the default lacks needs no name:
+    code for any class has such options.
+    """
     start = trace.steps[0]
     given = start.args[0] if start.args else start.keywords.get("class_name")
     default, classes = getattr(given, "default", None), judge.classes.definitions if judge.classes else {}
@@ -132,7 +138,8 @@ def replay_with_default(trace: Trace, judge: Judge, project: Project) -> Replay:
         return Replay(Trace([replace(start, **changes), *trace.steps[1:]]), judge)
 
     replay = replay_as(default)
-    others = [name for name in classes if name in project.quoted_words] if replay.problems else []
+    is_about_names = all(missing_name(problem.message) for problem in replay.problems)
+    others = [name for name in classes if not is_about_names or name in project.quoted_words] if replay.problems else []
     if any(len(replay_as(name).problems) < len(replay.problems) for name in others):
         return Replay(trace, judge)
     return replay

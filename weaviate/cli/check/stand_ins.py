@@ -6,6 +6,7 @@ import re
 from functools import cache
 from typing import TYPE_CHECKING, Any
 
+from weaviate.cli.check.bounds import spend
 from weaviate.cli.check.known_values import HOLE, Computed, is_unknown
 from weaviate.connect.repeatable import STRING_OR_COMMENT
 from weaviate.gql.argument_checker import default_checker
@@ -18,6 +19,8 @@ if TYPE_CHECKING:
 ABOUT_STAND_IN = re.compile("standin|__typename", re.IGNORECASE)
 """Finds errors that a stand-in has caused. They name its value or its type."""
 
+_STEPS_OF_AN_ENTRY = 10
+"""They are spent in advance for the builder, which counts none."""
 _SELECTIONS = frozenset({"field", "gql_query", "properties"})
 _NAMES = {
     "class_name": "the class",
@@ -56,6 +59,7 @@ class StandIns:
 
     def entry(self, key: str, value: Any, types: str | None = None) -> Any:
         """Fill an argument or an entry of a dict. `types` is an annotation; by default, the generated tables say."""
+        spend(_STEPS_OF_AN_ENTRY)
         if is_unknown(value):
             self.holes += 1
             if self.holes - 1 in self._omitted:

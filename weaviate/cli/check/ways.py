@@ -21,6 +21,7 @@ Branch: TypeAlias = "tuple[Hashable, bool]"
 """A test and its result."""
 
 _MOST_WAYS, _MOST_ROUNDS = 64, 60
+_STEPS_OF_A_TEST = 15
 _FORKS = (ast.If, ast.IfExp, ast.Match)
 _OPPOSITES: dict[type[ast.cmpop], type[ast.cmpop]] = {ast.IsNot: ast.Is, ast.NotEq: ast.Eq, ast.NotIn: ast.In}
 
@@ -81,6 +82,7 @@ class Way:
 
     def decide(self, node: ast.If | ast.IfExp) -> bool | None:
         """Return whether an unknown test holds on this way, None if that does not matter to the query so far."""
+        spend(_STEPS_OF_A_TEST)
         test, is_negated = _positive(node.test)
         names = [inner.id for inner in ast.walk(test) if isinstance(inner, ast.Name)]
         key = (ast.dump(test), *map(self._origins.get, names))
