@@ -56,12 +56,12 @@ def test_it_has_the_files_of_the_main_wheel_and_none_of_the_official_client(inst
 
 
 def test_it_has_the_version_dependencies_extras_and_commands_of_the_main_wheel(installed, unpacked_wheel):
+    """The command `weaviate` is left to weaviate-cli, which would lose it when this package is uninstalled."""
     beside, main = distribution(installed), distribution(unpacked_wheel)
 
     assert (beside.name, beside.version) == ("weaviate-typed-beside", main.version)
     assert beside.requires == [line for line in main.requires if "extra == 'dev'" not in line]
     assert {each.name: each.value for each in beside.entry_points} == {
-        "weaviate": "weaviate_typed.cli.command_line:main",
         "weaviate-typed": "weaviate_typed.cli.command_line:main",
         "weaviate-codegen": "weaviate_codegen.cli:main",
         "weaviate_typed": "weaviate_typed.pytest_plugin",
@@ -142,6 +142,19 @@ def test_docstrings():
     assert "from weaviate_typed.classes.stub_types import Client as" in (tmp_path / "library.pyi").read_text()
 
 
+def test_only_the_marks_that_servers_store_name_the_command_weaviate(installed):
+    sources = "".join(path.read_text() for path in installed.rglob("*.py"))
+    lines = re.findall(r"^.*(?<!from )\bweaviate (?:copy|export|import|schema)\b.*", sources, re.MULTILINE)
+
+    assert sorted(line.split()[0] for line in lines) == ["CHECKPOINT_MARK", "REFILL_MARK"]
+
+
+def test_an_error_names_the_command_that_is_installed(python):
+    error = python("-m", "weaviate_typed", "schema", "diff", "missing.json", "--url", ":memory:", status=2)
+
+    assert error.startswith("weaviate-typed schema: missing.json does not exist: `weaviate-typed schema show --json`")
+
+
 def test_help_has_the_new_name(python):
     assert "usage: python -m weaviate_typed.local" in python("-m", "weaviate_typed.local", "--help")
 
@@ -151,6 +164,7 @@ def test_help_has_the_new_name(python):
     [
         ("import sys; sys.modules['ray'] = None; import weaviate_typed.ray", "beside[ray]"),
         ("from weaviate_typed import connect_to_local", "Version 4 is imported as weaviate, unless"),
+        ("from weaviate_typed import connect_to_local", "`weaviate-typed switch status`"),
         ("from weaviate_typed import connect_to_local", "use weaviate_typed.Client("),
     ],
 )
@@ -228,6 +242,8 @@ def test_a_switch_after_the_import_of_the_official_client_is_refused(python, tmp
 
     assert "RuntimeError: install_as_weaviate() came too late" in error
     assert "Move the call above all other imports" in error
+    assert "`weaviate-typed switch on`" in error
+    assert "restart the kernel" in error
 
 
 def test_the_switch_does_nothing_where_this_package_has_the_name_already():
