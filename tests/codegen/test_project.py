@@ -105,6 +105,15 @@ def test_the_generator_and_the_schema_commands_take_the_same_schema(project, val
     assert weaviate_command(["schema", "diff", "app/models.py", "--url", "desk.db"]) == 0
 
 
+def test_check_takes_the_same_schema(project, tmp_path, capsys):
+    project(code=f"SCHEMA = [{TICKET}]")
+    tmp_path.joinpath("search.py").write_text('client.query.get("Ticket", ["titel"]).do()')
+
+    assert weaviate_command(["check", "search.py", "--schema", "desk_schema:SCHEMA"]) == 1
+    assert "Did you mean 'title'?" in capsys.readouterr().out
+    assert weaviate_command(["check", "search.py", "--schema", "desk_schema:OTHER"]) == 2
+
+
 @pytest.mark.parametrize(
     ("code", "message"),
     [

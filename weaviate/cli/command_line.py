@@ -323,7 +323,11 @@ def _add_check(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("paths", metavar="PATH", nargs="+", help="a Python file, a notebook or a folder")
     schema = parser.add_mutually_exclusive_group()
     schema.add_argument("--url", metavar="URL_OR_FILE", help="check names by the classes of this server or local file")
-    schema.add_argument("--schema", metavar="FILE", help="check them by a JSON file, as of `schema show --json`")
+    schema.add_argument(
+        "--schema",
+        metavar="FILE",
+        help="check them by a JSON file, as of `schema show --json`, or import package.module:name",
+    )
     parser.add_argument(
         "--verbose", action="store_true", help="show each query that was not checked whole, with its code"
     )

@@ -68,6 +68,12 @@ def store(patches: list[Patch], lines):
     client.batch.import_objects(load(), Ticket, uuid=Ticket.subject)  # ! 'assignee'
     client.batch.import_objects((Patch.model_validate_json(line) for line in lines), Ticket)  # ! 'assignee'
     client.batch.update_objects(Ticket, patches, uuid=lambda patch: uuid)  # ! 'assignee'
+## dicts that are written out
+def assign(who, numbers, more):
+    client.batch.update_objects(Ticket, {"assignee": who}, where=Ticket.owner == "ann")  # ! no property 'assignee'
+    client.batch.update_objects(Ticket, [{"id": uuid, "assignee": who, **more}])  # ! no property 'assignee'
+    client.batch.import_objects(({"subject": n, "ownr": who} for n in numbers), Ticket)  # ! did you mean 'owner'
+    client.data_object.update({"meta": {"source": who}}, Ticket, uuid)  # ! no property 'meta.source'
 ## dataclasses, attrs classes and their bases
 @dataclasses.dataclass
 class Base:
@@ -161,6 +167,13 @@ rows, names = [Row(uuid, "Printer", [1.0])], {"title": "subject"}
 client.batch.import_objects(rows, Ticket, uuid="key", vector="embedding", rename={"title": "subject"})
 client.batch.import_objects(rows, Ticket, uuid="key", vector="embedding", rename=names)
 client.batch.import_objects([Exported(uuid, "bob", [1.0])], Ticket)
+## dicts with the keys of an import, computed keys, and whole objects
+name, ticket = "owner", {"owner": "bob"}
+client.data_object.update({"closed_by": "bob", name: "ann", "meta": {"channel": "mail"}}, Ticket, uuid)
+client.batch.import_objects([{"id": uuid, "closedBy": "bob", "vector": [1.0], **ticket}], Ticket)
+client.batch.import_objects([{"title": "Toner"}], Ticket, rename={"title": "subject"})
+client.batch.import_objects([{"id": uuid, "class": "Ticket", "properties": ticket}], Ticket)
+client.batch.update_objects(Ticket, [{"_additional": {"id": uuid}, "owner": None}])
 ## aliases from a function
 class Shouted(BaseModel):
     model_config = ConfigDict(alias_generator=lambda name: name.removeprefix("the_"))

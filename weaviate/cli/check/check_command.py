@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from weaviate._core.arguments import property_name_of
 from weaviate._core.definitions import checked_class, vectorizers
+from weaviate._core.python_schema import is_python_schema, load_python_schema
 from weaviate.cli.check.bounds import MOST_STEPS, TooMuchWorkError, counting_steps, spend
 from weaviate.cli.check.graphql_uses import MAY_NEED_GRAPHQL, graphql_uses
 from weaviate.cli.check.interpreter import Interpreter
@@ -256,7 +257,8 @@ def _classes(args: Namespace) -> ServerClasses | None:
         with connect(args.url, args, must_exist=True) as client:
             classes = connection_of(client).run(read_server_classes())
     elif args.schema is not None:
-        classes = _classes_of_file(listed_classes(json_object(args.schema, "--schema")))
+        source = load_python_schema(args.schema) if is_python_schema(args.schema) else args.schema
+        classes = _classes_of_file(listed_classes(json_object(source, "--schema")))
     else:
         return None
     if classes.schema is None:

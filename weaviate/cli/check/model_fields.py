@@ -12,7 +12,7 @@ from functools import cached_property
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import properties_by_name
+from weaviate._core.definitions import ABOUT, properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate.classes.record import find_property, properties_of
 from weaviate.classes.result_classes import Field, source_by_name
@@ -170,31 +170,41 @@ class ModelCheck:
     def _of_write(self, scope: Scope, call: ast.Call) -> Iterator[str]:
         position, keyword, class_position = _WRITES[last_name(call)]
         kind = self._typed(scope, argument(call, class_position, "class_name"))
-        given = self._types.of(scope, argument(call, position, keyword)) if kind else None
-        if kind is None or not isinstance(given, (Defined, Dump, Many)):
+        if kind is None:
+            return
+        node = argument(call, position, keyword)
+        for row in _written_rows(node):
+            yield from (problem for _, problem in self._unknown(row, kind, scope, call))
+        given = self._types.of(scope, node)
+        if not isinstance(given, (Defined, Dump, Many)):
             return
         model = self._classes.model(given.scope)
         if model is None or model.has_own_output or (isinstance(given, Defined) and not given.is_instance):
             return
-        definition = (self._definitions or {}).get(kind.__collection__)
         if isinstance(given, Dump):
-            row: JsonObject = {item.name: [] for item in _dumped(model)}
+            row = {item.name: [] for item in _dumped(model)}
         elif not model.is_pydantic:
             row = self._values(model, kind)
         elif isinstance(given, Many):
             row = model_properties(self._stand_in(model, kind), kind)
         else:
             row, _ = plain_object(self._stand_in(model, kind), kind, None)
-        if keyword != "data_object":
-            row = self._imported(row, kind, definition, scope, call)
-        try:
-            problems = unknown_fields(kind, row, definition)
-        except ValueError:  # two fields for one property, of which the program may set only one
-            return
-        for path, problem in problems:
+        for path, problem in self._unknown(row, kind, scope, call):
             owner, item = self._field_at(model, kind, path)
             place = f"{owner.name}.{item.name} ({item.place})" if item else owner.name
             yield f"{place} is written, but {problem}"
+
+    def _unknown(
+        self, row: JsonObject, kind: type[Model], scope: Scope, call: ast.Call
+    ) -> list[tuple[tuple[str, ...], str]]:
+        """Return the path of each field that a call would write and the class lacks, with the message."""
+        definition = (self._definitions or {}).get(kind.__collection__)
+        if _WRITES[last_name(call)][1] != "data_object":
+            row = self._imported(row, kind, definition, scope, call)
+        try:
+            return unknown_fields(kind, row, definition)
+        except ValueError:  # two fields for one property, of which the program may set only one
+            return []
 
     def _nested(self, kind: Any, item: DeclaredField) -> tuple[DeclaredModel, Any] | None:
         """Return the model in a field that holds a nested object, and the class of that."""
@@ -269,6 +279,29 @@ class ModelCheck:
             if len(path) > 1 and nested and nested[1] is getattr(find_property(kind, path[0]), "kind", None):
                 return self._field_at(*nested, path[1:])
         return model, None
+
+
+def _written_rows(node: ast.expr | None) -> Iterator[JsonObject]:
+    """Yield the dicts that are written out in an argument, except whole objects, which have their own keys."""
+    match node:
+        case ast.List(elts=items) | ast.Tuple(elts=items):
+            yield from (row for item in items for row in _written_rows(item))
+        case ast.ListComp(elt=item) | ast.GeneratorExp(elt=item):
+            yield from _written_rows(item)
+        case ast.Dict() if "properties" not in (row := _written_keys(node)):
+            yield row
+        case _:
+            pass
+
+
+def _written_keys(node: ast.Dict) -> JsonObject:
+    """Return a dict without its computed keys. An empty list stands for each value but None and a nested dict."""
+    row: JsonObject = {}
+    for key, value in zip(node.keys, node.values, strict=True):
+        if isinstance(key, ast.Constant) and isinstance(key.value, str) and key.value != ABOUT:
+            is_none = isinstance(value, ast.Constant) and value.value is None
+            row[key.value] = _written_keys(value) if isinstance(value, ast.Dict) else None if is_none else []
+    return row
 
 
 def _dumped(model: DeclaredModel) -> list[DeclaredField]:
