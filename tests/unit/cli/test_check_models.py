@@ -247,6 +247,12 @@ def test_only_a_strict_module_refuses_what_the_server_may_have(options, generate
     assert len(findings(command, code, *options, generate=generate)) == count
 
 
+def test_the_named_vectors_of_a_row_are_no_property(command):
+    code = START + 'client.batch.update_objects(Ticket, [{"id": uuid, "vectors": {"subject": [1.0]}}])'
+
+    assert findings(command, code, generate=["--strict"]) == []
+
+
 def test_classes_that_contain_themselves_end_the_search(command):
     code = START + "class A(B): ...\nclass B(A): ...\nC = C | None\ndef f(a: A, c: C):\n"
     code += "    client.data_object.create(a, Ticket)\n    client.data_object.create(c, Ticket)\n"

@@ -12,7 +12,7 @@ from functools import cached_property
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import ABOUT, properties_by_name
+from weaviate._core.definitions import ABOUT, omit, properties_by_name
 from weaviate._core.hints import did_you_mean
 from weaviate.classes.record import find_property, properties_of
 from weaviate.classes.result_classes import Field, source_by_name
@@ -173,8 +173,8 @@ class ModelCheck:
         if kind is None:
             return
         node = argument(call, position, keyword)
-        for row in _written_rows(node):
-            yield from (problem for _, problem in self._unknown(row, kind, scope, call))
+        for written in _written_rows(node):
+            yield from (problem for _, problem in self._unknown(written, kind, scope, call))
         given = self._types.of(scope, node)
         if not isinstance(given, (Defined, Dump, Many)):
             return
@@ -182,7 +182,7 @@ class ModelCheck:
         if model is None or model.has_own_output or (isinstance(given, Defined) and not given.is_instance):
             return
         if isinstance(given, Dump):
-            row = {item.name: [] for item in _dumped(model)}
+            row: JsonObject = {item.name: [] for item in _dumped(model)}
         elif not model.is_pydantic:
             row = self._values(model, kind)
         elif isinstance(given, Many):
@@ -254,6 +254,7 @@ class ModelCheck:
                     return {}
         if options.keys() & {"schema", None}:
             return {}
+        row = omit(row, "vectors")  # may hold named vectors, which only its value tells
         known = {name: dict[str, Any]() for name in properties_of(kind)} | properties_by_name(definition or {})
         try:
             request = ImportRequest("", options.get("uuid"), options.get("vector"))
