@@ -53,7 +53,6 @@ _Row = TypeVar("_Row")
 _Other = TypeVar("_Other", bound=str)
 _Written_co = TypeVar("_Written_co", covariant=True)
 _Allowed_co = TypeVar("_Allowed_co", covariant=True)
-_One = TypeVar("_One")
 _Checks_co = TypeVar("_Checks_co", covariant=True)
 
 class CheckedClass(Protocol[_Class, _Vector, _Checks_co]):
@@ -90,7 +89,7 @@ if MYPY:
 
     class OnlyMypy(Protocol): ...
     class OnlyPyright: ...
-    Selection: TypeAlias = Sequence[_Row] | _Row | _Nothing[_One] | None
+    Selection: TypeAlias = Sequence[_Row] | _Row | None
     UnknownClassOrWrongPropertiesOrNoTenant = FittingClass
 
 else:
@@ -105,8 +104,9 @@ else:
         def __reversed__(self) -> Iterator[_Allowed_co]: ...
 
     # Editors offer the names of all overloads together, so this type hides them. The items of a written list are
-    # inferred from the first parameter, which keeps literals. `_One` is a variable with the names as its bound.
-    Selection: TypeAlias = _Names[str | LinkTo | Literal[0], _Row] | _One | None
+    # inferred from the first parameter, which keeps literals.
+    # A single name and None have their own overloads: with a union, pyright takes four times as long for each call.
+    Selection: TypeAlias = _Names[str | LinkTo | Literal[0], _Row]
 
     class UnknownClassOrWrongPropertiesOrNoTenant: ...  # editors would offer a literal
 

@@ -8,6 +8,7 @@ The clauses in `checked_clauses.pyi` that select more ask them for their result.
 # mypy: disable-error-code="override, misc, type-var, overload-overlap"
 # pyright: reportIncompatibleMethodOverride=false, reportInvalidTypeVarUse=false, reportInvalidTypeArguments=false
 # pyright: reportOverlappingOverload=false, reportGeneralTypeIssues=false, reportMissingModuleSource=false
+# pyright: reportRedeclaration=false
 # ruff: noqa: PYI001
 
 from collections.abc import Iterator, Sequence
@@ -25,7 +26,6 @@ Tag = TypeVar("Tag")
 Result = TypeVar("Result")
 Owner = TypeVar("Owner")
 """The class of selected properties. If that were `A`, mypy would join two of it, and `multi_get` would give `Any`."""
-_Class_contra = TypeVar("_Class_contra", contravariant=True)
 _Tag_contra = TypeVar("_Tag_contra", contravariant=True)
 _First_co = TypeVar("_First_co", covariant=True)
 _Second_co = TypeVar("_Second_co", covariant=True)
@@ -37,22 +37,35 @@ _Row = TypeVar("_Row")
 _Row_co = TypeVar("_Row_co", covariant=True)
 _Row_contra = TypeVar("_Row_contra", contravariant=True)
 
-Items: TypeAlias = Sequence[Tagged[Owner, Tag]] | Tagged[Owner, Tag]
+MYPY = False  # mypy takes this name for True
+
+if MYPY:
+    Items: TypeAlias = Sequence[Tagged[Owner, Tag]] | Tagged[Owner, Tag]
+else:
+    # After an argument with an `Any` inside, as in `Article[Any]`, pyright goes on to try the overloads of all classes.
+    # Beside an invariant parameter, a written list gets the declared type of items, with `Owner` from `__default__`.
+    class _Declared(Protocol[_First_co, _Row]):
+        def __iter__(self) -> Iterator[_First_co]: ...
+        def __reversed__(self) -> Iterator[object]: ...
+
+    Items: TypeAlias = _Declared[Tagged[Owner, Tag], None] | Tagged[Owner, Tag]
 
 class HasDefault(Protocol[A, V, _Checks_co, _Row_co]):
     def __vector_names__(self) -> VectorNames[A, V]: ...
     def __checks__(self) -> _Checks_co: ...
     def __default__(self) -> _Row_co: ...
 
-class Selects(Protocol[A, V, _Checks_co, _Class_contra, _Tag_contra, _Row_co]):
+class Selects(Protocol[A, V, _Checks_co, Owner, _Tag_contra, _Row_co]):
     def __vector_names__(self) -> VectorNames[A, V]: ...
     def __checks__(self) -> _Checks_co: ...
-    def __select__(self, tag: Tags[_Class_contra, _Tag_contra], /) -> _Row_co: ...
+    def __select__(self, tag: Tags[Owner, _Tag_contra], /) -> _Row_co: ...
+    if not MYPY:  # see `Items`
+        def __default__(self) -> Owner: ...
 
 class HasDefaultWithTenants(HasDefault[A, V, _Checks_co, _Row_co], Protocol):
     def __tenant__(self) -> str: ...
 
-class SelectsWithTenants(Selects[A, V, _Checks_co, _Class_contra, _Tag_contra, _Row_co], Protocol):
+class SelectsWithTenants(Selects[A, V, _Checks_co, Owner, _Tag_contra, _Row_co], Protocol):
     def __tenant__(self) -> str: ...
 
 class _Adds(Protocol[_Row_contra, _Tag_contra, _Row_co]):

@@ -134,7 +134,7 @@ class Dicts:
         }
         aliases |= {f"{kind}Paths": paths for kind, paths in self._filter_paths(item).items()}
         yield from (f"{self.name(item, what)}: typing.TypeAlias = {type_}" for what, type_ in aliases.items())
-        one = self.name(item, "OneSelected")  # see `Selection` in checked_queries.pyi
+        one = self.name(item, "OneSelected")  # editors offer no names from the bound of a variable
         yield f'{one} = _TypeVar_("{one}", bound={self.name(item, "Selected")})'
         # pyright completes names in no generic TypedDict.
         yield f"class {self.name(item, 'Sort')}(_api_.Sort[{self.name(item, 'Names')}]): ..."

@@ -24,7 +24,7 @@ READY = "(ready)"
 """Stands for the type of `self` on a client that has a tenant."""
 
 _FILE = "str | _PathLike_[str]"
-_ONLY_MYPY = "queries.OnlyMypy"
+_ONLY_MYPY, _ONLY_PYRIGHT = "queries.OnlyMypy", "queries.OnlyPyright"
 _ROUGH_STRING, _ROUGH_DICT = "queries.Rough", "queries.Either | queries.Or"
 """Types that mypy finds similar to any string or dict, and that accept none. See `checked_clauses.pyi`."""
 
@@ -121,10 +121,16 @@ class Methods:
             yield method.typed(f"{typed}[{types}, {state}, _Checks]", class_name=class_name, properties=selected)
         yield method.typed(f"{typed}[_SameClass]", class_name="type[_SameClass]", properties=selected)
         for item in self._classes:
-            one, state = self._name(item, "Selected"), "_State" if item.multi_tenant else "queries.Ready"
-            builder = f"{self._name(item, self._prefix + kind)}[{state}]"
-            selection = f"queries.Selection[{one}, {self._name(item, 'OneSelected')}]"
-            yield method.typed(builder, class_name=literal([item.name]), properties=selection)
+            yield self._by_name(method, item).typed(properties=f"queries.Selection[{self._name(item, 'Selected')}]")
+        if kind == "Get":
+            for item in self._classes:  # see `Selection` in checked_queries.pyi
+                one = self._by_name(method, item).required("properties", f"{self._name(item, 'OneSelected')} | None")
+                yield replace(one, self_type=_ONLY_PYRIGHT)
+
+    def _by_name(self, method: Signature, item: Class) -> Signature:
+        builder = self._name(item, self._prefix + method.name.title())
+        state = "_State" if item.multi_tenant else "queries.Ready"
+        return method.typed(f"{builder}[{state}]", class_name=literal([item.name]))
 
     def _selecting(self, method: Signature) -> Iterator[Signature]:
         """Yield the overloads of `get` that read the selection, for the classes of a `--strict` module."""
@@ -276,7 +282,7 @@ def _for_editors(method: Signature) -> Signature:
     """
     types = {"class_name": "_ClassAndProperties", "properties": "_Sequence_[_ClassAndProperties] | _ClassAndProperties"}
     completing = method.typed("queries.UnknownClassOrProperty", **types).required_up_to("properties")
-    return replace(completing, self_type="queries.OnlyPyright")
+    return replace(completing, self_type=_ONLY_PYRIGHT)
 
 
 def _computed(method: Signature, *dicts: str) -> Iterator[Signature]:
