@@ -7,11 +7,12 @@ import shutil
 import tomllib
 from collections import Counter
 from pathlib import Path
+from typing import NamedTuple
 
 import pytest
 from weaviate_codegen.cli import main as codegen
 
-from tests.typing import checkers
+from tests.typing import checkers, service
 
 HERE = Path(__file__).parent
 DATA = HERE.parent / "data"
@@ -90,21 +91,37 @@ def write_programs(folder: Path) -> list[str]:
     return [*(f"{name}.py" for name in programs), *MARKED, "everyday_plain.py", "own_uuid.py", "library.pyi", "odd.pyi"]
 
 
-@pytest.mark.tools
-@pytest.mark.parametrize("checker", ["mypy", "basedpyright"])
-def test_mistakes_are_found_right_forms_pass_and_results_are_typed(checker: str, tmp_path: Path) -> None:
-    pytest.importorskip(checker)
+class Run(NamedTuple):
+    checker: str
+    folder: Path
+    everyday_messages: list[checkers.Message]
+    service_files: dict[str, dict[int, str]]
+    service_messages: list[checkers.Message]
 
-    messages: list[checkers.Message] = getattr(checkers, checker)(tmp_path, *write_programs(tmp_path))
+
+@pytest.fixture(scope="module", params=["mypy", "basedpyright"])
+def run(request: pytest.FixtureRequest, tmp_path_factory: pytest.TempPathFactory) -> Run:
+    """One run of a checker for the programs of this file and those of service.py."""
+    checker, folder = request.param, tmp_path_factory.mktemp("programs")
+    pytest.importorskip(checker)
+    service_files = service.write_programs(folder)
+    messages: list[checkers.Message] = getattr(checkers, checker)(folder, *write_programs(folder), *service_files)
+    everyday = [item for item in messages if item.file not in service_files]
+    return Run(checker, folder, everyday, service_files, [item for item in messages if item.file in service_files])
+
+
+@pytest.mark.tools
+def test_mistakes_are_found_right_forms_pass_and_results_are_typed(run: Run) -> None:
+    checker, folder, messages = run.checker, run.folder, run.everyday_messages
 
     errors = {(item.file, item.line): item.text for item in messages if item.is_error}
     marked = {
         (name, number)
         for name in MARKED
-        for number, line in enumerate(tmp_path.joinpath(name).read_text().splitlines(), 1)
+        for number, line in enumerate(folder.joinpath(name).read_text().splitlines(), 1)
         if line.endswith(("# mistake", f"# {checker}"))
     }
-    assert tmp_path.joinpath("everyday.py").read_text().count("def piece_") == len(MISTAKES) == 60
+    assert folder.joinpath("everyday.py").read_text().count("def piece_") == len(MISTAKES) == 60
     assert {at: text for at, text in errors.items() if at not in marked and not at[0].startswith("wrong")} == {}
     assert marked <= errors.keys()
     for style, expected in NOT_FOUND.items():
@@ -124,6 +141,27 @@ def test_mistakes_are_found_right_forms_pass_and_results_are_typed(checker: str,
     print(f"{checker} has Any in {len(untyped)} of {len(types)} results: {untyped}")
     assert len(types) == len(RESULTS)
     assert len(untyped) <= 3
+
+
+@pytest.mark.tools
+def test_the_mistakes_of_a_service_are_found_and_only_the_listed_pieces_refused(run: Run) -> None:
+    checker, folder, files, messages = run.checker, run.folder, run.service_files, run.service_messages
+
+    errors = [item for item in messages if item.is_error]
+    flagged = {file: {names.get(item.line) for item in errors if item.file == file} for file, names in files.items()}
+    for mode in "loose", "strict":
+        missed = service.WRONG.keys() - flagged[f"{mode}_wrong.py"]
+        print(f"{checker}, {mode}: of {len(service.WRONG)} mistakes, {len(missed)} are missed: {sorted(missed)}")
+        assert missed == service.MISSED[mode] | (service.MISSED_BY_MYPY if checker == "mypy" else set[str]())
+        assert flagged[f"{mode}_right.py"] == service.REFUSED[mode]
+        assert flagged[f"{mode}_corrected.py"] == set()
+    lines = folder.joinpath(service.MARKED).read_text().splitlines()
+    marked = {number for number, line in enumerate(lines, 1) if line.endswith(("# mistake", f"# {checker}"))}
+    assert {item.line for item in errors if item.file == service.MARKED} == marked
+    assert [item for item in errors if item.file != service.MARKED and item.line not in files.get(item.file, ())] == []
+    for name, cause in service.CAUSES.items():
+        own = [item for item in messages if item.file == "strict_wrong.py" and files[item.file][item.line] == name]
+        assert cause in " ".join(item.text for item in own), name
 
 
 def test_no_resource_of_a_client_has_any_as_an_argument(tmp_path: Path) -> None:

@@ -1,0 +1,77 @@
+"""Programs with the mistakes and right pieces of service.toml, and what the checkers say about them."""
+
+from __future__ import annotations
+
+import itertools
+import re
+import shutil
+import textwrap
+import tomllib
+from pathlib import Path
+
+from weaviate_codegen.cli import main as codegen
+
+HERE = Path(__file__).parent
+DATA = HERE.parent / "data" / "typing"
+PIECES: dict[str, dict[str, str]] = tomllib.loads(HERE.joinpath("service.toml").read_text())
+WRONG = {name: re.sub("<<(.*?)~(.*?)>>", r"\1", code) for name, code in PIECES["mistakes"].items()}
+CORRECTED = {name: re.sub("<<(.*?)~(.*?)>>", r"\2", code) for name, code in PIECES["mistakes"].items()}
+GROUPS = {"wrong": WRONG, "corrected": CORRECTED, "right": PIECES["right"]}
+SCHEMA = DATA / "service.schema.json"
+MARKED = "strict_results.py"
+
+NEED_STRICT = set(list(WRONG)[:21])
+"""The first 17 mistakes read what was not selected, and the next 4 compare words."""
+MISSED = {"loose": NEED_STRICT, "strict": set[str]()}
+MISSED_BY_MYPY = {"property of a dict sort"}
+REFUSED = {
+    "loose": {"formatted score", "threshold on a distance"},
+    "strict": {"selection that grows", "clause as a statement"},
+}
+CAUSES = {"unselected property": "Ticket.body", "equality of a file name": "UseHasWordsOrFieldTokenization"}
+
+START = """\
+import json
+from typing import Any, TypeVar
+from pydantic import BaseModel
+from weaviate.classes import Model, TypedGet, TypedGetQuery, all_of
+from weaviate.util import generate_uuid5
+from {} import AsyncTypedClient, Comment, Customer, Ticket, TypedClient
+M = TypeVar("M", bound=Model)
+Query = TypeVar("Query", bound=TypedGetQuery[Any])
+def show(tickets: list[Ticket]) -> None: ...
+"""
+GIVEN = "client: TypedClient, aclient: AsyncTypedClient, q: str, uuid: str, flag: bool, ticket: Ticket"
+
+
+def program(module: str, pieces: dict[str, str]) -> tuple[str, dict[int, str]]:
+    """Return a program with a function for each piece, and the name of the piece in each line."""
+    lines, names = START.format(module).splitlines(), dict[int, str]()
+    for number, (name, code) in enumerate(pieces.items()):
+        given = "query = get(Ticket, [Ticket.subject])\n" if re.search(r"(?<![.\w])query\b", code) else ""
+        body = re.sub(r"(?<![.\w])get\(", "client.query.get(", given + code)
+        for line in [f"async def piece_{number}({GIVEN}) -> None:", *textwrap.indent(body, "    ").splitlines()]:
+            lines.append(line)
+            names[len(lines)] = name
+    return "\n".join(lines) + "\n", names
+
+
+def write_programs(folder: Path) -> dict[str, dict[int, str]]:
+    """Write the modules and programs. Return the files to check, with the name of the piece in each line."""
+    library = DATA.parent / "introspection" / "library.schema.json"
+    for name, schema, options in [
+        ("loose_service", SCHEMA, ["--client"]),
+        ("strict_service", SCHEMA, ["--client", "--strict"]),
+        ("strict_library", library, ["--client", "--strict"]),
+        ("strict_plain", SCHEMA, ["--strict"]),
+        ("strict_names", DATA / "names.schema.json", ["--strict"]),
+        ("loose_names", DATA / "names.schema.json", []),
+        ("strict_odd", DATA / "odd.schema.json", ["--strict"]),
+    ]:
+        codegen(["classes", *options, f"--schema={schema}", f"--out={folder / name}.py"])
+    shutil.copy(DATA / MARKED, folder)
+    files: dict[str, dict[int, str]] = {f"{name}.py": {} for name in ("strict_plain", "strict_names", "strict_odd")}
+    for mode, (group, pieces) in itertools.product(("loose", "strict"), GROUPS.items()):
+        text, files[f"{mode}_{group}.py"] = program(f"{mode}_service", pieces)
+        folder.joinpath(f"{mode}_{group}.py").write_text(text)
+    return files | {"loose_names.py": {}, MARKED: {}}
