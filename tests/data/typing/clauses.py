@@ -2,12 +2,14 @@
 
 from typing import Any, TypeVar, assert_type
 
-from library import Article, ArticleWhere, AsyncTypedClient, Author, Journal, TypedClient
+from library import Article, ArticleGet, ArticleWhere, AsyncTypedClient, Author, Journal, TypedClient
 
 import weaviate
-from weaviate.classes import Selectable, TypedAggregate, TypedGet, unchecked
+from weaviate.classes import Selectable, TypedAggregate, TypedGet, TypedGetQuery, unchecked
 
 Query = TypeVar("Query", bound=TypedGet[Any])
+SyncOrAsync = TypeVar("SyncOrAsync", bound=TypedGetQuery[Any])
+ByName = TypeVar("ByName", bound=ArticleGet)
 
 
 def written_names_and_dicts_are_checked(client: TypedClient) -> None:
@@ -104,6 +106,18 @@ def long(query: TypedGet[Article], metrics: TypedAggregate[Article], name: str) 
 
 def filtered(query: Query, where: Any) -> Query:
     return query.with_where(where).with_near_text("a").with_bm25("a").with_sort({"path": ["a"]})
+
+
+def filtered_for_both_clients(query: SyncOrAsync, where: Any) -> SyncOrAsync:
+    return query.with_where(where).with_near_text("a").with_bm25("a").with_additional("id").with_generate("a")
+
+
+def searched_by_name(query: ArticleGet) -> ArticleGet:
+    return query.with_limit(1).with_bm25("a", ["title"]).with_additional("id").with_generate("a").with_rerank("body")
+
+
+def mypy_takes_a_variable_for_its_bound(query: ByName) -> ByName:
+    return query.with_bm25("a", ["title"])  # mypy
 
 
 def annotations_take_and_return_checked_queries(client: TypedClient) -> None:
