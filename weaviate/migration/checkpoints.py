@@ -39,6 +39,9 @@ REFILL_MARK = "Incomplete: `weaviate schema apply` is filling this class from it
 FILLED_AT = "filled at "
 """Begins an identity that is a time. No name of a shard has a space."""
 
+_INFERRED = "inferred later"
+"""Follows an identity that the run which filled the successor has not stored."""
+
 FORMAT = 2
 """Format 1, of version 0.3.0, has no number. Its copy has no mark, and its order lacks the source's definition."""
 
@@ -259,7 +262,13 @@ def _missing_identity(stored: JsonObject) -> JsonObject:
     is_filled = any(state.refilled_to) if state.order.refills else state.phase != "copy"
     if state.refilled_shards or state.doubt or not is_filled:
         return {}
-    return {"state": _encoded(replace(state, refilled_shards=[f"{FILLED_AT}{stored['lastUpdateTimeUnix']}"]))}
+    identity = [f"{FILLED_AT}{stored['lastUpdateTimeUnix']}", _INFERRED]
+    return {"state": _encoded(replace(state, refilled_shards=identity))}
+
+
+def has_own_identity(state: Checkpoint) -> bool:
+    """Return True if the run that filled the successor has stored how to recognize it."""
+    return bool(state.refilled_shards) and _INFERRED not in (state.refilled_shards or ())
 
 
 def _encoded(state: Checkpoint) -> str:

@@ -14,7 +14,7 @@ from weaviate._core.definitions import (
     vectors_by_name,
 )
 from weaviate._server import schema_calls
-from weaviate.migration.checkpoints import FILLED_AT, has_shards
+from weaviate.migration.checkpoints import FILLED_AT, has_own_identity, has_shards
 from weaviate.migration.class_comparison import mismatches
 from weaviate.migration.object_access import ObjectAccess
 from weaviate.migration.value_conversion import ObjectConverter, convert_all
@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 
     from weaviate._server.catalog import Inventory
     from weaviate.connect.flow import Flow
-    from weaviate.migration.checkpoints import CopyOrder
+    from weaviate.migration.checkpoints import Checkpoint, CopyOrder
     from weaviate.migration.object_access import Pairs
     from weaviate.types import JsonObject
 
@@ -111,16 +111,25 @@ def read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
     return objects
 
 
-def is_in(old: JsonObject, new: JsonObject, order: CopyOrder) -> Flow[bool]:
+def is_in(old: JsonObject, new: JsonObject, state: Checkpoint, *, is_filled: bool) -> Flow[bool]:
     """Return True if every object of a source is in its successor as the order converts it, or in a later version."""
+    order = state.order
     converter = ObjectConverter(old, new, order.kept_vectors, order.renames, order.drops)
-    return (yield from _is_contained(converter, takes_later=not unplanned_settings(order, new)))
+    return (yield from _is_contained(converter, takes_later=_takes_later(state, new, is_filled=is_filled)))
 
 
-def is_refilled(copy: JsonObject, refilled: JsonObject, order: CopyOrder) -> Flow[bool]:
+def is_refilled(copy: JsonObject, refilled: JsonObject, state: Checkpoint) -> Flow[bool]:
     """Return True if every object of a copy is in the refilled class as it is, or in a later version."""
     converter = ObjectConverter(copy, refilled, {name: name for name in vectors_by_name(copy)}, {})
-    return (yield from _is_contained(converter, takes_later=not unplanned_settings(order, refilled)))
+    return (yield from _is_contained(converter, takes_later=_takes_later(state, refilled, is_filled=False)))
+
+
+def _takes_later(state: Checkpoint, successor: JsonObject, *, is_filled: bool) -> bool:
+    """Return True if later versions of objects count: in the class that was filled, or if the run can't tell.
+
+    A class that someone has replaced and filled from another source has only later objects too.
+    """
+    return (is_filled or not has_own_identity(state)) and not unplanned_settings(state.order, successor)
 
 
 def is_late_copy(order: CopyOrder, catalog: Inventory) -> Flow[bool]:

@@ -174,7 +174,7 @@ class Gate:
         is_untouched = is_filled and (yield from shard_states.is_read_only(old, self._version))
         if is_untouched and has_tenants(old):
             is_untouched = yield from is_older_than_copy(old, new)
-        if is_untouched or (yield from evidence.is_in(old, new, order)):
+        if is_untouched or (yield from evidence.is_in(old, new, state, is_filled=is_filled)):
             yield from schema_calls.delete_class(order.source)
             return None
         replaced = (
@@ -202,7 +202,7 @@ class Gate:
         found = catalog.classes.get(order.name)
         if found is None or not (
             (yield from evidence.is_identified(found, state.refilled_shards))
-            or (yield from evidence.is_refilled(catalog.classes[order.copy], found, order))
+            or (yield from evidence.is_refilled(catalog.classes[order.copy], found, state))
         ):
             return (
                 f"{order.name} is not the class that was filled from {order.copy}, as far as can be proved. "

@@ -304,6 +304,25 @@ def test_an_old_class_that_was_written_after_the_switch_is_kept():
     assert classes(scene) == ["Article_v2", "Article_v3"]
 
 
+@pytest.mark.parametrize(("way", "successor"), [("moved alias", "Article_v3"), ("refill", "Article")])
+def test_a_successor_that_was_replaced_and_got_the_same_uuids_from_elsewhere_proves_nothing(way, successor):
+    scene = Scene(way)
+    crash_at(scene, "DELETE /v1/schema/Article_v2")
+    definition, uuids = (
+        scene.client.schema.get(successor),
+        [each["id"] for each in scene.client.data_object.iterate(successor)],
+    )
+    scene.client.schema.delete_class(successor)
+    scene.client.schema.create_class(definition)
+    for uuid in uuids:
+        scene.client.data_object.create({}, successor, uuid)
+
+    with pytest.raises(MigrationError, match="not (be )?the class that was filled"):
+        scene.apply()
+
+    assert "Article_v2" in classes(scene)
+
+
 def test_a_later_update_does_not_stand_for_a_write_to_the_old_class():
     scene = Scene("moved alias")
     crash_at(scene, "DELETE /v1/schema/Article_v2")
