@@ -89,9 +89,14 @@ def test_errors_of_single_items_say_nothing_about_the_others(server, weaviate_se
             *({"class": plain, "properties": each} for each in ({"title": 1}, {"titel": ""}, {"id": 1}, link)),
             *({"class": plain} | each for each in ({"vector": [1]}, {"tenant": "anna"})),
             *({"class": shared, "tenant": tenant} for tenant in ("", "ben", "cleo")),
+            {"class": plain, "properties": {"next": OTHER}},
             {"class": "Missing"},
         ]
-        ends = [(plain, OTHER, "next", ""), (plain, ID, "nxt", ""), (shared, ID, "next", "anna")]
+        ends = [
+            (plain, OTHER, "next", ""),
+            (plain, ID, "nxt", ""),
+            (shared, ID, "next", "anna"),
+        ]
         references = [
             {"from": f"{BEACON}/{name}/{uuid}/{link}", "to": f"{BEACON}/{name}/{ID}", "tenant": tenant}
             for name, uuid, link, tenant in ends

@@ -182,6 +182,6 @@ class QueryApi:
     def _rows(self, query: ClassQuery[Any], tenant: str | None, *, as_written: bool) -> Flow[list[JsonObject]]:
         staged = StagedQuery(query if tenant is None else query.with_tenant(tenant), None, self._context)
         answer = yield from run_stages(self._stages[1:] if as_written else self._stages, staged)
-        if answer.get("errors"):
-            raise WeaviateGraphQLError(answer["errors"], answer.get("data"))
+        if answer.get("errors") or not answer.get("data"):
+            raise WeaviateGraphQLError(answer.get("errors") or [{"message": "no data"}], answer.get("data"))
         return [row for root in answer["data"].values() for rows in root.values() for row in rows]

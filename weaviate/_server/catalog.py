@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 from weaviate._core.arguments import SingleRow, release_numbers
 from weaviate._core.definitions import multi_vector_names
 from weaviate._core.hints import did_you_mean
-from weaviate._server.error_texts import class_of_hidden_alias
+from weaviate._server.error_texts import class_of_hidden_alias, is_missing_on_a_node
 from weaviate.connect import operations
 from weaviate.connect.flow import intercept
 from weaviate.connect.operations import decode_object, expect, object_or_none, unexpected_status
@@ -229,12 +229,18 @@ def is_loading(name: str) -> Flow[bool | None]:
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/nodes.go#L45
     """
     try:
-        status = (yield operations.nodes_get_class.build(name, output="minimal")).status_code
-        if status != 404:
-            return status != 200 and (yield READY).status_code >= 500
+        response = yield operations.nodes_get_class.build(name, output="minimal")
+        if response.status_code != 404:
+            return response.status_code != 200 and (yield READY).status_code >= 500
         if not (definition := (yield from visible_class(name))):
             return None
-        return definition["class"] == name or (yield from is_loading(definition["class"]))  # behind an alias
+        if definition["class"] != name:  # behind an alias
+            return (yield from is_loading(definition["class"]))
+        if is_missing_on_a_node(response.text):
+            return True
+        # Status 404 says nothing if a mock or a proxy has it for the nodes without a class too.
+        has_endpoint = (yield operations.nodes_get.build(output="minimal")).status_code != 404
+        return has_endpoint or (yield READY).status_code >= 500
     except WeaviateBaseError:
         return True
 

@@ -72,6 +72,11 @@ def has_no_index(text: str) -> bool:
     return _has("non-existing index|(could not|cannot) find index for class", text)
 
 
+def is_missing_on_a_node(text: str) -> bool:
+    """Return True if the status of the nodes says that one of them does not have a class."""
+    return _has(r"class \S+ not found", text)
+
+
 def is_class_missing(text: str, name: str = r"\S+") -> bool:
     """Return True if a batch delete or a message did not find a class. A starting node also says that of an alias."""
     is_missing = _has(rf"failed to get class: {name}(?!\w)|could not find class {name} in schema", text)
@@ -138,7 +143,7 @@ _OF_ONE_ITEM = (
     r"^invalid |^(nested )?property |^'[^']*' is |^object has an empty class|^auto-schema|not present in schema"
     r"|no such prop|forbidden action"
     # tenants and references
-    r"|multi-tenancy|tenant not active|object with id|^(source|target)\b"
+    r"|multi-tenancy|tenant not active|object with id|^(source|target)\b|^reference property is not"
     # vectors
     r"|vector with length|vector lengths|vector dimensions|insert to (multi )?vector index|named vector"
     r"|does not have configuration for vector|multiple vectors"

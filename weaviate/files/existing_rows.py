@@ -8,8 +8,9 @@ from typing import TYPE_CHECKING
 
 from weaviate._core.objects import ObjectContent, differences
 from weaviate._core.uuids import derived_uuid
-from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.exceptions import WeaviateBaseError
 from weaviate.files.import_report import CompactCounter, Note
+from weaviate.files.uuid_look_up import is_unanswerable
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
@@ -59,7 +60,12 @@ def _uuids(read: ReadPart) -> list[str]:
 # Keeps the uuids that released versions gave to rows, so that a repeated import stores nothing twice.
 
 
-UNREAD = Note("without the permission to read, rows that the class has under other uuids may be stored again")
+def note_on_unread(error: WeaviateBaseError) -> Note:
+    """Return what an import says if it goes on after this error of a look-up."""
+    risk = "rows that the class has under other uuids may be stored again"
+    if getattr(error, "status_code", None) == 403:
+        return Note(f"without the permission to read, {risk}")
+    return Note(f"{risk}, because a look-up failed: {error}")
 
 
 def repeat_uuid(uuid: str, earlier: int) -> str:
@@ -108,14 +114,14 @@ class OlderUuids:
         return False
 
     def find(self, wanted: Sequence[tuple[Destination, Iterable[str]]]) -> Flow[set[str]]:
-        """Return the uuids that exist. Without the permission to read, say so and return none."""
+        """Return the uuids that exist. If they can't be read, say so and return none."""
         try:
             found = yield from self._look_up.find(wanted if self._can_read else ())
-        except UnexpectedStatusCodeException as error:
-            if error.status_code != 403:
+        except WeaviateBaseError as error:
+            if not is_unanswerable(error):
                 raise
             self._can_read = False
-            self._say(UNREAD)
+            self._say(note_on_unread(error))
             return set()
         return set[str]().union(*found.values())
 

@@ -16,14 +16,16 @@ from weaviate._core.definitions import section
 from weaviate._core.uuids import derived_uuid, is_blank, is_uuid, read_uuid
 from weaviate._server.catalog import FIRST_WITH_ALIASES, is_hidden, read_aliases
 from weaviate._server.error_texts import is_tenant_missing
-from weaviate._server.objects import Pager
-from weaviate.exceptions import UnexpectedStatusCodeException
-from weaviate.files.existing_rows import UNREAD
+from weaviate.data.tenant_list import TenantPager
+from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateBaseError, WeaviateGraphQLError
+from weaviate.files.existing_rows import note_on_unread
+from weaviate.files.uuid_look_up import is_unanswerable
 from weaviate.files.values import NUMBER_TYPES, shortened
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Iterator, Sequence
 
+    from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.files.existing_rows import OlderUuids
     from weaviate.files.import_report import Note
@@ -36,13 +38,12 @@ _WHOLE = re.compile(r"(0|-?[1-9]\d{0,14})(?:\.0+)?", re.ASCII)
 class KeySpellings:
     """The uuids that a class may have for a key. Call `learn` first.
 
-    `only_seen`: try only the spellings that the sample has, because each row would cost a request.
     `other_names`: those of the class beside the one of the call. `sample`: the uuid and the key of some objects.
     """
 
-    def __init__(self, destination: Destination, say: Callable[[Note], None], *, only_seen: bool) -> None:
+    def __init__(self, destination: Destination, say: Callable[[Note], None]) -> None:
         plan = destination.plan
-        self._destination, self._say, self._only_seen = destination, say, only_seen
+        self._destination, self._say = destination, say
         self._column = plan.names.uuid or ""
         self._property = plan.names.property_of(self._column) if self._column else None
         known = plan.properties.get(self._property or "")
@@ -51,10 +52,29 @@ class KeySpellings:
         self.other_names: list[str] = []
         self.sample: list[tuple[str, Any]] = []
 
-    def learn(self) -> Flow[None]:
-        """Read a few objects, and the names of the class."""
-        if self._column and not (yield from self._read_sample()):
-            return
+    def learn(self, connection: BaseConnection) -> Flow[None]:
+        """Read a few objects, and the names of the class. If that is not possible, say so: the writes don't need it."""
+        try:
+            if not self._column or (yield from self._read_sample(connection)):
+                yield from self._read_names()
+        except WeaviateBaseError as error:
+            if not is_unanswerable(error):
+                raise
+            self._say(note_on_unread(error))
+
+    def unseen_uuid(self) -> str | None:
+        """Return the uuid of a sampled key in another spelling, or None if the keys have only one."""
+        spelled = ((uuid, self._derived(key, self._forms)) for uuid, key in self.sample)
+        return next((other for uuid, uuids in spelled if len(uuids) > 1 for other in uuids if other != uuid), None)
+
+    def keep_seen(self) -> None:
+        """Try only the spellings that the sample has from now on, because each row would cost a request."""
+        if self.sample:
+            self._forms = [
+                form for form in self._forms if any(self._derived(key, [form]) == [uuid] for uuid, key in self.sample)
+            ]
+
+    def _read_names(self) -> Flow[None]:
         name, definition = self._destination.class_name, self._destination.plan.definition
         aliases: dict[str, str] = {}
         try:
@@ -65,25 +85,19 @@ class KeySpellings:
         own = (definition or {}).get("class") or aliases.get(name, name)
         self.other_names = sorted({own, *(alias for alias, target in aliases.items() if target == own)} - {name})
         self._forms = [(each, as_float) for each in (name, *self.other_names) for as_float in (False, True)]
-        if self._only_seen and self.sample:
-            self._forms = [
-                form for form in self._forms if any(self._derived(key, [form]) == [uuid] for uuid, key in self.sample)
-            ]
 
-    def _read_sample(self) -> Flow[bool]:
+    def _read_sample(self, connection: BaseConnection) -> Flow[bool]:
         """Return False if there is no object to look for."""
+        name, tenant = self._destination.class_name, self._destination.tenant
+        pager = TenantPager(connection, name, tenant, _SAMPLED_OBJECTS, [self._property or ""])
         try:
-            objects = yield from Pager(self._destination.class_name, self._destination.tenant, _SAMPLED_OBJECTS).page(
-                ""
-            )
-        except UnexpectedStatusCodeException as error:
+            objects = yield from pager.page("")
+        except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             if is_tenant_missing(str(error)):
                 return False
-            if not is_hidden(error) and error.status_code != 404:
-                raise
-            if error.status_code == 403:
-                self._say(UNREAD)
-            return error.status_code != 403
+            if getattr(error, "status_code", None) in {404, 405, 422}:  # single objects may still be found
+                return True
+            raise
         keys = ((item["id"], section(item, "properties").get(self._property or "")) for item in objects)
         self.sample = [(uuid, key) for uuid, key in keys if not is_blank(key)]
         return bool(objects)

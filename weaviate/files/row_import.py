@@ -93,7 +93,8 @@ class RowImport:
         self._others: dict[tuple[str, str | None], Destination] = {}
         self._counter: UuidCounter = CompactCounter()
         self._replaced = ReplacedRows(None)
-        look_up = UuidLookUp(connection, level)
+        self._connection = connection
+        self._look_up = look_up = UuidLookUp(connection, level)
         self._older = OlderUuids(look_up, self.say)
         self._existing = ExistingRows(look_up) if request.if_exists == "skip" else None
         self._unchecked: KeySpellings | None = None
@@ -326,8 +327,11 @@ class RowImport:
                     self.say(note)
         is_derived = plan.derives_uuids or plan.request.uuid == CONTENT
         if is_derived and destination.may_have_objects and destination.spellings is None:
-            spellings = KeySpellings(destination, self.say, only_seen=self._is_prompt)
-            yield from spellings.learn()
+            spellings = KeySpellings(destination, self.say)
+            yield from spellings.learn(self._connection)
+            other = spellings.unseen_uuid()
+            if self._is_prompt or (other and not (yield from self._look_up.finds_in_bulk(destination, other))):
+                spellings.keep_seen()
             destination.spellings = spellings
             self._unchecked = spellings if spellings.sample else self._unchecked
         destination.follow_plan()

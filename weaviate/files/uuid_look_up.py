@@ -13,15 +13,20 @@ from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
 from weaviate._core.definitions import replication_factor
-from weaviate._server.catalog import check_loaded, when_loaded
+from weaviate._server.catalog import check_loaded, is_loading, when_loaded
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate._server.objects import get_object
-from weaviate._server.patience import Patience
+from weaviate._server.patience import Patience, may_pass
 from weaviate._server.replicas import ComparisonRefusedError, check_level, check_version
 from weaviate.connect import operations
 from weaviate.connect.flow import concurrently
 from weaviate.connect.operations import expect
-from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
+from weaviate.exceptions import (
+    ResponseCannotBeDecodedException,
+    UnexpectedStatusCodeException,
+    WeaviateBaseError,
+    WeaviateGraphQLError,
+)
 
 if TYPE_CHECKING:
     from collections.abc import Iterable, Sequence
@@ -37,6 +42,12 @@ _UUIDS_PER_DRY_RUN = 1000
 _REQUESTS_AT_ONCE = 4
 
 _LOG = logging.getLogger("weaviate")
+
+
+def is_unanswerable(error: WeaviateBaseError) -> bool:
+    """Return True if a read fails for good, and a write may still work: a role, a proxy or a mock rules it out."""
+    answered = ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError
+    return isinstance(error, answered) and getattr(error, "status_code", None) != 401 and not may_pass(error)
 
 
 class UuidLookUp:
@@ -66,6 +77,21 @@ class UuidLookUp:
                 )
         return found
 
+    def finds_in_bulk(self, destination: Destination, uuid: str) -> Flow[bool]:
+        """Return False if `find` would need a request for each missing uuid. It tries the other requests with one."""
+        name, tenant, apis = destination.class_name, destination.tenant, self._connection.apis
+        if not (apis.has_graphql or apis.allows_messages):
+            return False
+        try:
+            yield from self._patience.repeat(partial(self._queries.among, name, tenant, [uuid]), name)
+            if self._has_replicas(destination):
+                yield from self._patience.repeat(partial(self._dry_run, name, tenant, [uuid]), name)
+        except WeaviateBaseError as error:
+            if may_pass(error):
+                raise
+            return False
+        return True
+
     def read(self, destination: Destination, uuid: str) -> Flow[JsonObject | None]:
         """Return an object, or None if it does not exist."""
         name = destination.class_name
@@ -75,16 +101,17 @@ class UuidLookUp:
     def exists_after_all(self, name: str, tenant: str | None, uuid: str) -> Flow[bool]:
         """Return True if an object exists that a request at the level of the writes did not find.
 
-        That request has asked enough replicas, unless it reached a node that was starting. Without the permission to
-        read, its answer stands.
+        That request has asked enough replicas, unless it reached a node that was starting. If the object can't be
+        read, as without the permission, and no node is starting, its answer stands.
         """
         try:
             if self._may_read and (yield from self._existing(name, tenant, [uuid], asks_replicas=False)):
                 return bool((yield from self._one_by_one(name, tenant, [uuid])))  # one replica may have missed a delete
-        except UnexpectedStatusCodeException as error:
-            if error.status_code != 403:
+        except WeaviateBaseError as error:
+            if getattr(error, "status_code", None) == 403:
+                self._may_read = False
+            elif not is_unanswerable(error) or (yield from is_loading(name)):
                 raise
-            self._may_read = False
         return False
 
     def _has_replicas(self, destination: Destination) -> bool:
@@ -97,7 +124,7 @@ class UuidLookUp:
         try:
             if self._may_query and (apis.has_graphql or apis.allows_messages):
                 found = yield from self._patience.repeat(partial(self._queries.among, name, tenant, uuids), name)
-        except (UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
+        except (ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             if is_tenant_missing(str(error)):  # the first objects may create it
                 return set()
             self._may_query = getattr(error, "status_code", None) != 403

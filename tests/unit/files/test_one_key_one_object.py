@@ -148,6 +148,62 @@ def test_text_keys_cost_two_requests_and_a_refused_look_up_is_reported(caplog):
         assert "without the permission to read" in caplog.text
 
 
+@pytest.mark.parametrize("write", ["import", "upsert"])
+@pytest.mark.parametrize(("status", "body"), [(404, b""), (405, b""), (500, b"No handler"), (200, b""), (200, b"{}")])
+def test_a_mock_needs_to_answer_no_look_up(write, status, body):
+    server, is_mock = Server(), False
+
+    def respond(request):
+        is_write = request.method in {"PATCH", "POST"} and "objects" in request.target
+        is_known = is_write or any(part in request.target for part in ("/schema", "/meta", "/.well-known"))
+        return Response(status, {}, body) if is_mock and not is_known else server.respond(request)
+
+    with serving(respond) as url, weaviate.Client(url) as client:
+        client.batch.import_objects(rows_of([1]), "Book", uuid="sku")
+        is_mock = True
+
+        assert WRITES[write](client.batch, rows_of([1, 2]), "Book", "sku").failed == []
+
+        is_mock = False
+        assert len(client.data_object.get(class_name="Book")["objects"]) == 2
+
+
+def test_a_key_for_one_tenant_finds_other_spellings(caplog):
+    server = Server()
+
+    def respond(request):
+        lists_objects = request.method == "GET" and request.target.startswith("/v1/objects?")
+        return Response(403, {}, b"") if lists_objects else server.respond(request)
+
+    with serving(respond) as url, weaviate.Client(url) as client:
+        client.schema.create_class({"class": "Book", "multiTenancyConfig": {"enabled": True}})
+        client.schema.add_class_tenants("Book", ["anna"])
+        anna = client.with_options(tenant="anna")
+        for key in 101, 101.0:
+            anna.batch.import_objects(rows_of([key]), "Book", uuid="sku")
+
+        assert [each["id"] for each in anna.data_object.iterate("Book")] == [generate_uuid5(101, "Book")]
+    assert "without the permission" not in caplog.text
+
+
+def test_without_queries_rows_cost_no_request_for_a_spelling_that_no_sampled_object_has():
+    server, methods = Server(), []
+
+    def respond(request):
+        methods.append(request.method)
+        is_query = request.target.endswith(("/graphql", "/Search"))
+        return Response(403, {}, b"") if is_query else server.respond(request)
+
+    with serving(respond) as url, weaviate.Client(url) as client:
+        client.batch.import_objects(rows_of([0]), "Book", uuid="sku")
+
+        assert client.batch.import_objects(rows_of(range(30)), "Book", uuid="sku").stored == 30
+        assert "HEAD" not in methods
+
+        client.batch.import_objects(rows_of([1.0, 2.0]), "Book", uuid="sku")
+        assert len(list(client.data_object.iterate("Book"))) == 30
+
+
 @pytest.mark.parametrize("form", FORMS)
 @pytest.mark.parametrize("keys", [["", "a", " ", None, "b"], [" ", IDS[0], "", None, IDS[1]]], ids=["texts", "uuids"])
 def test_rows_with_a_blank_key_are_stored_and_reported(books, form, keys, caplog):
