@@ -138,6 +138,33 @@ def test_a_key_for_one_tenant_lists_its_objects_as_the_root_key_does(admin, name
         next(anna.data_object.iterate(notes, tenant="ben"))
 
 
+@pytest.mark.parametrize("admin", [NEWEST, f"{NEWEST}_asyncio"], indirect=True)
+@pytest.mark.parametrize("vector", [[0.1, 2], {"title": [0.1, 2], "body": [3, 4, 5]}], ids=["one", "named"])
+def test_a_key_that_may_read_only_data_reads_vectors(admin, name, vector):
+    notes, own = name.title(), {"vectorizer": {"none": {}}, "vectorIndexType": "hnsw"}
+    named = {"vectorConfig": dict.fromkeys(vector, own)} if isinstance(vector, dict) else {}
+    admin.schema.create_class({"class": notes, "multiTenancyConfig": {"enabled": True}, **named})
+    admin.schema.add_class_tenants(notes, ["anna"])
+    uuid = admin.data_object.create({"text": "Buy bread"}, notes, vector=vector, tenant="anna")
+    admin.roles.create(name, Permissions.data(notes, tenant="anna", read=True))
+    key = admin.users.create(name)
+    admin.users.assign_roles(name, name)
+    anna = admin.with_options(headers={"Authorization": f"Bearer {key}"})
+
+    def reads(objects):
+        return [
+            objects.get_by_id(uuid, class_name=notes, tenant="anna", with_vector=True),
+            *objects.get(class_name=notes, tenant="anna", with_vector=True)["objects"],
+            *objects.iterate(notes, tenant="anna", include=["vector"]),
+        ]
+
+    found = reads(anna.data_object)
+
+    assert found == reads(admin.data_object)
+    assert [item.get("vectors") or item["vector"] for item in found] == [vector] * 3
+    assert anna.data_object.get_by_id(UUID(int=1), class_name=notes, tenant="anna", with_vector=True) is None
+
+
 def test_a_key_for_one_tenant_gets_past_a_page_of_expired_objects(server, name):
     url = server(NEWEST, SETTINGS).url
     admin, notes = weaviate.Client(url, weaviate.AuthApiKey("root-key")), name.title()

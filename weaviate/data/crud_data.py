@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, TypedDict, cast, overload
 
 from weaviate._core.arguments import check_minimum, check_type, class_name_of, get_valid_uuid
@@ -330,8 +331,8 @@ class DataObject:
             page = operations.amended(page, query={"consistency_level": level, "node_name": node_name})
             return self._connection.run(object_origin.list_as(class_name, page, tenant, self._connection))
         identity, name = get_valid_uuid(uuid), objects.optional_class(class_name)
-        found = get_object(identity, name, include=include, node_name=node_name, consistency_level=level, tenant=tenant)
-        return self._connection.run(object_origin.read_as(class_name, found, tenant, self._connection))
+        read = partial(get_object, identity, name, node_name=node_name, consistency_level=level, tenant=tenant)
+        return self._connection.run(object_origin.read_as(class_name, read, include, tenant, self._connection))
 
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> Iterator[A]: ...

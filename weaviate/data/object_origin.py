@@ -14,7 +14,7 @@ from weaviate.types import TypedClass, is_object
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Callable, Iterable
 
     from weaviate.classes.record import Model
     from weaviate.connect.connection import BaseConnection
@@ -100,10 +100,19 @@ def with_twins(page: list[JsonObject], connection: BaseConnection) -> Flow[list[
 
 
 def read_as(
-    class_name: ClassName | None, flow: Flow[JsonObject | None], tenant: str | None, connection: BaseConnection
+    class_name: ClassName | None,
+    read: Callable[..., Flow[JsonObject | None]],
+    include: str | None,
+    tenant: str | None,
+    connection: BaseConnection,
 ) -> Flow[Any]:
-    """Return the object that a flow returns, as an object of `class_name` if that is a typed class."""
-    found = yield from flow
+    """Return `read(include=include)`, as an object of `class_name` if that is a typed class."""
+    try:
+        found = yield from read(include=include)
+    except UnexpectedStatusCodeException as error:
+        from weaviate.data.tenant_list import vectors_after_refusal
+
+        found = yield from vectors_after_refusal(connection, read, include, tenant, error)
     page = yield from with_twins([] if found is None else [found], connection)
     return next(iter(typed_page(class_name, page, tenant, arrays=connection.returns_arrays)), None)
 

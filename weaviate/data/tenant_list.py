@@ -1,4 +1,4 @@
-"""The list of a class for a key that may read only some tenants.
+"""Lists and vectors for a key that may read only some tenants, or only data.
 
 The REST API lists objects only for a key that may read all tenants. Queries and single objects need no more than the
 tenant that they name: https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/objects/query.go#L82
@@ -6,20 +6,22 @@ tenant that they name: https://github.com/weaviate/weaviate/blob/v1.39.0/usecase
 
 from __future__ import annotations
 
+from functools import partial
 from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
-from weaviate._core.definitions import expiry_filter, omit, properties_by_name, vectors_by_name
+from weaviate._core.definitions import UNNAMED, expiry_filter, omit, properties_by_name, vectors_by_name
 from weaviate._server.catalog import ClassNotLoadedError, visible_class, when_loaded
-from weaviate._server.error_texts import is_forbidden, lower_limit
+from weaviate._server.error_texts import RACES, is_forbidden, lower_limit
 from weaviate._server.objects import Pager, get_object
 from weaviate.connect.flow import concurrently
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns, unpacked
 from weaviate.data.object_messages import search_objects
 from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLError
+from weaviate.search.filters import uuid_filter
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Callable, Mapping, Sequence
 
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
@@ -74,7 +76,7 @@ class TenantPager(Pager):
         """Return the objects with these uuids, which are in order. Deleted objects are missing."""
         if self._refusal is None:
             return super().listed(uuids, include)
-        return _get_each(self.class_name, self.tenant, uuids, include)
+        return _get_each(self._connection, self.class_name, self.tenant, uuids, include)
 
     def _by_queries(self, after: str, limit: int, include: str | None) -> Flow[list[JsonObject]]:
         if (whole := (yield from self._by_message(after, limit, include))) is not None:
@@ -122,7 +124,7 @@ class TenantPager(Pager):
 def list_by_query(connection: BaseConnection, arguments: Mapping[str, Any]) -> Flow[JsonObject]:
     """Return what the REST API has for these arguments of a list."""
     uuids = yield from _find_uuids(connection, arguments)
-    objects = yield from _get_each(arguments["class"], arguments["tenant"], uuids, arguments.get("include"))
+    objects = yield from _get_each(connection, arguments["class"], arguments["tenant"], uuids, arguments.get("include"))
     return {"deprecations": [], "objects": objects} | ({"totalResults": len(objects)} if objects else {})
 
 
@@ -161,7 +163,57 @@ def _find_uuids(connection: BaseConnection, arguments: Mapping[str, Any]) -> Flo
     return uuids_of(answer["data"]["Get"][name])
 
 
-def _get_each(name: str, tenant: str | None, uuids: Sequence[str], include: str | None) -> Flow[list[JsonObject]]:
-    flows = [when_loaded(name, get_object(uuid, name, include=include, tenant=tenant)) for uuid in uuids]
+def _get_each(
+    connection: BaseConnection, name: str, tenant: str | None, uuids: Sequence[str], include: str | None
+) -> Flow[list[JsonObject]]:
+    flows = [when_loaded(name, _get_one(connection, name, tenant, uuid, include)) for uuid in uuids]
     found = (yield from concurrently(flows, _REQUESTS_AT_ONCE)) if flows else []
     return [omit(item, "tenant") for item in found if item is not None]
+
+
+def _get_one(
+    connection: BaseConnection, name: str, tenant: str | None, uuid: str, include: str | None
+) -> Flow[JsonObject | None]:
+    read = partial(get_object, uuid, name, tenant=tenant)
+    try:
+        return (yield from read(include=include))
+    except UnexpectedStatusCodeException as error:
+        return (yield from vectors_after_refusal(connection, read, include, tenant, error))
+
+
+def vectors_after_refusal(
+    connection: BaseConnection,
+    read: Callable[[], Flow[JsonObject | None]],
+    include: str | None,
+    tenant: str | None,
+    refusal: UnexpectedStatusCodeException,
+) -> Flow[JsonObject | None]:
+    """Read an object without `include`, and its vectors by a message. Raises `refusal` if that does not help.
+
+    The REST API needs the permission to read the class for any `include`, and a message only that for data:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_objects.go#L166-L178
+    """
+    if not (include == "vector" and refusal.status_code == 400 and is_forbidden(str(refusal))):
+        raise refusal
+    for _ in range(RACES):  # another program may write the object between the two requests
+        if (found := (yield from read())) is None:
+            return None
+        with_vectors = yield from unless_refused(_search_vectors(connection, found, tenant), refusal)
+        if with_vectors is None:
+            break
+        if with_vectors["lastUpdateTimeUnix"] == found["lastUpdateTimeUnix"]:
+            return found | {key: with_vectors[key] for key in ("vector", "vectors") if key in with_vectors}
+    raise refusal
+
+
+def _search_vectors(connection: BaseConnection, item: JsonObject, tenant: str | None) -> Flow[JsonObject | None]:
+    """Return an object with all its vectors and no properties. None if no message finds it."""
+    which: messages.SearchRequest = {
+        "collection": item["class"],
+        "tenant": tenant or "",
+        "filters": uuid_filter([item["id"]]),
+        "limit": 1,
+    }
+    all_vectors = ArrowColumns([], [UNNAMED])  # servers return the named ones with it
+    _, found = yield from search_objects(connection.apis, item["class"], all_vectors, which)
+    return unpacked(found)[0] if found else None
