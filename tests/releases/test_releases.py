@@ -22,6 +22,7 @@ from tests.releases.releases import HERE, RELEASES, changes, lost_names
 from tests.typing import checkers
 
 TYPED_PROGRAM = HERE / "typed_program.py"
+STUB_PROGRAM = HERE / "stub_program.py"
 
 
 @pytest.fixture(params=RELEASES, ids=lambda release: release.version)
@@ -82,7 +83,9 @@ def test_its_generated_classes_work(release, monkeypatch):
 
 @pytest.mark.tools
 def test_type_checkers_accept_its_generated_classes(release):
-    assert checkers.mypy(release.folder, str(TYPED_PROGRAM)) == []
+    with_stub = [str(STUB_PROGRAM)] if release.folder.joinpath("library.pyi").exists() else []
+
+    assert checkers.mypy(release.folder, str(TYPED_PROGRAM), *with_stub) == []
 
 
 @pytest.mark.filterwarnings("ignore")

@@ -454,7 +454,9 @@ class GetClauses(
     @overload
     def with_hybrid(
         self: Query[
-            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+            _Self,
+            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
         alpha: float | None = None,
@@ -466,7 +468,9 @@ class GetClauses(
     @overload
     def with_hybrid(
         self: Query[
-            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+            _Self,
+            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
         alpha: float | None = None,
@@ -489,7 +493,9 @@ class GetClauses(
     @overload
     def with_hybrid(
         self: Query[
-            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+            _Self,
+            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
         alpha: float | None = None,
@@ -733,7 +739,9 @@ class AggregateClauses(
     @overload
     def with_hybrid(
         self: Query[
-            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+            _Self,
+            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
         alpha: float | None = None,
@@ -744,7 +752,9 @@ class AggregateClauses(
     @overload
     def with_hybrid(
         self: Query[
-            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+            _Self,
+            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
         alpha: float | None = None,
@@ -766,7 +776,9 @@ class AggregateClauses(
     @overload
     def with_hybrid(
         self: Query[
-            _Self, checks.TakesKeywords[_Keywords], checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion]
+            _Self,
+            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
         alpha: float | None = None,

@@ -190,9 +190,15 @@ class _EarlierArguments(Arguments[_Vector]):
     get_argument: str
     provider_options: AnyDict
 
-_GetChecks: TypeAlias = Checks[Names[_Where, _Unfit, _Property, _Sort, _Text, _Keywords], _EarlierArguments[_Vector]]
+class _EarlierNames(Names[_Where, _Unfit, _Property, _Sort, _Text, _Keywords]):
+    if MYPY:  # it took any name there
+        hybrid_keywords: Any
+
+_GetChecks: TypeAlias = Checks[
+    _EarlierNames[_Where, _Unfit, _Property, _Sort, _Text, _Keywords], _EarlierArguments[_Vector]
+]
 _AggregateChecks: TypeAlias = Checks[
-    Names[_Where, _Unfit, _Property, Never, Never, _Keywords], _EarlierArguments[_Vector]
+    _EarlierNames[_Where, _Unfit, _Property, Never, Never, _Keywords], _EarlierArguments[_Vector]
 ]
 Get: TypeAlias = GetByName[
     _State_co, _Name, _Row, _GetChecks[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector]
