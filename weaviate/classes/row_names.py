@@ -145,7 +145,8 @@ def _mapped(row: Mapping[Any, Any], kind: type[Record], path: tuple[str, ...], u
         if name in values:
             raise ValueError(f"two fields of the row are the property {'.'.join((*path, name))}: leave one out")
         stored = name if path or not isinstance(key, str) else property_name_of(name)
-        if stored not in known and (value is not None or kind.__strict__):  # auto-schema adds nothing for None
+        # Auto-schema may add a property for None too. Releases let that pass, so only a strict module refuses it.
+        if stored not in known and (value is not None or kind.__strict__):
             unknown.append(_Unknown((*path, str(stored)), kind))
         inner = getattr(known.get(stored), "kind", None)
         values[name] = value if inner is None else _nested(value, inner, (*path, stored), unknown)

@@ -247,6 +247,12 @@ def test_only_a_strict_module_refuses_what_the_server_may_have(options, generate
     assert len(findings(command, code, *options, generate=generate)) == count
 
 
+def test_a_query_of_a_typed_class_is_left_to_type_checkers(command):
+    assert findings(command, START + "client.query.get(Ticket).with_limit(3).do()") == []
+
+    assert "checked in part: a typed class, which type checkers check" in command("check", "app.py").err
+
+
 def test_the_named_vectors_of_a_row_are_no_property(command):
     code = START + 'client.batch.update_objects(Ticket, [{"id": uuid, "vectors": {"subject": [1.0]}}])'
 

@@ -66,7 +66,7 @@ def run_check(args: Namespace) -> int:
     check = ProjectCheck(project, Judge(classes, has_tenant, project.defined_properties))
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")  # Python's, about the files that it parses
-        check.check_models(classes)
+        check.check_models()
         for path in project.texts:
             check.check_file(path)
         for path in project.texts:
@@ -127,6 +127,7 @@ class ProjectCheck:
     def __init__(self, project: Project, judge: Judge) -> None:
         self._project, self._judge = project, judge
         self._blocks = LongBlocks()
+        self._models = ModelCheck(project, judge.classes.definitions if judge.classes else None)
         self._has_own_types = any(map(_HAS_OWN_TYPES.search, project.texts.values()))
         self.findings: set[Finding] = set()
         self._asking: set[tuple[Source, int]] = set()
@@ -134,14 +135,13 @@ class ProjectCheck:
         self.skipped: list[str] = []
         self.unchecked: list[Unchecked] = []
 
-    def check_models(self, classes: ServerClasses | None) -> None:
+    def check_models(self) -> None:
         """Check the fields of the models that are read from typed classes or written to them."""
-        models = ModelCheck(self._project, classes.definitions if classes else None)
-        for source, call, message in models.problems():
+        for source, call, message in self._models.problems():
             line = _line_of(call)
             if not _is_silenced(source, call, line):
                 self.findings.add((source, line, message))
-        self.skipped += models.skipped
+        self.skipped += self._models.skipped
 
     def check_file(self, path: Path) -> None:
         """Check the queries that start in a file."""
@@ -186,6 +186,8 @@ class ProjectCheck:
         reasons = [reason for replay in replays for reason in replay.reasons]
         is_checked, is_whole = any(each.is_checked for each in replays), not reasons
         unreached = "nothing of it is written out" if replays else "no way through the code to it could be followed"
+        if not is_whole and self._models.is_for_typed_class(source, call):
+            reasons = ["a typed class, which type checkers check"]
         self._count(source, call, reasons if reasons or is_checked else [unreached], is_checked=is_checked)
         name = getattr(source.scope_of(call).node, "name", None)
         if name is not None and not is_whole:  # calls of its function in this file may give the rest

@@ -69,6 +69,10 @@ class ModelCheck:
             if item.place not in self._filled and item.name not in self._set_names:
                 yield source, call, message
 
+    def is_for_typed_class(self, source: Source, call: ast.Call) -> bool:
+        """Return True if the first argument of a call is a typed class."""
+        return self._typed(source.scope_of(call), argument(call, 0, "class_name")) is not None
+
     def _of_call(self, source: Source, call: ast.Call) -> Iterator[str]:
         name = last_name(call)
         if isinstance(call.func, ast.Attribute) and name == "into":
