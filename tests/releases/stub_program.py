@@ -1,6 +1,10 @@
-"""Calls that mypy accepts with the stub of every release that had one. It is checked, and not run."""
+"""Calls that mypy accepts with the stub of every release from 0.5.0 on. It is checked, and not run."""
 
-from library import TypedClient
+from typing import TypeVar
+
+from library import ArticleGet, TypedClient
+
+Query = TypeVar("Query", bound=ArticleGet)
 
 
 def search(client: TypedClient, name: str) -> None:
@@ -8,3 +12,7 @@ def search(client: TypedClient, name: str) -> None:
     articles.with_hybrid("sea", properties=[name])
     articles.with_hybrid("sea", properties=[f"{name}^2", "title^1.5"])
     client.query.aggregate("Article").with_hybrid("sea", properties=[name])
+
+
+def with_keywords(query: Query) -> Query:
+    return query.with_bm25("sea", ["title"])

@@ -83,7 +83,8 @@ def test_its_generated_classes_work(release, monkeypatch):
 
 @pytest.mark.tools
 def test_type_checkers_accept_its_generated_classes(release):
-    with_stub = [str(STUB_PROGRAM)] if release.folder.joinpath("library.pyi").exists() else []
+    has_query_types = any("ArticleGet" in stub.read_text("utf-8") for stub in release.folder.glob("library.pyi"))
+    with_stub = [str(STUB_PROGRAM)] if has_query_types else []
 
     assert checkers.mypy(release.folder, str(TYPED_PROGRAM), *with_stub) == []
 

@@ -455,7 +455,7 @@ class GetClauses(
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
@@ -469,7 +469,7 @@ class GetClauses(
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
@@ -494,7 +494,7 @@ class GetClauses(
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
@@ -740,7 +740,7 @@ class AggregateClauses(
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
@@ -753,7 +753,7 @@ class AggregateClauses(
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,
@@ -777,7 +777,7 @@ class AggregateClauses(
     def with_hybrid(
         self: Query[
             _Self,
-            checks.TakesHybridKeywords[_Keywords],
+            checks.TakesKeywords[_Keywords],
             checks.TakesHybrid[_Vector, _Targets, _Search, _Operator, _Fusion],
         ],
         query: str,

@@ -10,7 +10,6 @@ from collections.abc import Iterator, Sequence
 from typing import Any, Generic, Literal, Never, Protocol, TypeAlias, TypeVar
 
 from typing_extensions import TypeAliasType
-from weaviate_graphql.arguments import Arguments
 
 from weaviate.aio.query import AsyncAggregateBuilder, AsyncGetBuilder
 from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
@@ -26,9 +25,13 @@ from weaviate.classes.computed import Unchecked
 from weaviate.classes.expressions import Condition, Filterable, Ordering, Sized
 from weaviate.classes.queries import Aggregated, TypedAggregate, TypedAggregateQuery, TypedGet, TypedGetQuery
 from weaviate.classes.record import Model, Ref, VectorNames
+from weaviate.classes.released_queries import Aggregate as Aggregate
+from weaviate.classes.released_queries import AsyncAggregate as AsyncAggregate
+from weaviate.classes.released_queries import AsyncGet as AsyncGet
+from weaviate.classes.released_queries import Get as Get
 from weaviate.gql.aggregate import AggregateBuilder
 from weaviate.gql.get import GetBuilder, LinkTo
-from weaviate.types import AnyDict, ClassName, JsonObject
+from weaviate.types import ClassName, JsonObject
 
 class TenantMissing:
     """The class is multi-tenant: add `with_tenant` or `tenant=`, or use `client.with_options(tenant=...)`."""
@@ -42,13 +45,7 @@ class UnknownClassOrProperty:
 _State_co = TypeVar("_State_co", bound=TenantMissing, covariant=True)
 _Class = TypeVar("_Class", bound=Model)
 _Name = TypeVar("_Name", bound=str)
-_Property = TypeVar("_Property", bound=str)
 _Vector = TypeVar("_Vector", bound=str)
-_Keywords = TypeVar("_Keywords")
-_Text = TypeVar("_Text")
-_Where = TypeVar("_Where")
-_Unfit = TypeVar("_Unfit")
-_Sort = TypeVar("_Sort")
 _Row = TypeVar("_Row")
 _Other = TypeVar("_Other", bound=str)
 _Written_co = TypeVar("_Written_co", covariant=True)
@@ -184,34 +181,6 @@ class TypedAggregateClauses(
 class ClassWithTenants(Protocol[_Class, _Vector]):
     def __tenant__(self) -> str: ...
     def __vector_names__(self) -> VectorNames[_Class, _Vector]: ...
-
-class _EarlierArguments(Arguments[_Vector]):
-    aggregate_argument: str
-    get_argument: str
-    provider_options: AnyDict
-
-class _EarlierNames(Names[_Where, _Unfit, _Property, _Sort, _Text, _Keywords]):
-    if MYPY:  # it took any name there
-        hybrid_keywords: Any
-
-_GetChecks: TypeAlias = Checks[
-    _EarlierNames[_Where, _Unfit, _Property, _Sort, _Text, _Keywords], _EarlierArguments[_Vector]
-]
-_AggregateChecks: TypeAlias = Checks[
-    _EarlierNames[_Where, _Unfit, _Property, Never, Never, _Keywords], _EarlierArguments[_Vector]
-]
-Get: TypeAlias = GetByName[
-    _State_co, _Name, _Row, _GetChecks[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector]
-]
-Aggregate: TypeAlias = AggregateByName[
-    _State_co, _Name, _Row, _AggregateChecks[_Where, _Unfit, _Property, _Keywords, _Vector]
-]
-AsyncGet: TypeAlias = AsyncGetByName[
-    _State_co, _Name, _Row, _GetChecks[_Where, _Unfit, _Property, _Sort, _Text, _Keywords, _Vector]
-]
-AsyncAggregate: TypeAlias = AsyncAggregateByName[
-    _State_co, _Name, _Row, _AggregateChecks[_Where, _Unfit, _Property, _Keywords, _Vector]
-]
 
 # Only the stubs that version 0.4.0 generated use the rest.
 

@@ -46,7 +46,6 @@ class Names(Generic[_Where, _Unfit, _Property, _Sort, _Text, _Keywords]):
     sort: _Sort
     text: _Text
     keywords: _Keywords
-    hybrid_keywords: _Keywords
 
 class Query(Protocol[_Self_co, _Names_co, _Arguments_co]):
     """The `self` of a clause. The first parameter stands for `Self`, which can't be used beside such an annotation."""
@@ -109,9 +108,6 @@ class TakesText(Protocol[_T]):
 
 class TakesKeywords(Protocol[_T]):
     keywords: _T
-
-class TakesHybridKeywords(Protocol[_T]):
-    hybrid_keywords: _T
 
 # Members of `Arguments`
 
