@@ -35,7 +35,8 @@ def properties_of_a_class_are_expressions() -> None:
     assert_type(Article.word_count, IntExpression[Article])
     assert_type(Article.published_at, DateExpression[Article])
     assert_type(Article.tags, ListExpression[Article, str])
-    assert_type(Article.details, ObjectExpression[Article, ArticleDetails])
+    details: ObjectExpression[Article, ArticleDetails] = Article.details  # a subclass has its properties
+    assert_type(details.name, str)
     assert_type(Article.details.only(ArticleDetails.isbn), Selectable[Article])
     assert_type(Article.title.length, Comparable[Article, int])
     assert_type(Article.title == "x", Condition[Article])
