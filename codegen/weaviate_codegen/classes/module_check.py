@@ -38,6 +38,8 @@ class _Declared:
                 self.settings = json.loads(str(text))
             case ast.FunctionDef() | ast.If() | ast.Assign([ast.Name("additional")]):
                 pass
+            case ast.AnnAssign(ast.Name("uuid"), ast.Attribute(attr="ObjectUuid")):  # modules before 0.6.0 lack it
+                pass
             case _:
                 self.rest.append(ast.dump(line))
 
