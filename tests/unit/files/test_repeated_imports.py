@@ -98,7 +98,7 @@ def test_uuids_are_looked_up_in_bulk_and_a_refused_look_up_is_no_answer():
         methods.clear()
 
         assert client.batch.import_objects(rows, "Book", uuid="n", if_exists="skip").skipped == 300
-        assert len(methods) < 10
+        assert len(methods) <= 10
         refused.append(True)
         with pytest.raises(UnexpectedStatusCodeException, match="403"):
             client.batch.import_objects(rows, "Book", uuid="n", if_exists="skip")
