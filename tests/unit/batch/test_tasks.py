@@ -1,6 +1,7 @@
 """`AsyncClient.batch`: tasks that share a batch, are cancelled, or run in several event loops."""
 
 import asyncio
+import gc
 import itertools
 import random
 import time
@@ -23,6 +24,13 @@ from weaviate.util import generate_uuid5
 
 ID = "6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11"
 FAULTS = ("500 stored", "500", "reset stored", "reset", "timeout stored", "timeout", "refused", "short", "422")
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _collect_abandoned_tasks():
+    """asyncio logs a pending task when it is collected, which must not happen in a later test of the log."""
+    yield
+    gc.collect()
 
 
 class Server:

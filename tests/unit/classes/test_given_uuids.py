@@ -74,7 +74,7 @@ def test_an_object_is_stored_under_its_uuid(write, client, caplog):
 
     assert stored(client, Category) == {UUID: {"name": "Sea"}}
     assert stored(client, Note) == {OTHER: {"content": "Tides"}}
-    assert caplog.messages == []
+    assert [each.message for each in caplog.records if each.name.startswith("weaviate")] == []
 
 
 @pytest.mark.parametrize("container", [list, iter])
@@ -180,7 +180,7 @@ def test_a_property_gives_the_uuids_of_its_name_without_a_warning(rows, client, 
     assert stored(client, Article) == {uuid: {"wordCount": 4, "title": "Second"}}
     client.batch.update_objects(Article, ROWS[rows]("Third", tmp_path), uuid=Article.word_count)
     assert stored(client, Article) == {uuid: {"wordCount": 4, "title": "Third"}}
-    assert caplog.messages == []
+    assert [each.message for each in caplog.records if each.name.startswith("weaviate")] == []
 
 
 @pytest.mark.parametrize(
