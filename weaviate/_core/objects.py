@@ -49,7 +49,7 @@ def vectors_of(item: Mapping[str, Any]) -> JsonObject:
     return {name: vector for name, vector in vectors.items() if vector is not None and len(vector)}
 
 
-def with_twin(item: JsonObject) -> JsonObject:
+def with_default_vector(item: JsonObject) -> JsonObject:
     """Return an object of the REST API that has its vector `default` as `vector` too, where v3 programs read it."""
     vector = section(item, "vectors").get(DEFAULT_VECTOR)
     return item if vector is None else item | {"vector": vector}

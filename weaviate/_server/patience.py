@@ -93,7 +93,7 @@ class Patience:
         """End the waits of all workers, because nobody needs their results any more."""
         self._is_over = True
 
-    def repeat(self, attempt: Callable[[], Flow[T]], class_name: str | None = None) -> Flow[T]:
+    def retry_flow(self, attempt: Callable[[], Flow[T]], class_name: str | None = None) -> Flow[T]:
         """Run a flow that is safe to repeat, again after each error that passes."""
         attempts = Attempts(class_name)
         while True:
@@ -106,8 +106,8 @@ class Patience:
                 self.saw_response()
                 return result
 
-    def insist(self, attempt: Callable[[], Flow[T]]) -> Flow[T]:
-        """`repeat` for a job that needs all nodes, and that may leave a class unavailable if it gives up.
+    def retry_any_error(self, attempt: Callable[[], Flow[T]]) -> Flow[T]:
+        """`retry_flow` for a job that needs all nodes, and that may leave a class unavailable if it gives up.
 
         A ready node fails in many ways while another one restarts. So every failure but a refusal is worth the waits,
         whatever `Retry` the program has. An attempt that gets further calls `saw_response`, and they start anew.
@@ -135,7 +135,7 @@ class Patience:
                 self.saw_response()
                 return result
 
-    def outlast(self, flow: Flow[T]) -> Flow[T]:
+    def retry_requests(self, flow: Flow[T]) -> Flow[T]:
         """Run a flow once. Each of its requests is sent again after an error that passes, if that is safe."""
         return intercept(flow, self._send)
 

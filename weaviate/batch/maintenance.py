@@ -186,7 +186,7 @@ class Deletion:
         deleted: list[JsonObject] = []
         number, patience = 0, Patience(self.connection, "the deletion")
         while True:
-            answer = yield from patience.repeat(self.once, self.class_name)
+            answer = yield from patience.retry_flow(self.once, self.class_name)
             if not 0 < _count(answer, "successful") < _count(answer, "matches"):
                 return _with_deleted(_with_rest_failed(answer), number, deleted)
             number += _count(answer, "successful")

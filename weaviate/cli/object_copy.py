@@ -79,7 +79,7 @@ class Side:
 
     def run(self, flow: Callable[P, Flow[T]], *arguments: P.args, **options: P.kwargs) -> T:
         """Run a flow for the schema, which the leader answers."""
-        return self.connection.run(self.patience.repeat(partial(flow, *arguments, **options)))
+        return self.connection.run(self.patience.retry_flow(partial(flow, *arguments, **options)))
 
 
 class ClassEnd:
@@ -92,7 +92,7 @@ class ClassEnd:
 
     def run(self, flow: Callable[P, Flow[T]], *arguments: P.args, **options: P.kwargs) -> T:
         """Run a flow for objects, which may need any node."""
-        return self._side.connection.run(self._side.patience.insist(partial(flow, *arguments, **options)))
+        return self._side.connection.run(self._side.patience.retry_any_error(partial(flow, *arguments, **options)))
 
     def replica_problem(self) -> str | None:
         """Let the server repair replicas that are behind. Return why they may still differ."""

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, Generic, Self, TypeVar, cast
 
 from weaviate._core.arguments import check_minimum, check_type, count_text
 from weaviate._core.imports import optional_package
-from weaviate._core.objects import as_array, with_each_vector, with_twin
+from weaviate._core.objects import as_array, with_default_vector, with_each_vector
 from weaviate._core.terminal import is_shown, progress_bar
 from weaviate.connect.flow import BackgroundTasks, BackgroundThreads
 from weaviate.data.arrow_columns import unpacked
@@ -69,7 +69,7 @@ class ObjectBatch(Generic[T]):
         objects = (
             [with_each_vector(item, as_array) for item in self._objects] if self._arrays else unpacked(self._objects)
         )
-        return [with_twin(item) for item in objects] if self._columns.has_twin else objects
+        return [with_default_vector(item) for item in objects] if self._columns.has_twin else objects
 
     def to_arrow(self) -> ArrowTable:
         """Return a `pyarrow.Table` with the columns `id`, the properties, and `vector` or `vectors.NAME`."""

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import DEFAULT_VECTOR
 from weaviate._core.definitions import has_only_default_vector, section
-from weaviate._core.objects import as_array, with_each_vector, with_twin
+from weaviate._core.objects import as_array, with_default_vector, with_each_vector
 from weaviate._server.catalog import Catalog
 from weaviate._server.objects import found_object
 from weaviate.exceptions import UnexpectedStatusCodeException
@@ -87,7 +87,7 @@ def mark_stored(data_object: object, uuid: str, tenant: str | None = None) -> No
         mark(cast("Model", data_object), uuid, tenant)
 
 
-def with_twins(page: list[JsonObject], connection: BaseConnection) -> Flow[list[JsonObject]]:
+def page_with_default_vectors(page: list[JsonObject], connection: BaseConnection) -> Flow[list[JsonObject]]:
     """Return objects that were read, with `vector` where the only vector of their class is `default`."""
     names = {item["class"] for item in page if section(item, "vectors").keys() == {DEFAULT_VECTOR}}
     for name in sorted(names):
@@ -96,7 +96,7 @@ def with_twins(page: list[JsonObject], connection: BaseConnection) -> Flow[list[
             definition = yield from catalog.recent_class(name, fresh=True)
             if definition and not has_only_default_vector(definition):
                 names.remove(name)
-    return [with_twin(item) if item["class"] in names else item for item in page] if names else page
+    return [with_default_vector(item) if item["class"] in names else item for item in page] if names else page
 
 
 def read_as(
@@ -113,7 +113,7 @@ def read_as(
         from weaviate.data.tenant_list import vectors_after_refusal
 
         found = yield from vectors_after_refusal(connection, read, include, tenant, error)
-    page = yield from with_twins([] if found is None else [found], connection)
+    page = yield from page_with_default_vectors([] if found is None else [found], connection)
     return next(iter(typed_page(class_name, page, tenant, arrays=connection.returns_arrays)), None)
 
 
@@ -129,7 +129,9 @@ def list_as(
         from weaviate.data.tenant_list import list_by_query, unless_refused
 
         page = yield from unless_refused(list_by_query(connection, operation.query), error)
-    listed = yield from with_twins(with_tenant((page or {}).get("objects") or [], tenant, connection), connection)
+    listed = yield from page_with_default_vectors(
+        with_tenant((page or {}).get("objects") or [], tenant, connection), connection
+    )
     found = typed_page(class_name, listed, tenant, arrays=connection.returns_arrays)
     if isinstance(class_name, type):
         return found

@@ -20,7 +20,7 @@ from weaviate.connect.fallback import Fallback
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns, unpacked
 from weaviate.data.object_messages import can_search, search_objects
-from weaviate.data.object_origin import with_tenant, with_twins
+from weaviate.data.object_origin import page_with_default_vectors, with_tenant
 from weaviate.data.tenant_list import TenantPager
 from weaviate.data.uuid_ranges import END, UuidRange
 from weaviate.exceptions import (
@@ -125,7 +125,7 @@ class ObjectReader:
 
     def read(self, part: UuidRange) -> Flow[Page]:
         """Return the first objects of a range, ordered by uuid. Waits for a restart."""
-        return self.patience.repeat(partial(self._read_reconciled, part), self.name)
+        return self.patience.retry_flow(partial(self._read_reconciled, part), self.name)
 
     def next_page(self) -> Flow[list[JsonObject]]:
         """Return the objects behind those of the last call, and none at the end."""
@@ -333,11 +333,13 @@ class Cursor(ObjectReader):
         """Return the next objects, and none at the end."""
         if self._where is None:
             listed = partial(self._reconciled, partial(self._list, self._pager.after))
-            page = yield from self.patience.repeat(listed, self.name)
+            page = yield from self.patience.retry_flow(listed, self.name)
         else:
             page = yield from self._next_matches()
         if self._parts is not None:
-            page = yield from self.patience.repeat(partial(with_twins, page, self._connection), self.name)
+            page = yield from self.patience.retry_flow(
+                partial(page_with_default_vectors, page, self._connection), self.name
+            )
         return with_tenant(page, self.tenant, self._connection)
 
     def _list(self, after: str) -> Flow[list[JsonObject]]:
@@ -354,7 +356,7 @@ class Cursor(ObjectReader):
             page = yield from self.next_page()
         while page and self._has_only_uuids:
             listed = partial(self._pager.listed, [item["id"] for item in page], self._parts)
-            if objects := (yield from self.patience.repeat(listed, self.name)):
+            if objects := (yield from self.patience.retry_flow(listed, self.name)):
                 return objects
             page = yield from self.next_page()  # all of these were deleted meanwhile
         return sorted(unpacked(page), key=lambda item: item["id"])

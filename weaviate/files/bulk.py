@@ -150,7 +150,7 @@ async def _with_linked_rows(run: BulkImport, function: Callable[[], T]) -> T:
 
 def _outlasting(engine: Engine, flow: Flow[None]) -> Flow[None]:
     """Let the requests for the class and for older uuids wait for a restart, as those with objects do."""
-    return engine.patience.outlast(flow) if engine.patience else flow
+    return engine.patience.retry_requests(flow) if engine.patience else flow
 
 
 def _is_of_the_source(error: BaseException) -> bool:

@@ -115,7 +115,7 @@ def update_objects(connection: Connection, arguments: UpdateArguments) -> Update
     """Run an update in threads. Rows are read in the thread of the caller."""
 
     def ask(flow: Flow[None]) -> None:
-        connection.run(patience.outlast(flow))
+        connection.run(patience.retry_requests(flow))
 
     threads, patience = BackgroundThreads[_Lane](connection.drive), Patience(connection, "the update")
     rows = _rows_of(connection, arguments)
@@ -144,7 +144,7 @@ async def update_objects_async(connection: AsyncConnection, arguments: UpdateArg
     """`update_objects` for asyncio."""
 
     async def ask(flow: Flow[None]) -> None:
-        await connection.run(patience.outlast(flow))
+        await connection.run(patience.retry_requests(flow))
 
     tasks, patience = BackgroundTasks[_Lane](connection.drive), Patience(connection, "the update")
     rows = _rows_of(connection, arguments)

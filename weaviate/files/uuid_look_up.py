@@ -83,9 +83,9 @@ class UuidLookUp:
         if not (apis.has_graphql or apis.allows_messages):
             return False
         try:
-            yield from self._patience.repeat(partial(self._queries.among, name, tenant, [uuid]), name)
+            yield from self._patience.retry_flow(partial(self._queries.among, name, tenant, [uuid]), name)
             if self._has_replicas(destination):
-                yield from self._patience.repeat(partial(self._dry_run, name, tenant, [uuid]), name)
+                yield from self._patience.retry_flow(partial(self._dry_run, name, tenant, [uuid]), name)
         except WeaviateBaseError as error:
             if may_pass(error):
                 raise
@@ -96,7 +96,7 @@ class UuidLookUp:
         """Return an object, or None if it does not exist."""
         name = destination.class_name
         get = partial(get_object, uuid, name, consistency_level=self._level, tenant=destination.tenant)
-        return self._patience.repeat(lambda: when_loaded(name, get()), name)
+        return self._patience.retry_flow(lambda: when_loaded(name, get()), name)
 
     def exists_after_all(self, name: str, tenant: str | None, uuid: str) -> Flow[bool]:
         """Return True if an object exists that a request at the level of the writes did not find.
@@ -123,7 +123,7 @@ class UuidLookUp:
         apis, found = self._connection.apis, None
         try:
             if self._may_query and (apis.has_graphql or apis.allows_messages):
-                found = yield from self._patience.repeat(partial(self._queries.among, name, tenant, uuids), name)
+                found = yield from self._patience.retry_flow(partial(self._queries.among, name, tenant, uuids), name)
         except (ResponseCannotBeDecodedException, UnexpectedStatusCodeException, WeaviateGraphQLError) as error:
             if is_tenant_missing(str(error)):  # the first objects may create it
                 return set()
@@ -142,7 +142,7 @@ class UuidLookUp:
         try:
             with suppress(WeaviateGraphQLError, UnexpectedStatusCodeException):
                 if self._may_compare:
-                    return (yield from self._patience.repeat(partial(self._dry_run, name, tenant, uuids), name))
+                    return (yield from self._patience.retry_flow(partial(self._dry_run, name, tenant, uuids), name))
         except ComparisonRefusedError as refusal:
             self._may_compare = False
             _LOG.warning(
@@ -167,7 +167,7 @@ class UuidLookUp:
         return found.intersection(uuids)
 
     def _one_by_one(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
-        return self._patience.repeat(partial(self._by_heads, name, tenant, uuids), name)
+        return self._patience.retry_flow(partial(self._by_heads, name, tenant, uuids), name)
 
     def _by_heads(self, name: str, tenant: str | None, uuids: list[str]) -> Flow[set[str]]:
         first = yield from self._head(name, tenant, uuids[0])

@@ -61,10 +61,10 @@ def apply_schema(
 ) -> Steps[MigrationPlan]:
     """Make a plan, carry it out if it is confirmed, and return it."""
     patience = Patience(connection, "the schema change")
-    catalog = yield from connection.steps(patience.repeat(read_inventory))
+    catalog = yield from connection.steps(patience.retry_flow(read_inventory))
     classes = under_aliases(classes, catalog)
     try:
-        plan = yield from connection.steps(patience.insist(partial(read_plan, connection, classes, options)))
+        plan = yield from connection.steps(patience.retry_any_error(partial(read_plan, connection, classes, options)))
     except SERVER_ERRORS as error:
         if unfinished := ", ".join(each.name for each in classes if has_checkpoint_class(each.name, catalog)):
             error.add_note(
@@ -83,7 +83,7 @@ def apply_schema(
             PLAN_LOG.warning("%s: %s", each.name, printable(text))
     if not plan:
         return plan
-    catalog = yield from connection.steps(patience.repeat(read_inventory))
+    catalog = yield from connection.steps(patience.retry_flow(read_inventory))
     execution = _Execution(connection, patience, classes, options, catalog)
     again = yield from execution.run([each for each in plan.classes if each])
     return plan if again is None else (yield from apply_schema(connection, again, options)) or plan
@@ -117,7 +117,7 @@ class _Execution:
         except BaseException as error:
             with suppress(*SERVER_ERRORS):  # the first error says more
                 waits = isinstance(error, Exception)  # Ctrl-C and a canceled task don't
-                yield from self._connection.steps(self._patience.insist(self._stop) if waits else self._stop())
+                yield from self._connection.steps(self._patience.retry_any_error(self._stop) if waits else self._stop())
             notes = [note for each in self._unfinished.values() if (note := each.describe())]
             if isinstance(error, MigrationError) and notes:
                 raise MigrationError(" ".join([f"{error.args[0].rstrip('.')}.", *notes]), error.failed) from None
@@ -128,20 +128,20 @@ class _Execution:
     def _run(self, plans: Sequence[ClassPlan]) -> Flow[list[WantedClass] | None]:
         patience = self._patience
         for plan in plans:
-            yield from patience.insist(partial(self._take_over, plan))
+            yield from patience.retry_any_error(partial(self._take_over, plan))
         switched = [plan for plan in plans if plan.is_switched]
         for plan in switched:  # these are unavailable, so they are first
-            yield from patience.insist(self._unfinished[plan.name].finish_switch)
+            yield from patience.retry_any_error(self._unfinished[plan.name].finish_switch)
         yield from self._clean_up(switched)
         if any(plan.order and plan.order.request != self._wanted[plan.name].digest for plan in switched):
             return list(self._wanted.values())
         copied = [plan for plan in plans if plan.order and not plan.is_switched]
         for order in filter(None, (plan.order for plan in copied)):
-            yield from patience.insist(partial(try_conversion, order))
+            yield from patience.retry_any_error(partial(try_conversion, order))
         if self._options.switch and (refused := (yield from self._change_indexes(plans))):
-            yield from patience.insist(self._stop)
+            yield from patience.retry_any_error(self._stop)
             return list((self._wanted | {refused.name: refused}).values())
-        yield from patience.outlast(self._create_classes(plans))
+        yield from patience.retry_requests(self._create_classes(plans))
         yield from self._replace(copied)
         if self._options.switch:
             yield from self._change_by_calls(plans, copied)
@@ -151,24 +151,24 @@ class _Execution:
         patience = self._patience
         for plan in plans:
             if plan.name not in self._unfinished:
-                yield from patience.repeat(partial(self._begin, plan), plan.stored_as)
+                yield from patience.retry_flow(partial(self._begin, plan), plan.stored_as)
             replacement, wanted = self._unfinished[plan.name], self._wanted[plan.name].definition
-            # Here, status 422 is about the definition, so these two don't insist.
-            yield from patience.repeat(partial(replacement.create_copy, wanted), plan.stored_as)
-            yield from patience.insist(replacement.copy)
+            # Here, status 422 is about the definition, so these two are not retried after every error.
+            yield from patience.retry_flow(partial(replacement.create_copy, wanted), plan.stored_as)
+            yield from patience.retry_any_error(replacement.copy)
         replacements = list(self._unfinished.values())
         if self._options.backup is not None and replacements:
-            yield from patience.insist(
+            yield from patience.retry_any_error(
                 partial(write_backup, self._options.backup, [each.order for each in replacements])
             )
         elif self._options.backup is not None:
             LOG.info("No backup is written: no class is copied.")
         for each in replacements:
-            yield from patience.insist(each.look_for_writers if self._options.switch else each.release)
+            yield from patience.retry_any_error(each.look_for_writers if self._options.switch else each.release)
             if not self._options.switch:
                 LOG.info("Copied and checked. %s", each.describe())
         if self._options.switch:
-            yield from patience.insist(self._switch)
+            yield from patience.retry_any_error(self._switch)
 
     def _switch(self) -> Flow[None]:
         """Switch no class until all have passed the gate. After an error, those in use take writes during the wait."""
@@ -222,7 +222,7 @@ class _Execution:
         for plan in plans:
             wanted, is_kept = self._wanted[plan.name], plan.order is None and plan.stored_as in self._catalog.classes
             change = partial(change_indexes, plan.stored_as, wanted.definition)
-            if is_kept and (index := (yield from self._patience.repeat(change, plan.stored_as))):
+            if is_kept and (index := (yield from self._patience.retry_flow(change, plan.stored_as))):
                 return replace(wanted, refused_index=index)
         return None
 
@@ -239,8 +239,8 @@ class _Execution:
         try:
             for plan in plans:
                 wanted = self._wanted[plan.name].definition
-                yield from self._patience.repeat(partial(change_by_calls, wanted, self._version))
-                yield from self._patience.repeat(partial(check_settings, wanted, plan.name, self._version))
+                yield from self._patience.retry_flow(partial(change_by_calls, wanted, self._version))
+                yield from self._patience.retry_flow(partial(check_settings, wanted, plan.name, self._version))
         except WeaviateBaseError:
             yield from self._clean_up(copied)
             raise
@@ -251,7 +251,7 @@ class _Execution:
         kept: list[str] = []
         for plan in plans:
             try:
-                yield from self._patience.insist(self._unfinished[plan.name].clean_up)
+                yield from self._patience.retry_any_error(self._unfinished[plan.name].clean_up)
             except MigrationError as error:
                 kept.append(error.args[0].rstrip("."))
             del self._unfinished[plan.name]
