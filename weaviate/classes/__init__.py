@@ -12,8 +12,8 @@ if TYPE_CHECKING:
     from weaviate.aio.typed_queries import AsyncTypedAggregate, AsyncTypedGet
     from weaviate.classes import strict as strict
     from weaviate.classes.additional import Additional, MultiVectorAdditional
-    from weaviate.classes.expressions import Condition, Ordering, R, Selectable, Step, all_of, any_of
     from weaviate.classes.property import GeoCoordinates, PhoneNumber
+    from weaviate.classes.property_paths import R, Selectable, Step
     from weaviate.classes.queries import Aggregated, TypedAggregate, TypedAggregateQuery, TypedGet, TypedGetQuery
     from weaviate.classes.record import Model, Nested, ObjectUuid, Properties, Ref, VectorNames
     from weaviate.classes.relations import Behind, NestedPath, Object, ObjectList, Path, Reference
@@ -37,6 +37,7 @@ if TYPE_CHECKING:
         UuidList,
     )
     from weaviate.classes.typed_client import client_name, unchecked
+    from weaviate.classes.typed_conditions import Condition, Ordering, all_of, any_of
     from weaviate.classes.verify import Verifier, differences
 
 __all__ = [
@@ -98,13 +99,14 @@ if not TYPE_CHECKING:  # type checkers would accept any name
     _getattr, __dir__ = lazy_names(
         __name__,
         additional=["Additional", "MultiVectorAdditional"],
-        expressions=["Condition", "Ordering", "R", "Selectable", "Step", "all_of", "any_of"],
         property=["GeoCoordinates", "PhoneNumber"],
+        property_paths=["R", "Selectable", "Step"],
         queries=["Aggregated", "TypedAggregate", "TypedAggregateQuery", "TypedGet", "TypedGetQuery"],
         record=["Model", "Nested", "ObjectUuid", "Properties", "Ref", "VectorNames"],
         relations=["Behind", "NestedPath", "Object", "ObjectList", "Path", "Reference"],
         result_classes=["pick", "require"],
         typed_client=["client_name", "unchecked"],
+        typed_conditions=["Condition", "Ordering", "all_of", "any_of"],
         verify=["Verifier", "differences"],
         scalars=__all__,  # the other names
     )

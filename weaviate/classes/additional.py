@@ -12,7 +12,8 @@ from dataclasses import dataclass
 from operator import attrgetter
 from typing import TYPE_CHECKING, Any, Generic, NamedTuple, TypeVar, cast, overload
 
-from weaviate.classes.expressions import Comparable, R, Selectable, T, UuidExpression, Value, field, group_value
+from weaviate.classes.expressions import Comparable, T, UuidExpression, Value, group_value
+from weaviate.classes.property_paths import R, Selectable, field
 from weaviate.classes.record import M, Record, additional_of, from_row, origin_of
 from weaviate.exceptions import QueryValueError
 from weaviate.warnings import Warnings
@@ -22,7 +23,8 @@ if TYPE_CHECKING:
 
     from graphql.language import SelectionNode
 
-    from weaviate.classes.expressions import ListExpression, Step
+    from weaviate.classes.expressions import ListExpression
+    from weaviate.classes.property_paths import Step
     from weaviate.classes.record import Origin
     from weaviate.classes.relations import Path
     from weaviate.types import JsonObject

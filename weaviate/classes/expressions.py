@@ -1,251 +1,49 @@
-"""Properties in queries: what can be selected, filtered, sorted and aggregated.
+"""Properties in queries, with the filters, sort orders and metrics that each data type offers.
 
-`R` is the class that a query is for. It stays the same behind references, so that type checkers refuse properties of
-other classes.
+Generated modules and pickles also look here for the names of `typed_conditions` and `property_paths`.
 """
 
 # Properties offer editors only what programs use, so the modules of this package share private members.
 # pyright: reportPrivateUsage=false
+# ruff: noqa: PLC0414
 
 from __future__ import annotations
 
 import datetime
 import uuid
 from decimal import Decimal
-from functools import reduce
 from typing import TYPE_CHECKING, Any, Generic, Literal, NoReturn, Protocol, TypeAlias, TypeVar, overload
 
 from weaviate.classes.metrics import METRICS, BooleanMetrics, DateMetrics, IntMetrics, NumberMetrics, TextMetrics
-from weaviate.classes.metrics import Metric as Metric  # noqa: PLC0414
-from weaviate.classes.metrics import Metrics as Metrics  # noqa: PLC0414
-from weaviate.classes.metrics import Occurrence as Occurrence  # noqa: PLC0414
+from weaviate.classes.metrics import Metric as Metric
+from weaviate.classes.metrics import Metrics as Metrics
+from weaviate.classes.metrics import Occurrence as Occurrence
 from weaviate.classes.property import PhoneNumber
+from weaviate.classes.property_paths import NestedStep as NestedStep
+from weaviate.classes.property_paths import R as R
+from weaviate.classes.property_paths import Selectable as Selectable
+from weaviate.classes.property_paths import Step as Step
+from weaviate.classes.property_paths import field as field
+from weaviate.classes.property_paths import own_name as own_name
+from weaviate.classes.typed_conditions import Condition as Condition
+from weaviate.classes.typed_conditions import Ordering as Ordering
+from weaviate.classes.typed_conditions import Plain as Plain
+from weaviate.classes.typed_conditions import UseHasWordsOrFieldTokenization as UseHasWordsOrFieldTokenization
+from weaviate.classes.typed_conditions import all_of as all_of
+from weaviate.classes.typed_conditions import any_of as any_of
 from weaviate.exceptions import QueryValueError
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
-
     from graphql.language import SelectionNode
 
-    from weaviate.classes.property import GeoCoordinates, TypedProperty
+    from weaviate.classes.property import GeoCoordinates
     from weaviate.types import JsonObject, SequenceNotStr
 
-R = TypeVar("R")
 T = TypeVar("T")
 T_co = TypeVar("T_co", covariant=True)
-Target_contra = TypeVar("Target_contra", contravariant=True)
 
 Boosted: TypeAlias = Any
 """A `str` such as "title^2". With that type, mypy would refuse it among the names that a class has."""
-
-
-class UseHasWordsOrFieldTokenization:
-    """In a `--strict` module, marks a filter with `==` or `!=` on a text that the server compares by words.
-
-    Write `has_words(...)` if you mean that. To compare whole values, give the property `"tokenization": "field"`.
-    """
-
-
-class Plain(UseHasWordsOrFieldTokenization):
-    """Marks all other filters. It is a subclass, so that joining both kinds gives the base."""
-
-
-if TYPE_CHECKING:
-    import typing_extensions
-
-    Kind = typing_extensions.TypeVar("Kind", bound=UseHasWordsOrFieldTokenization, default=Plain)
-    Kind_co = typing_extensions.TypeVar("Kind_co", bound=UseHasWordsOrFieldTokenization, covariant=True, default=Plain)
-else:
-    Kind = TypeVar("Kind")
-    Kind_co = TypeVar("Kind_co", covariant=True)
-
-
-class Condition(Generic[R, Kind_co]):
-    """A filter, such as `Article.word_count > 1000`. In annotations, write `Condition[Article]`.
-
-    `&` and `|` join filters and `~` negates one. They bind tighter than comparisons: `(a > 1) & (b == 2)`.
-    A parameter of type `Condition[Article, UseHasWordsOrFieldTokenization]` takes `==` on words too.
-    """
-
-    __slots__ = ("content",)
-
-    if not TYPE_CHECKING:
-
-        def __class_getitem__(cls, parameters: Any) -> Any:
-            """Allow `Condition[Article]`. Python has defaults for type parameters only from 3.13 on."""
-            given = parameters if isinstance(parameters, tuple) else (parameters,)
-            return super().__class_getitem__((*given, Plain) if len(given) == 1 else given)
-
-    def __init__(self, content: dict[str, Any]) -> None:
-        self.content = content
-
-    def __and__(self, other: Condition[R, Kind]) -> Condition[R, Kind_co | Kind]:
-        return self._join("And", other)
-
-    def __or__(self, other: Condition[R, Kind]) -> Condition[R, Kind_co | Kind]:
-        return self._join("Or", other)
-
-    def __invert__(self) -> Condition[R, Kind_co]:
-        """Negate the filter. Servers before 1.33 refuse it."""
-        return Condition({"operator": "Not", "operands": [self.content]})
-
-    def __bool__(self) -> NoReturn:
-        raise TypeError("a filter has no truth value: join filters with & and |, each comparison in parentheses")
-
-    def __repr__(self) -> str:
-        return f"<Condition {self.content}>"
-
-    def _join(self, operator: str, other: Condition[R, Kind]) -> Condition[R, Kind_co | Kind]:
-        if not isinstance(other, Condition):  # pyright: ignore[reportUnnecessaryIsInstance]
-            return NotImplemented
-        operands = [
-            operand
-            for side in (self.content, other.content)
-            for operand in (side["operands"] if side["operator"] == operator else (side,))
-        ]
-        return Condition({"operator": operator, "operands": operands})
-
-
-def all_of(conditions: Iterable[Condition[R, Kind] | None]) -> Condition[R, Kind] | None:
-    """Join filters by "and", leaving out those that are None. Without any, return None, which `with_where` ignores."""
-    given = [condition for condition in conditions if condition is not None]
-    return reduce(lambda first, second: first & second, given) if given else None
-
-
-def any_of(conditions: Iterable[Condition[R, Kind] | None]) -> Condition[R, Kind]:
-    """Join filters by "or", leaving out those that are None. `ValueError` without any, since no object would match."""
-    given = [condition for condition in conditions if condition is not None]
-    if not given:
-        raise ValueError("any_of needs at least one filter: with none, no object matches, so skip the query")
-    return reduce(lambda first, second: first | second, given)
-
-
-class Ordering(Generic[R]):
-    """A sort order, such as `Article.title.asc()`."""
-
-    __slots__ = ("content",)
-
-    def __init__(self, content: dict[str, Any]) -> None:
-        self.content = content
-
-
-class Step(Generic[R, Target_contra]):
-    """A reference followed to one of its classes."""
-
-    __slots__ = ("_collection", "_reference", "_with_typename")
-
-    def __init__(self, reference: Selectable[R], collection: str, *, with_typename: bool = False) -> None:
-        self._reference = reference
-        self._collection = collection
-        self._with_typename = with_typename
-
-    def path(self) -> list[str]:
-        """Return the path for filters, up to the class."""
-        return [*self._reference._path(), self._collection]
-
-    def path_to(self, name: str) -> list[str]:
-        """Return the path of a property after this step."""
-        return [*self.path(), name]
-
-    def describe(self) -> str:
-        """Return where such a property is, for errors."""
-        return "behind a reference"
-
-    def wrap(self, node: SelectionNode) -> SelectionNode:
-        """Return the selection of `node` behind the reference."""
-        from weaviate.gql.document import fragment_node
-
-        fragment = fragment_node(self._collection, [node])
-        selections = [field("__typename"), fragment] if self._with_typename else [fragment]
-        reference = field(self._reference._name, *selections)
-        step = self._reference._step
-        return reference if step is None else step.wrap(reference)
-
-
-class NestedStep(Step[R, Any]):
-    """The step from a nested object to its properties."""
-
-    __slots__ = ()
-
-    def __init__(self, owner: Selectable[R]) -> None:
-        super().__init__(owner, "")
-
-    def path_to(self, name: str) -> list[str]:
-        """Return the path with a dot: `["details.isbn"]`."""
-        *references, owner = self._reference._path()
-        return [*references, f"{owner}.{name}"]
-
-    def describe(self) -> str:
-        """Return where such a property is, for errors."""
-        return "in a nested object"
-
-    def wrap(self, node: SelectionNode) -> SelectionNode:
-        """Return the selection of `node` in the nested object."""
-        owner, step = field(self._reference._name, node), self._reference._step
-        return owner if step is None else step.wrap(owner)
-
-
-class Selectable(Generic[R]):
-    """A property that a query can select."""
-
-    __slots__ = ("_filter_key", "_name", "_property", "_selection", "_step")
-
-    # Only for type checkers, which refuse a property or a value of another class in `with_additional`.
-    _owner: R
-    _is_property: Any
-
-    def __init__(self, name: str, step: Step[Any, Any] | None = None, filter_key: str = "") -> None:
-        self._name = name
-        self._step = step
-        self._filter_key = filter_key
-        self._property: TypedProperty | None = None
-        self._selection: SelectionNode | None = None
-
-    def _node(self) -> SelectionNode:
-        """Return the selection, inside the references that lead to the property."""
-        node = self._selection
-        if node is None:
-            node = self._field()
-            if self._step is not None:
-                node = self._step.wrap(node)
-            self._selection = node
-        return node
-
-    def _field(self) -> SelectionNode:
-        """Return the selection of the property itself."""
-        return field(self._name)
-
-    def _path(self) -> list[str]:
-        """Return the path for filters and sorting."""
-        return [self._name] if self._step is None else self._step.path_to(self._name)
-
-    @property
-    def name(self) -> str:
-        """The name of the property on the server."""
-        return self._name
-
-    def path(self) -> list[str]:
-        """Return the path of the property, as the dicts of filters have it."""
-        return self._path()
-
-    def __repr__(self) -> str:
-        return f"<{type(self).__name__} {'.'.join(self._path())}>"
-
-    if not TYPE_CHECKING:
-
-        def __getattr__(self, name: str) -> Any:
-            """Return members by the names that they had up to version 0.3.0, without an underscore."""
-            if name in {"field", "filter_key", "kind", "node", "step", "targets"}:
-                return getattr(self, f"_{name}")
-            return object.__getattribute__(self, name)
-
-
-def own_name(property_: Selectable[Any], use: str) -> str:
-    """Return the name of a property. Raises `QueryValueError` for a nested or referenced one: a name can't tell it."""
-    if property_._step is not None:
-        place = f"{'.'.join(property_._path())} is {property_._step.describe()}"
-        raise QueryValueError(f"{place}, and {use} takes only properties of the class itself")
-    return property_._name
 
 
 def _refuse_nested(property_: Selectable[Any], reason: str) -> None:
@@ -573,13 +371,6 @@ class PhoneExpression(Value[R, PhoneNumber]):
         """Return the selection of all parts of the number."""
         parts = ("input", "defaultCountry", "countryCode", "national", "internationalFormatted", "nationalFormatted")
         return field(self._name, *map(field, (*parts, "valid")))
-
-
-def field(name: str, *selections: SelectionNode) -> SelectionNode:
-    """Return a GraphQL field."""
-    from weaviate.gql.document import field_node
-
-    return field_node(name, selections or None)
 
 
 def group_value(property_: Selectable[Any], group: JsonObject | None) -> Any:

@@ -12,11 +12,13 @@ from weaviate._core.arguments import beacon_of
 from weaviate._core.definitions import omit, section
 from weaviate._core.hints import did_you_mean
 from weaviate.classes.additional import AdditionalField
-from weaviate.classes.expressions import Condition, Filterable, Metric, Ordering, Selectable, group_value, own_name
+from weaviate.classes.expressions import Filterable, Metric, group_value
 from weaviate.classes.implied_uuids import places_without_uuid, uuid_selection, with_uuids_aside
+from weaviate.classes.property_paths import Selectable, own_name
 from weaviate.classes.record import A, Model, Origin, Ref, example_of, from_row, properties_of, uuid_of
 from weaviate.classes.relations import Path
 from weaviate.classes.result_classes import ResultReader, result_reader
+from weaviate.classes.typed_conditions import Condition, Ordering
 from weaviate.exceptions import QueryAttributeError, QueryValueError
 from weaviate.gql.aggregate import AggregateQuery
 from weaviate.gql.builder import Answer, ClassQuery, GraphQL, VectorName

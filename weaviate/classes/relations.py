@@ -10,8 +10,9 @@ from typing import TYPE_CHECKING, Any, Generic, Literal, Protocol, Self, TypeVar
 
 from weaviate._core.arguments import beacon_of, is_uuid, target_of
 from weaviate._core.hints import did_you_mean
-from weaviate.classes.expressions import Comparable, Filterable, NestedStep, R, Selectable, Step, T, field
+from weaviate.classes.expressions import Comparable, Filterable, T
 from weaviate.classes.property import MutableProperty, TypedProperty
+from weaviate.classes.property_paths import NestedStep, R, Selectable, Step, field
 from weaviate.classes.record import (
     Model,
     Nested,

@@ -15,8 +15,8 @@ from typing import TYPE_CHECKING, Annotated, Any, NamedTuple, TypeVar, Union, ca
 from weaviate._core.definitions import omit, section
 from weaviate._core.objects import with_lists
 from weaviate.classes.additional import AdditionalField
-from weaviate.classes.expressions import Selectable, field
 from weaviate.classes.property import PhoneNumber
+from weaviate.classes.property_paths import Selectable, field
 from weaviate.classes.record import Model, Record, additional_of, find_property, properties_of
 from weaviate.classes.relations import ObjectExpression, ReferenceExpression
 from weaviate.exceptions import QueryTypeError, ResultValueError

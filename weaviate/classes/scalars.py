@@ -25,7 +25,7 @@ from weaviate.classes.expressions import (
 from weaviate.classes.property import Codec, GeoCoordinates, MutableProperty, PhoneNumber, TypedProperty
 
 if TYPE_CHECKING:
-    from weaviate.classes.expressions import R
+    from weaviate.classes.property_paths import R
     from weaviate.classes.record import M, Record
     from weaviate.classes.relations import Behind
     from weaviate.types import JsonObject, SequenceNotStr

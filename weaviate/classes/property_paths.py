@@ -1,0 +1,148 @@
+"""The path from a queried class to a property, through cross-references and nested objects.
+
+`R` is the class that a query is for. It stays the same behind references, so that type checkers report properties of
+other classes.
+"""
+
+# Properties offer editors only what programs use, so the modules of this package share private members.
+# pyright: reportPrivateUsage=false
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, Generic, TypeVar
+
+from weaviate.exceptions import QueryValueError
+
+if TYPE_CHECKING:
+    from graphql.language import SelectionNode
+
+    from weaviate.classes.property import TypedProperty
+
+R = TypeVar("R")
+Target_contra = TypeVar("Target_contra", contravariant=True)
+
+
+class Step(Generic[R, Target_contra]):
+    """A reference followed to one of its classes."""
+
+    __slots__ = ("_collection", "_reference", "_with_typename")
+
+    def __init__(self, reference: Selectable[R], collection: str, *, with_typename: bool = False) -> None:
+        self._reference = reference
+        self._collection = collection
+        self._with_typename = with_typename
+
+    def path(self) -> list[str]:
+        """Return the path for filters, up to the class."""
+        return [*self._reference._path(), self._collection]
+
+    def path_to(self, name: str) -> list[str]:
+        """Return the path of a property after this step."""
+        return [*self.path(), name]
+
+    def describe(self) -> str:
+        """Return where such a property is, for errors."""
+        return "behind a reference"
+
+    def wrap(self, node: SelectionNode) -> SelectionNode:
+        """Return the selection of `node` behind the reference."""
+        from weaviate.gql.document import fragment_node
+
+        fragment = fragment_node(self._collection, [node])
+        selections = [field("__typename"), fragment] if self._with_typename else [fragment]
+        reference = field(self._reference._name, *selections)
+        step = self._reference._step
+        return reference if step is None else step.wrap(reference)
+
+
+class NestedStep(Step[R, Any]):
+    """The step from a nested object to its properties."""
+
+    __slots__ = ()
+
+    def __init__(self, owner: Selectable[R]) -> None:
+        super().__init__(owner, "")
+
+    def path_to(self, name: str) -> list[str]:
+        """Return the path with a dot: `["details.isbn"]`."""
+        *references, owner = self._reference._path()
+        return [*references, f"{owner}.{name}"]
+
+    def describe(self) -> str:
+        """Return where such a property is, for errors."""
+        return "in a nested object"
+
+    def wrap(self, node: SelectionNode) -> SelectionNode:
+        """Return the selection of `node` in the nested object."""
+        owner, step = field(self._reference._name, node), self._reference._step
+        return owner if step is None else step.wrap(owner)
+
+
+class Selectable(Generic[R]):
+    """A property that a query can select."""
+
+    __slots__ = ("_filter_key", "_name", "_property", "_selection", "_step")
+
+    # Only for type checkers, which refuse a property or a value of another class in `with_additional`.
+    _owner: R
+    _is_property: Any
+
+    def __init__(self, name: str, step: Step[Any, Any] | None = None, filter_key: str = "") -> None:
+        self._name = name
+        self._step = step
+        self._filter_key = filter_key
+        self._property: TypedProperty | None = None
+        self._selection: SelectionNode | None = None
+
+    def _node(self) -> SelectionNode:
+        """Return the selection, inside the references that lead to the property."""
+        node = self._selection
+        if node is None:
+            node = self._field()
+            if self._step is not None:
+                node = self._step.wrap(node)
+            self._selection = node
+        return node
+
+    def _field(self) -> SelectionNode:
+        """Return the selection of the property itself."""
+        return field(self._name)
+
+    def _path(self) -> list[str]:
+        """Return the path for filters and sorting."""
+        return [self._name] if self._step is None else self._step.path_to(self._name)
+
+    @property
+    def name(self) -> str:
+        """The name of the property on the server."""
+        return self._name
+
+    def path(self) -> list[str]:
+        """Return the path of the property, as the dicts of filters have it."""
+        return self._path()
+
+    def __repr__(self) -> str:
+        return f"<{type(self).__name__} {'.'.join(self._path())}>"
+
+    if not TYPE_CHECKING:
+
+        def __getattr__(self, name: str) -> Any:
+            """Return members by the names that they had up to version 0.3.0, without an underscore."""
+            if name in {"field", "filter_key", "kind", "node", "step", "targets"}:
+                return getattr(self, f"_{name}")
+            return object.__getattribute__(self, name)
+
+
+def own_name(property_: Selectable[Any], use: str) -> str:
+    """Return the name of a property. Raises `QueryValueError` for a nested or referenced one: a name can't tell it."""
+    if property_._step is not None:
+        place = f"{'.'.join(property_._path())} is {property_._step.describe()}"
+        raise QueryValueError(f"{place}, and {use} takes only properties of the class itself")
+    return property_._name
+
+
+def field(name: str, *selections: SelectionNode) -> SelectionNode:
+    """Return a GraphQL field."""
+    from weaviate.gql.document import field_node
+
+    return field_node(name, selections or None)
