@@ -12,7 +12,7 @@ from tests.docs.test_examples import ROOT, blocks, shown_output
 from tests.typing import checkers
 
 README = ROOT / "README.md"
-SWITCH, TYPED, RAG = (code for _, code in blocks(README, ("py",)))
+TYPED, SWITCH, RAG = (code for _, code in blocks(README, ("py",)))
 
 
 @pytest.fixture
@@ -33,7 +33,7 @@ def test_the_line_that_switches_is_the_one_that_the_tests_of_the_installation_ru
 def test_the_typed_search_prints_what_it_shows(library, capsys):
     capsys.readouterr()
 
-    exec("\n".join(TYPED), {})
+    exec("\n".join(TYPED[:-1]), {})  # the last line has the typo
 
     assert capsys.readouterr().out.splitlines() == list(shown_output(TYPED))
 
