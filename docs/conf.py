@@ -10,7 +10,7 @@ import gc
 import os
 import re
 from html import escape
-from importlib.resources import files
+from importlib import metadata
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -38,7 +38,7 @@ smartquotes = False  # "id" is a value
 
 html_theme = "furo"
 html_title = f"{project} {version}"
-html_static_path = ["_static", str(files("mermaidx") / "assets" / "mermaid.js")]
+html_static_path = ["_static", str(metadata.distribution("mermaidx").locate_file("mermaidx/assets/mermaid.js"))]
 html_css_files = ["site.css"]
 html_favicon = "_static/icon.svg"
 html_copy_source = False
@@ -52,6 +52,7 @@ default_role = "py:obj"
 autodoc_member_order = "bysource"
 autodoc_typehints_format = "short"
 autodoc_use_type_comments = False
+autodoc_mock_imports = ["ray"]  # `scripts/docs` does not install it
 python_use_unqualified_type_names = True
 python_display_short_literal_types = True
 maximum_signature_line_length = 88
