@@ -1,1 +1,1 @@
-"""Translate GraphQL documents to search messages, and their replies to answers."""
+"""Translate GraphQL documents to gRPC search messages, and convert the replies to GraphQL answers."""

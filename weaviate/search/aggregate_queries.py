@@ -1,4 +1,4 @@
-"""Translate `Aggregate { Article(...) { ... } }` to a message."""
+"""Translate the GraphQL query `Aggregate { Article(...) { ... } }` to a gRPC message, and read its reply."""
 
 from __future__ import annotations
 
@@ -31,15 +31,16 @@ _KINDS = {
     "boolean": _COMMON | {"percentageFalse", "percentageTrue", "totalFalse", "totalTrue"},
     "reference": _COMMON | {"pointingTo"},
 }
-"""The figures that each kind of request has. Servers take `int` for numbers and dates as well."""
+"""The metrics that each kind of aggregation request offers. Servers accept `int` for numbers and dates as well."""
 
 _FIGURES = frozenset[str]().union(*_KINDS.values())
 _DEFAULT_OCCURRENCES = 5
 _UNREAD = (("AggregateReply.took", None),)
+"""The fields of the reply that are skipped during decoding."""
 
 
 class AggregateTranslation:
-    """A query for metrics of one class. The constructor translates it, `answer()` sends it."""
+    """An `Aggregate` query for one class. The constructor builds the message, and `answer()` sends it."""
 
     def __init__(self, field: Field) -> None:
         if field.selection is None:
@@ -96,15 +97,18 @@ class AggregateTranslation:
             message["groupBy"] = {"collection": self._class_name, "property": path[0]}
 
     def answer(self) -> Flow[list[JsonObject]]:
-        """Return the metrics as GraphQL does: one result, or one for each group."""
+        """Send the message, and return the results in GraphQL's format: a single result, or one for each group."""
         return self.answer_to(self._message)
 
     def only_message(self) -> JsonObject:
-        """Return the message that `answer` sends, without the fields that add no bytes to it."""
+        """Return the message that `answer` sends, without the fields that are None or an empty list."""
         return {key: value for key, value in self._message.items() if value is not None and value != []}
 
     def answer_to(self, message: AnyDict) -> Flow[list[JsonObject]]:
-        """Send `only_message` with other values, and return what `answer` does."""
+        """Send `message`, and return the results in the same format as `answer`.
+
+        `message` is the result of `only_message`, in which a prepared query may have replaced the filter or tenant.
+        """
         reply = yield from call("Aggregate", message, _UNREAD, self._tables)
         if reply.get("singleResult") is not None:
             return [self._read(reply["singleResult"])]
@@ -133,7 +137,11 @@ class AggregateTranslation:
 
 
 def _aggregation(name: str, figures: list[Field], tables: MessageTables) -> Any:
-    """Return the request for the metrics of one property."""
+    """Return the aggregation request for the selected metrics of the property `name`.
+
+    The data type of the property is not known here, so the request has the first kind that offers all selected metrics.
+    Raises `QueryValueError` if no kind does.
+    """
     names = {figure.name for figure in figures}
     kinds = _with_new_figures(tables) if tables.additions else _KINDS
     kind = next((kind for kind, known in kinds.items() if names <= known), None)
@@ -145,20 +153,25 @@ def _aggregation(name: str, figures: list[Field], tables: MessageTables) -> Any:
         raise QueryValueError(f"no data type has all of these aggregates of {name!r}: {', '.join(sorted(names))}")
     request: JsonObject = dict.fromkeys(names - {"__typename", "topOccurrences"}, True)
     if "type" in names and kind == "int":
-        request["count"] = True  # without a figure that no objects have too, replies lack the type
+        # If no object matches, a reply has the type only if the request also asks for the count.
+        request["count"] = True
     if limits := [_occurrences(figure) for figure in figures if figure.name == "topOccurrences"]:
         request |= {"topOccurences": True, "topOccurencesLimit": max(limits)}  # the messages spell it with one r
     return {"property": name, kind: request}
 
 
 def _with_new_figures(tables: MessageTables) -> dict[str, frozenset[str]]:
-    """Return `_KINDS` with the figures that the messages have gained. Numbers and dates may have their own."""
+    """Return `_KINDS` plus the metrics that newer servers have added.
+
+    The result has separate entries for numbers and dates, because a new metric may exist for only one of these types.
+    """
     requests = tables.fields["AggregateRequestAggregation"]
     kinds = {**_KINDS, "number": _KINDS["int"], "date": _KINDS["int"] - {"mean", "sum"}}
     return {kind: known.union(tables.additions.get(requests.get(kind, ""), ())) for kind, known in kinds.items()}
 
 
 def _figure(field: Field, type_name: str, kind: str, figures: JsonObject) -> Any:
+    """Return the value of one selected metric from the reply for a property. NaN becomes None."""
     if field.name == "topOccurrences":
         items = inner_list(section(figures, "topOccurences"), "items")
         type_name = f"{type_name}TopOccurrencesObj"
@@ -171,11 +184,12 @@ def _figure(field: Field, type_name: str, kind: str, figures: JsonObject) -> Any
 
 
 def _occurrences(field: Field) -> int:
+    """Return the `limit` argument of a `topOccurrences` field, or GraphQL's default."""
     limit = Content(field.name, field.arguments).take_count("limit")
     return _DEFAULT_OCCURRENCES if limit is None else limit
 
 
 def _group_text(grouped_by: JsonObject) -> str | None:
-    """Return the common value of a group as text."""
+    """Return the value that the objects of a group share, as a string. Return None for a type that has no format."""
     formats: dict[str, Callable[[Any], str]] = {"text": str, "int": str, "boolean": json.dumps, "number": number_text}
     return next((formats[kind](value) for kind, value in grouped_by.items() if kind in formats), None)

@@ -1,6 +1,6 @@
-"""The vectors in the answer to a query: where they are, and their numbers as lists or arrays.
+"""Find the vectors in the answer to a query, and convert them to lists of floats or to numpy arrays.
 
-Rows are read with their vectors still packed, because converting many at once takes half the time.
+Vectors stay packed as bytes while the rows are read, because converting many vectors at once takes half the time.
 """
 
 from __future__ import annotations
@@ -21,7 +21,11 @@ KeyPath: TypeAlias = tuple[str, ...]
 
 
 def vector_paths(fields: Iterable[Field], parent: str = "") -> Iterator[KeyPath]:
-    """Yield the keys that lead to each selected vector, also in references and groups."""
+    """Yield the path of keys to each selected vector in the answer, including vectors in cross-references and groups.
+
+    An example of a path is `("Get", "Article", "_additional", "vector")`. `parent` is the name of the field that
+    contains `fields`.
+    """
     for field in fields:
         if parent == "_additional" and field.name == "vector":
             yield (field.key,)
@@ -32,7 +36,11 @@ def vector_paths(fields: Iterable[Field], parent: str = "") -> Iterator[KeyPath]
 
 
 def convert_vectors(data: JsonObject, paths: Iterable[KeyPath], *, arrays: bool) -> None:
-    """Replace the packed vectors in the data of an answer by lists, or all its vectors by arrays."""
+    """Convert the vectors at `paths` in the data of an answer, in place.
+
+    Vectors that are packed as bytes become lists of floats. With `arrays=True`, all vectors become numpy arrays,
+    including vectors that are already lists.
+    """
     for *keys, last in paths:
         found = [(owner, owner.get(last)) for owner in objects_at(data, keys)]
         numbers = read_all_floats([vector for _, vector in found if isinstance(vector, bytes)])
@@ -46,7 +54,10 @@ def convert_vectors(data: JsonObject, paths: Iterable[KeyPath], *, arrays: bool)
 
 
 def objects_at(data: JsonObject, keys: Iterable[str]) -> list[JsonObject]:
-    """Return the objects that some keys lead to, through lists."""
+    """Follow a path of keys from `data`, and return all dicts at its end.
+
+    If a key leads to a list, the path continues in each item of the list. Missing and null values are skipped.
+    """
     objects = [data]
     for key in keys:
         values: list[Any] = [item.get(key) for item in objects]

@@ -1,6 +1,7 @@
-"""Check the values of arguments by the generated tables, as the GraphQL API does before it answers.
+"""Check the types of query arguments against the generated GraphQL tables, as the server's GraphQL API does.
 
-Messages would cut a number to size, or take one type for another. Unknown keys and enum values are left to `Content`.
+Without this check, a gRPC message would silently truncate a number or treat a value as another type. Unknown keys and
+enum values are checked later, by `Content`.
 """
 
 from __future__ import annotations
@@ -25,25 +26,29 @@ _SCALARS: dict[str, tuple[str, Callable[[Any], bool]]] = {
     "Float": ("a finite number", lambda value: type(value) in {int, float} and abs(value) <= _LARGEST_FLOAT),
     "Int": ("a whole number of 32 bits", lambda value: type(value) is int and -(2**31) <= value < 2**31),
     "String": ("a string", lambda value: isinstance(value, str)),
-    "[Float]": ("a list of numbers", is_list),  # packing a vector checks its numbers
+    "[Float]": ("a list of numbers", is_list),  # the items are checked when the vector is packed
 }
 _CHECKED_BY_FILTERS = frozenset({"IntOrList", "TextOrList", "DateOrList"})
-"""Filters take 64 bits, and convert between numbers and strings where nothing is lost."""
+"""Types that `filters.py` checks instead. It accepts 64-bit integers, and converts values if nothing is lost."""
 
 
 def check_query(root: str, query: Field) -> None:
-    """Raise `QueryTypeError` for wrong arguments of a class below `Get` or `Aggregate`, or of its fields."""
+    """Raise `QueryTypeError` if a class query, or a field that it selects, has an invalid argument.
+
+    `root` is "Get" or "Aggregate", and `query` is the field of the class below that root.
+    """
     check_arguments(root, query.arguments)
     _check_fields(query)
 
 
 def check_arguments(root: str, arguments: Mapping[str, Any]) -> None:
-    """Raise `QueryTypeError` for wrong arguments of a class below `Get` or `Aggregate`."""
+    """Raise `QueryTypeError` if an argument of a class query has the wrong type. `root` is "Get" or "Aggregate"."""
     tables = default_checker().tables
     _check_keys(arguments, tables.GET_ARGUMENTS if root == "Get" else tables.AGGREGATE_ARGUMENTS, "")
 
 
 def _check_fields(parent: Field) -> None:
+    """Check the arguments of all fields below `parent`, and that `_additional` fields have subfields where needed."""
     additional = default_checker().tables.ADDITIONAL
     selection = parent.selection
     for field in () if selection is None else selection.every_field():
@@ -68,12 +73,16 @@ def _check_keys(given: Mapping[str, Any], types: Mapping[str, str], prefix: str)
 
 
 def check_value(value: Any, type_: str, path: str) -> None:
-    """Raise `QueryTypeError` for a value that does not have this type of the tables."""
+    """Raise `QueryTypeError` if `value` does not have the type `type_`, such as "Where" or "[String]".
+
+    `type_` is written as in the generated tables. `path` names the value in the error message.
+    """
     _check_for(type_)(value, path)
 
 
 @cache
 def _check_for(type_: str) -> _Check:
+    """Return a function that checks a value against a type of the tables. An unknown type accepts every value."""
     tables, type_ = default_checker().tables, type_.removesuffix("!")
     if type_ in _SCALARS:
         return _scalar_check(*_SCALARS[type_])
@@ -98,7 +107,7 @@ def _scalar_check(expected: str, fits: Callable[[Any], bool]) -> _Check:
 
 def _list_check(check_item: _Check) -> _Check:
     def check(value: Any, path: str) -> None:
-        for item in value if is_list(value) else [value]:  # GraphQL takes one value for a list
+        for item in value if is_list(value) else [value]:  # GraphQL accepts a single value as a list
             check_item(item, path)
 
     return check

@@ -1,4 +1,7 @@
-"""The fields that a GraphQL document selects, with variables, fragments, directives and aliases resolved."""
+"""Read the fields that a GraphQL document selects, with variables, fragments, directives and aliases resolved.
+
+`Content` then helps to translate the arguments of these fields to gRPC messages.
+"""
 
 from __future__ import annotations
 
@@ -58,52 +61,59 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 _MOST_FIELDS = 10_000
-"""The fields that fragments may add to a document. Those that use each other double it with each level."""
+"""The maximum number of fields that fragments may add to a document. Nested fragments can double it at each level."""
 
 
 class EnumName(str):
-    """A value of an enum. Unlike other strings, it is printed without quotes."""
+    """A GraphQL enum value. Unlike other strings, it is printed without quotes."""
 
     __slots__ = ()
 
 
 @dataclass(frozen=True, slots=True)
 class Selection:
-    """The fields selected of one object, sorted by their keys as servers sort them.
+    """The fields that a query selects from one object, sorted by key, which is the order in the server's answers.
 
-    `by_class` has what `... on Author {}` selects, by the name of the class.
+    `by_class` maps a class name to the selection of its fragment, such as `... on Author { name }`.
     """
 
     fields: tuple[Field, ...] = ()
     by_class: Mapping[str, Selection] = field(default_factory=dict[str, "Selection"])
 
     def of(self, class_name: str) -> Selection:
-        """Return the selection for an object of this class."""
+        """Return the selection for an object of this class, with the fragment for the class merged into `fields`."""
         if class_name not in self.by_class:
             return self
         others = {name: selection for name, selection in self.by_class.items() if name != class_name}
         return merged([replace(self, by_class=others), self.by_class[class_name]])
 
     def of_any(self) -> Selection:
-        """Return the selection for an object with one possible type. Type conditions are ignored."""
+        """Return a selection in which all fragments are merged into `fields`, regardless of their class.
+
+        Use this for an object that can have only one type.
+        """
         if not self.by_class:
             return self
         return merged([replace(self, by_class={}), *(selection.of_any() for selection in self.by_class.values())])
 
     def every_field(self) -> Iterator[Field]:
-        """Return the fields for all classes, without merging them."""
+        """Yield the direct fields and the fields of all fragments, without merging duplicates."""
         yield from self.fields
         for selection in self.by_class.values():
             yield from selection.every_field()
 
     def size(self) -> int:
-        """Return the number of fields at any depth."""
+        """Return the number of selected fields, including nested fields at any depth."""
         return sum(1 if item.selection is None else 1 + item.selection.size() for item in self.every_field())
 
 
 @dataclass(frozen=True, slots=True)
 class Field:
-    """A selected field; `key` is its alias or name. `tables` describe the messages that it is translated to."""
+    """A field that a GraphQL query selects.
+
+    `key` is the key of the field in the answer: its alias if it has one, or else its name. `selection` is None for a
+    field without subfields. `tables` describes the gRPC messages that the field is translated to.
+    """
 
     name: str
     key: str
@@ -113,22 +123,25 @@ class Field:
 
     @property
     def fields(self) -> tuple[Field, ...]:
-        """The fields that are selected below this one, whatever their type conditions."""
+        """The direct subfields of this field, including the subfields in fragments for any class."""
         return () if self.selection is None else self.selection.of_any().fields
 
 
 def select(fields: Iterable[Field], type_name: str, value_of: Callable[[Field], Any]) -> JsonObject:
-    """Return the value of each field by its key. `__typename` is the name of the type with these fields."""
+    """Build an object of the answer: a dict that maps the key of each field to `value_of(field)`.
+
+    The field `__typename` gets the value `type_name`.
+    """
     return {field.key: type_name if field.name == "__typename" else value_of(field) for field in fields}
 
 
 def select_from(values: Mapping[str, Any], fields: Iterable[Field], type_name: str) -> JsonObject:
-    """Return the selected ones of `values`, None for those that are missing."""
+    """Build an object of the answer by looking up the name of each field in `values`. A missing value becomes None."""
     return select(fields, type_name, lambda field: values.get(field.name))
 
 
 def merged(selections: Iterable[Selection]) -> Selection:
-    """Merge selections. Fields with the same key are merged too."""
+    """Merge several selections into one. Fields with the same key become one field with the subfields of both."""
     fields: dict[str, Field] = {}
     by_class: dict[str, Selection] = {}
     for selection in selections:
@@ -141,6 +154,7 @@ def merged(selections: Iterable[Selection]) -> Selection:
 
 
 def _union(first: Field, second: Field) -> Field:
+    """Merge two fields that have the same key. Raises `QueryValueError` if their names or arguments differ."""
     if first.name != second.name or first.arguments != second.arguments:
         raise QueryValueError(f"{first.key!r} is selected twice, and differently: give one of them an alias")
     if first.selection is None or second.selection is None:
@@ -151,7 +165,10 @@ def _union(first: Field, second: Field) -> Field:
 def selected_fields(
     document: DocumentNode, variables: Mapping[str, Any], operation_name: str | None, tables: MessageTables = INSTALLED
 ) -> Selection:
-    """Return the root fields of the named operation, or of the only one."""
+    """Return the root fields of the operation `operation_name`. Without a name, the document must have one operation.
+
+    Raises `QueryValueError` if the operation is missing, ambiguous or not a query.
+    """
     operations = [node for node in document.definitions if isinstance(node, OperationDefinitionNode)]
     named = [node for node in operations if node.name is not None and node.name.value == operation_name]
     chosen = named if operation_name else operations
@@ -174,12 +191,12 @@ def selected_fields(
 
 
 def document_of(roots: Iterable[Field]) -> DocumentNode:
-    """Return the document with these root fields. The reverse of `selected_fields`."""
+    """Build a GraphQL document that selects these root fields. This is the reverse of `selected_fields`."""
     return query_document(*map(node_of, roots))
 
 
 def node_of(item: Field) -> FieldNode:
-    """Return the node of a field."""
+    """Build the GraphQL syntax node for a field, with its alias, arguments and subfields."""
     arguments = [argument_node(name, value_node(value)) for name, value in item.arguments.items() if value is not None]
     selections = None if item.selection is None else _selection_nodes(item.selection)
     return field_node(item.name, selections, arguments=arguments, alias=None if item.key == item.name else item.key)
@@ -191,7 +208,7 @@ def _selection_nodes(selection: Selection) -> list[SelectionNode]:
 
 
 def value_node(value: Any) -> ValueNode:
-    """Return the node for the value of an argument. The reverse of `entries`."""
+    """Build the GraphQL syntax node for the Python value of an argument. Keys with the value None are left out."""
     if is_mapping(value):
         return object_node((key, value_node(item)) for key, item in value.items() if item is not None)
     if is_list(value):
@@ -200,6 +217,8 @@ def value_node(value: Any) -> ValueNode:
 
 
 class _Reader:
+    """Converts the syntax nodes of a document to a `Selection`, and resolves fragments, directives and variables."""
+
     def __init__(
         self, fragments: Mapping[str, FragmentDefinitionNode], variables: Mapping[str, Any], tables: MessageTables
     ) -> None:
@@ -235,6 +254,7 @@ class _Reader:
         )
 
     def _spread(self, name: str) -> Selection:
+        """Return the selection of the named fragment. Each fragment is resolved once and then cached."""
         if name not in self._fragments:
             raise QueryValueError(f"the fragment {name!r} is not defined")
         if name in self._open:
@@ -251,14 +271,16 @@ class _Reader:
         return selection
 
     def _typed(self, condition: NamedTypeNode | None, node: SelectionSetNode) -> Selection:
+        """Return the selection of a fragment, stored under the class that its type condition names."""
         selection = self.selection(node)
         if condition is None or not (selection.fields or selection.by_class):
             return selection
-        # Servers call the type of a class `String` `_String`; no class has a name that begins with _.
+        # The server names the GraphQL type of a class `String` `_String`. A class name never begins with "_".
         name = condition.name.value.lstrip("_")
         return Selection((), {name: selection.of(name)})
 
     def _includes(self, directive: DirectiveNode) -> bool:
+        """Return False if an `@include` or `@skip` directive excludes its field or fragment."""
         name, arguments = directive.name.value, entries(directive.arguments or (), self._variables)
         if name not in {"include", "skip"} or len(arguments) != 1 or type(arguments.get("if")) is not bool:
             raise QueryValueError(f"the directive @{name} is invalid: use @include or @skip, with (if: true) or false")
@@ -266,7 +288,10 @@ class _Reader:
 
 
 def entries(nodes: Sequence[ArgumentNode | ObjectFieldNode], variables: Mapping[str, Any]) -> JsonObject:
-    """Return the values of arguments, or of the fields of an input object, in plain Python."""
+    """Convert argument nodes, or the field nodes of an input object, to a dict of plain Python values.
+
+    Raises `QueryValueError` if a name occurs twice, or if a variable has no value.
+    """
     values = {item.name.value: _literal(item.value, variables) for item in nodes}
     if len(values) < len(nodes):
         ((name, _),) = Counter(item.name.value for item in nodes).most_common(1)
@@ -275,8 +300,9 @@ def entries(nodes: Sequence[ArgumentNode | ObjectFieldNode], variables: Mapping[
 
 
 def _literal(node: ValueNode, variables: Mapping[str, Any]) -> Any:
-    """Return the value of a node in plain Python."""
-    if isinstance(node, IntValueNode) and len(node.value) < 400:  # longer ones are infinite, and `int` may refuse them
+    """Convert a GraphQL value node to a plain Python value. A variable is replaced by its value."""
+    # `int()` raises ValueError for very long numbers. They are converted with `float()` below, which gives infinity.
+    if isinstance(node, IntValueNode) and len(node.value) < 400:
         return int(node.value)
     if isinstance(node, ObjectValueNode):
         return entries(node.fields, variables)
@@ -300,9 +326,11 @@ def _variable(name: str, variables: Mapping[str, Any]) -> Any:
 
 @dataclass(frozen=True, slots=True)
 class Untranslated:
-    """Stands in a message for a key that may be a new field, or with `is_choice` for what may be a new enum value.
+    """A placeholder in a message for an unknown key, which may be a field that a newer server has added.
 
-    `new_fields.completed` converts it, or raises `error` if this message has no such thing.
+    With `is_choice=True`, the placeholder stands for an unknown enum value instead. `new_fields.completed` later
+    replaces the placeholder with the converted `value`, or raises `error` if the message has no such field or enum
+    value.
     """
 
     path: str
@@ -312,9 +340,12 @@ class Untranslated:
 
 
 class Content:
-    """The keys of an argument. A `with` block must take each of them, or it raises an error for the unknown ones.
+    """The keys and values of a query argument, which the translation consumes one by one with the `take` methods.
 
-    Servers ignore the fields of a message that they don't know, so a forgotten key would give a wrong result.
+    At the end of a `with` block, a key that was not taken raises `QueryTypeError`. Otherwise the key would be dropped
+    silently, and the query would return a wrong result. A key with the value None counts as missing.
+
+    `is_class=True` marks the arguments of a class query, whose name is left out of the paths in error messages.
     """
 
     def __init__(self, name: str, content: Any, tables: MessageTables = INSTALLED, *, is_class: bool = False) -> None:
@@ -329,38 +360,45 @@ class Content:
         return key in self._rest
 
     def among(self, keys: Container[str]) -> list[str]:
-        """Return those of the keys that are given and not yet taken."""
+        """Return the keys that are in `keys`, were given, and have not been taken yet."""
         return [key for key in self._rest if key in keys]
 
     def left(self) -> list[str]:
-        """Return the keys that are not yet taken."""
+        """Return the keys that have not been taken yet."""
         return list(self._rest)
 
     def take(self, key: str) -> Any:
-        """Return the value of a key, None if it is missing."""
+        """Remove a key and return its value. Return None if the key is missing."""
         return self._rest.pop(key, None)
 
     def take_int(self, key: str) -> int | None:
-        """Return the value of a key that must be a whole number."""
+        """Remove a key and return its value, or None if it is missing. Raises `QueryTypeError` for a non-integer."""
         value = self.take(key)
         if value is not None and type(value) is not int:
             raise QueryTypeError(f"{self.name}.{key} must be a whole number, {value!r} was given")
         return value
 
     def take_count(self, key: str) -> int | None:
-        """Return the value of a key for a field without a sign."""
+        """Remove a key and return its value, or None if it is missing. The value must be between 0 and 2**31 - 1."""
         value = self.take_int(key)
         if value is not None and not 0 <= value < 2**31:
             raise QueryValueError(f"{self.name}.{key} is {value}: it must be between 0 and {2**31 - 1}")
         return value
 
     def take_list(self, key: str) -> list[Any]:
-        """Return the value of a key as a list. A single value becomes a list, as in GraphQL."""
+        """Remove a key and return its value as a list, which is empty if the key is missing.
+
+        A single value is wrapped in a list, as in GraphQL.
+        """
         value = self.take(key)
         return [] if value is None else value if is_list(value) else [value]
 
     def take_choice(self, key: str, choices: Mapping[str, str], *, required: bool = False) -> Any:
-        """Return what `choices` has for the value of a key, None if it is missing."""
+        """Remove a key that has an enum value, and return `choices[value]`. Return None if the key is missing.
+
+        Raises `QueryValueError` if the value is not in `choices`, or if a `required` key is missing. For a value that a
+        newer server may know, the result is an `Untranslated` placeholder.
+        """
         value = self.take(key)
         if (required or value is not None) and str(value) not in choices:
             error = QueryValueError(f"{self.name}.{key} is {value!r}: it must be one of {', '.join(choices)}")
@@ -370,7 +408,10 @@ class Content:
         return None if value is None else choices[value]
 
     def take_new(self, keys: Container[str] | None = None) -> Any:
-        """Return the keys that are left and may be new fields, or are among `keys`, as a part of a message."""
+        """Remove the keys that may be fields of a newer server, and return them with `Untranslated` placeholders.
+
+        If `keys` is given, the keys in `keys` are removed instead. The result is a dict to merge into a message.
+        """
         new = list(filter(self.tables.is_addition, self._rest)) if keys is None else self.among(keys)
         return {key: Untranslated(f"{self._prefix}{key}", self.take(key), self._unknown(key)) for key in new}
 
@@ -378,17 +419,20 @@ class Content:
         return QueryTypeError(with_regeneration(f"{self.name} has no key {key!r}"))
 
     def translate(self, key: str, message_of: Callable[[Content], object]) -> Any:
-        """Return the message for the object that a key has, None if it is missing. Messages leave out None."""
+        """Remove a key whose value is an object, and translate that object to a message with `message_of`.
+
+        Return None if the key is missing. A field with the value None is left out when a message is serialized.
+        """
         value = self.take(key)
         return None if value is None else translated(f"{self._prefix}{key}", value, message_of, self.tables)
 
     def translate_each(self, key: str, message_of: Callable[[Content], T]) -> list[T]:
-        """Return a message for each object in the list that a key has."""
+        """Remove a key whose value is a list of objects, and translate each object to a message with `message_of`."""
         items = enumerate(self.take_list(key))
         return [translated(f"{self._prefix}{key}[{index}]", item, message_of, self.tables) for index, item in items]
 
     def refuse(self, key: str) -> None:
-        """Raise `GraphQLRequiredError` if this key is given, because search messages don't support it."""
+        """Remove a key that gRPC messages don't support, and raise `GraphQLRequiredError` if its value is truthy."""
         if self._rest.pop(key, None):
             raise GraphQLRequiredError(f"{self.name}.{key}")
 
@@ -401,7 +445,10 @@ class Content:
 
 
 def translated(name: str, value: Any, message_of: Callable[[Content], T], tables: MessageTables = INSTALLED) -> T:
-    """Return the message for an argument. Raises `QueryTypeError` for keys that `message_of` does not take."""
+    """Translate the value of an argument to a message by calling `message_of` with its `Content`.
+
+    Raises `QueryTypeError` for a key that `message_of` does not take, unless the key may be a field of a newer server.
+    """
     with Content(name, value, tables) as content:
         message = message_of(content)
         if tables.additions and type(message) is dict:

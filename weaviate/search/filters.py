@@ -1,4 +1,4 @@
-"""Translate `where` to the filters of a search message."""
+"""Translate a GraphQL `where` argument to the filters of a gRPC search message."""
 
 from __future__ import annotations
 
@@ -46,11 +46,11 @@ _VALUE_KEYS = frozenset({*_VALUES, "valueGeoRange"})
 _TIMES = frozenset({"_creationTimeUnix", "_lastUpdateTimeUnix"})
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 _FIRST, _LAST = -62_135_596_800_000, 253_402_300_799_999
-"""The milliseconds of the years 1 to 9999, which dates can have."""
+"""The range of a date, from the year 1 to the year 9999, in milliseconds since the Unix epoch."""
 
 
 def filter_message(where: Content) -> messages.Filters:
-    """Return the message for a filter, with its operands."""
+    """Translate a `where` filter, including its nested operands, to a `Filters` message."""
     operator = where.take_choice("operator", _OPERATORS, required=True)
     if "operands" in where:
         if keys := where.among({"path", *_VALUE_KEYS}):
@@ -71,7 +71,7 @@ def filter_message(where: Content) -> messages.Filters:
 
 
 def uuid_filter(uuids: Sequence[str], also: messages.Filters | None = None) -> messages.Filters:
-    """Return a filter for these objects, or for those of them that `also` matches."""
+    """Return a filter that matches the objects with these uuids. If `also` is given, they must match `also` too."""
     if also is not None:
         return {"operator": "OPERATOR_AND", "filters": [also, uuid_filter(uuids)]}
     values = in_both_cases(uuids)
@@ -79,13 +79,20 @@ def uuid_filter(uuids: Sequence[str], also: messages.Filters | None = None) -> m
 
 
 def _target(path: list[Any]) -> messages.FilterTarget:
-    """Return the target of a path: a property, or `["writtenBy", "Author", "name"]` through references."""
+    """Translate the path of a filter to a `FilterTarget` message.
+
+    The path is either one property name, or follows cross-references, as in `["writtenBy", "Author", "name"]`.
+    """
     if len(path) < 3:
         return {"property": "_id" if path[0] == "id" else path[0]}
     return {"multiTarget": {"on": path[0], "targetCollection": path[1], "target": _target(path[2:])}}
 
 
 def _value(field: str, value: Any, *, is_time: bool) -> Any:
+    """Return the message field for the value of a filter, such as `{"valueInt": 1}`, or `valueIntArray` for a list.
+
+    `is_time` is True for a filter on the creation time or update time of objects.
+    """
     values = value if is_list(value) else [value]
     if field == "valueInt":
         values = [_whole_number(item) for item in values]
@@ -105,7 +112,10 @@ def _whole_number(value: Any) -> int:
 
 
 def _date(value: Any) -> Any:
-    """Convert milliseconds to an RFC 3339 date, because messages accept nothing else for the times of an object."""
+    """Convert a Unix time in milliseconds to an RFC 3339 date. Any other value is returned unchanged.
+
+    In a gRPC message, a filter on the creation time or update time accepts only RFC 3339 dates.
+    """
     text = str(value)
     if not re.fullmatch("-?[0-9]{1,100}", text):
         return value
@@ -114,7 +124,7 @@ def _date(value: Any) -> Any:
 
 
 def geo_range_message(geo_range: Content) -> messages.GeoCoordinatesFilter:
-    """Return the message for `valueGeoRange`."""
+    """Translate `valueGeoRange` to a message with a latitude, a longitude and a maximum distance."""
     if "geoCoordinates" not in geo_range or "distance" not in geo_range:
         raise QueryTypeError(f"{geo_range.name} needs the keys geoCoordinates and distance")
     latitude, longitude = geo_range.translate("geoCoordinates", lambda at: (at.take("latitude"), at.take("longitude")))

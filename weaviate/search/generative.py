@@ -1,4 +1,4 @@
-"""`_additional { generate }` and `{ rerank }`: the request for a module, and its results."""
+"""Translate `_additional { generate }` and `_additional { rerank }` to gRPC messages, and read generated results."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ _METADATA: dict[str, frozenset[str]] = {
     "openai": frozenset({"usage"}),
     "xai": frozenset({"usage"}),
 }
-"""What replies tell of a call to a provider, by its name."""
+"""The metadata that a reply can have about a call to a model provider, by the name of the provider."""
 
 _PROVIDERS = frozenset({*_METADATA, "anthropic", "anyscale", "aws", "contextualai", "ollama"})
 _SPELLINGS = {"baseURL": "baseUrl", "logprobs": "logProbs", "topLogprobs": "topLogProbs"}
@@ -41,7 +41,7 @@ _ENUMS = {"reasoningEffort": "REASONING_EFFORT_", "verbosity": "VERBOSITY_"}
 
 
 def rerank_message(field: Field) -> messages.Rerank:
-    """Return the message for `rerank(property: ..., query: ...)`."""
+    """Translate the field `rerank(property: ..., query: ...)` to a message."""
     with Content("rerank", field.arguments, field.tables) as rerank:
         if not field.arguments.get("property"):
             raise QueryValueError("rerank needs the argument property: the text that the reranker reads")
@@ -51,7 +51,10 @@ def rerank_message(field: Field) -> messages.Rerank:
 
 
 def generate_message(field: Field) -> messages.GenerativeSearch:
-    """Return the message for `generate(singleResult: {...}, groupedResult: {...})`."""
+    """Translate the field `generate(singleResult: {...}, groupedResult: {...})` to a message.
+
+    Raises `GraphQLRequiredError` if the field selects metadata that gRPC replies don't have.
+    """
     selected = [item.name for item in field.fields]
     metadata = [name for name in selected if name not in _RESULTS]
     for name in metadata:
@@ -59,7 +62,7 @@ def generate_message(field: Field) -> messages.GenerativeSearch:
             raise GraphQLRequiredError(f"_additional.generate.{name}")
 
     def single(content: Content) -> JsonObject:
-        # GraphQL ignores spaces around a name, and messages take them for a part of it.
+        # GraphQL ignores the spaces in "{ title }", but the gRPC API treats them as part of the property name.
         prompt = _PLACEHOLDER.sub(lambda name: f"{{{name[1].strip()}}}", content.take("prompt") or "")
         return {"prompt": prompt, **_call(content, metadata)}
 
@@ -72,7 +75,11 @@ def generate_message(field: Field) -> messages.GenerativeSearch:
 
 
 def with_shared_settings(arguments: AnyDict) -> JsonObject:
-    """Give both kinds of generation the provider's options and `debug` of either, as servers do within one query."""
+    """Return the arguments of `generate` with settings shared between `singleResult` and `groupedResult`.
+
+    A part that has no provider options of its own gets the provider options and the `debug` flag of the other part. The
+    server's GraphQL API shares these settings in the same way.
+    """
     parts = {name: part for name, part in arguments.items() if part is not None}
     given = [item for part in parts.values() for item in part.items()]
     shared = {key: value for key, value in given if key == "debug" or is_object(value)}
@@ -80,18 +87,25 @@ def with_shared_settings(arguments: AnyDict) -> JsonObject:
 
 
 def prompt_properties(prompt: str) -> list[str]:
-    """Return the names in the braces of a single prompt."""
+    """Return the property names in the `{placeholders}` of a prompt, in order and without duplicates."""
     return list(dict.fromkeys(_PLACEHOLDER.findall(prompt)))
 
 
 def add_generated(result: FoundObject, **parts: Any) -> None:
-    """Add `single`, `grouped` or `error` to what was generated for a result. An earlier error stays."""
+    """Store a generated text or an error in the metadata of a result.
+
+    The keywords are `single`, `grouped` and `error`. A value of None is ignored, and a value that the result already
+    has is kept, so the first error wins.
+    """
     given = {name: part for name, part in parts.items() if part is not None}
     result.add_metadata(generated=given | result.metadata.get("generated", {}))
 
 
 def _call(content: Content, metadata: list[str]) -> JsonObject:
-    """Return the settings of a call: at most one provider with its options."""
+    """Return the message fields that configure a call to a model: `debug`, and the options of at most one provider.
+
+    `metadata` has the names of the providers whose metadata the query selects.
+    """
     message: JsonObject = {"debug": bool(content.take("debug"))}
     content.refuse("octoai")
     tables = content.tables
@@ -108,7 +122,7 @@ def _call(content: Content, metadata: list[str]) -> JsonObject:
 
 
 def _options(provider: str, content: Content) -> JsonObject:
-    """Return the options of a provider, except for new ones."""
+    """Translate the options of a provider. Options that a newer server has added stay in `content`."""
     new = content.tables.additions.get(content.tables.fields["GenerativeProvider"].get(provider, ""), ())
     return {_SPELLINGS.get(key, key): _option(key, content.take(key)) for key in content.left() if key not in new}
 
@@ -122,7 +136,10 @@ def _option(key: str, value: Any) -> Any:
 
 
 def generate_reader(fields: Sequence[Field], class_name: str) -> Callable[[AnyDict], JsonObject | None]:
-    """Return a function that reads the selected fields of `generate` from the metadata of a row."""
+    """Return a function that reads the selected fields of `generate` from the metadata of a result.
+
+    The function returns None if nothing was generated for the result.
+    """
 
     def read(metadata: AnyDict) -> JsonObject | None:
         generated = metadata.get("generated")
@@ -157,16 +174,19 @@ def _debug(debug: JsonObject | None) -> JsonObject | None:
 
 
 def _call_metadata(metadata: JsonObject) -> JsonObject:
-    """Return the provider's metadata of the call, under the provider's name."""
+    """Return the metadata of a model call by provider name, in GraphQL's format, which nests Cohere's under `meta`."""
     return {name: {"meta": content} if name == "cohere" else content for name, content in metadata.items()}
 
 
 _TYPES = {"debug": "Debug", "usage": "UsageMetadata"}
-"""How fields are called in the names of their types, if not by their name."""
+"""The suffix that a field adds to a GraphQL type name, where the suffix differs from the name of the field."""
 
 
 def _selected(field: Field, content: Any, type_name: str) -> Any:
-    """Return the selected part of a value. Replies have other names for some fields, and text for integers."""
+    """Return the subfields of `content` that `field` selects, or all of `content` if the field has no subfields.
+
+    GraphQL spells some fields in snake_case, while the reply has them in camelCase.
+    """
     if field.selection is None:
         return content
     if content is None:

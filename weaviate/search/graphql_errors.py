@@ -1,4 +1,8 @@
-"""The errors that GraphQL has for rejected calls, and for unknown names, which messages may leave without a value."""
+"""Build errors in GraphQL's format for queries that were sent as gRPC messages.
+
+There are two kinds: calls that the server rejected, and unknown class or field names. For an unknown name, the gRPC API
+may return no value instead of an error.
+"""
 
 from __future__ import annotations
 
@@ -26,7 +30,10 @@ _UNKNOWN_IN_FILTER = "no such prop with name"
 
 
 def error_of(reason: str, document: DocumentNode, root: Field, query: Field) -> JsonObject:
-    """Return the GraphQL error for a rejected call."""
+    """Return the GraphQL error for a query that was rejected with the text `reason`.
+
+    The prefixes that only the gRPC API adds are removed from the text. `root` and `query` give the path of the error.
+    """
     for prefix in _PREFIXES:
         reason = reason.removeprefix(prefix)
     if reason.startswith(_UNKNOWN_IN_FILTER) and query.arguments.get("where"):
@@ -35,7 +42,7 @@ def error_of(reason: str, document: DocumentNode, root: Field, query: Field) -> 
 
 
 def _locations(document: DocumentNode, key: str) -> list[JsonObject]:
-    """Return the location of the first field with this alias or name."""
+    """Return a list with the line and column of the first field that has this alias or name, or an empty list."""
     if document.definitions[0].loc is None:
         document = parse_document(print_node(document))
     for definition in document.definitions:
@@ -57,10 +64,11 @@ def _fields(node: Node) -> Iterator[FieldNode]:
 def fields_without_values(
     selection: Selection, objects: Sequence[JsonObject], *, is_nested: bool = False
 ) -> Iterator[bool]:
-    """Return an item for each selected field that has no value in any object, and so may not exist.
+    """Yield a flag for each selected field that is null in all `objects`, and therefore may not exist.
 
-    It is True if only the class definition can tell. Servers refuse unknown properties, but not unknown nested fields,
-    and they make a first capital small.
+    The flag is True if the server would not have reported the field as unknown, so that the class definition must be
+    checked. That applies to the fields of nested objects, and to names that begin with an uppercase letter, which the
+    server lowercases. The flag is False for other properties, because the server rejects them if they are unknown.
     """
     for field in selection.every_field():
         if field.selection is None:
@@ -76,16 +84,19 @@ def fields_without_values(
         else:
             yield from fields_without_values(field.selection, inner, is_nested=not field.selection.by_class)
     if len(selection.by_class) > 1:
-        yield False  # the objects don't tell their classes
+        yield False  # the objects don't show their class, so a fragment may have matched none of them
 
 
 def is_unknown_class(error: JsonObject) -> bool:
-    """Return True for an error of `name_errors` that is about a class."""
+    """Return True if an error from `name_errors` reports an unknown class."""
     return _UNKNOWN_CLASS.match(error["message"]) is not None
 
 
 def name_errors(document: DocumentNode, schema: GraphQLSchema | None) -> list[JsonObject]:
-    """Return the errors that GraphQL has for unknown classes, properties and other fields."""
+    """Validate the names in a document, and return GraphQL errors for unknown classes, properties and other fields.
+
+    `schema` is None if the server has no classes, which is reported as an error too.
+    """
     if schema is None:
         return [{"locations": [], "message": "the server has no classes: create a class first", "path": None}]
     errors = validate(schema, document, _RULES)
@@ -100,7 +111,11 @@ _UNKNOWN_CLASS = re.compile(
 
 
 class _SelectionsRule(ScalarLeafsRule):
-    """References need selected fields. Messages return nested objects, places and phone numbers as a whole too."""
+    """A validation rule that requires subfields for a cross-reference, and forbids them for a scalar.
+
+    Unlike GraphQL's own rule, it allows a nested object, geo coordinates or a phone number without subfields, because
+    the gRPC API returns these values as a whole.
+    """
 
     def enter_field(self, node: FieldNode, *args: Any) -> None:
         type_ = cast("Any", self.context).get_type()

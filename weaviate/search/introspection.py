@@ -1,4 +1,4 @@
-"""Answer introspection queries without the GraphQL API, from the server's class definitions."""
+"""Answer GraphQL introspection queries from the server's class definitions, without using its GraphQL API."""
 
 from __future__ import annotations
 
@@ -23,18 +23,24 @@ if TYPE_CHECKING:
 
 _FIELDS = frozenset({"__schema", "__type"})
 _FIELDS_PER_PART = 50
-"""The usual query for a whole schema returns about 10 fields for each type, field and argument."""
+"""The number of fields that an answer may have for each type, field and argument of the schema.
+
+The standard introspection query returns about 10.
+"""
 
 
 def is_introspection(document: DocumentNode) -> bool:
-    """Return True if a document asks for the GraphQL schema."""
+    """Return True if a document selects `__schema` or `__type`."""
     return any(field.name.value in _FIELDS for definition in document.definitions for field in fields_of(definition))
 
 
 def answer_introspection(
     document: DocumentNode, variables: Mapping[str, Any] | None = None, operation_name: str | None = None
 ) -> Flow[JsonObject]:
-    """Answer a document that asks for the GraphQL schema. Search messages answer its other fields."""
+    """Answer a document that selects `__schema` or `__type`, and return the GraphQL response.
+
+    The introspection fields are resolved in the client. Any other fields of the document are sent as gRPC messages.
+    """
     try:
         schema = (yield from read_server_classes()).build(exact=True)
     except ValueError as error:
@@ -59,11 +65,17 @@ def answer_introspection(
 
 
 class _OverBudget(BaseException):
-    """Ends an execution. graphql-core would catch an `Exception`, and go on with the next field."""
+    """Aborts an introspection query whose answer has too many fields.
+
+    This is not an `Exception`, because graphql-core would catch that and continue with the next field.
+    """
 
 
 class _Budget:
-    """Limits the fields of an answer, because aliases and fragments let a short query repeat the schema without end."""
+    """A graphql-core middleware that limits the number of fields in the answer to an introspection query.
+
+    With aliases and fragments, a short query could otherwise repeat the schema until memory runs out.
+    """
 
     def __init__(self, schema: GraphQLSchema) -> None:
         parts = len(schema.type_map)
@@ -84,5 +96,7 @@ def _formatted(errors: Iterable[GraphQLError]) -> list[JsonObject]:
 
 
 class _WithoutSchema(Visitor):
+    """Removes the fields `__schema` and `__type` from a document."""
+
     def enter_field(self, node: FieldNode, *_: Any) -> Any:
         return REMOVE if node.name.value in _FIELDS else None

@@ -1,4 +1,7 @@
-"""Find unknown classes and properties in a query, which messages refuse in other words or leave without a value."""
+"""Find unknown class and property names in a query.
+
+The gRPC API reports an unknown name with a different error than GraphQL does, or just returns no value for it.
+"""
 
 from __future__ import annotations
 
@@ -23,22 +26,23 @@ if TYPE_CHECKING:
 
 
 class KnownNames:
-    """Checks the names in the queries of one credential, by the definitions of the classes that each query names.
+    """Checks the names in queries against the definitions of the classes that they use. Each credential has its own.
 
-    Every error comes from definitions that were just fetched. Only that a query had no error is remembered, until that
-    expires or the client changes the schema. Safe for use by several threads.
+    An error is always based on freshly fetched definitions. Only a successful check is cached, until the cache entry
+    expires or the client changes the schema. This class is thread-safe.
     """
 
     def __init__(self, apis: ServerApis, catalog: Catalog | None = None, *, only_if_needed: bool = False) -> None:
         self.only_if_needed = only_if_needed
-        """True to check only the names that the server does not check itself, and to keep its words for errors."""
+        """If True, only names that the server does not check are checked, and the server's error texts are kept."""
         self.tables = apis.message_tables
         self._catalog = catalog or Catalog(apis)
 
     def errors(self, document: DocumentNode, *, fresh: bool = False) -> Flow[list[JsonObject]]:
-        """Return the errors that GraphQL has for unknown names. Raises the error of a look-up that fails.
+        """Return the GraphQL errors for the unknown names in a document, or an empty list.
 
-        `fresh` fetches the definitions even if the query was valid a moment ago.
+        `fresh=True` fetches the class definitions even if a successful check of this query is cached. If fetching a
+        definition fails, that error is raised.
         """
         shape = document_shape(document)
         before, is_current = self._catalog.recall(shape)
@@ -60,6 +64,7 @@ class KnownNames:
 
 
 def _fetch(names: Iterable[str]) -> Flow[dict[str, JsonObject]]:
+    """Fetch the definitions of these classes, and return them by name. Classes that don't exist are left out."""
     found: dict[str, JsonObject] = {}
     for name in names:
         if "class" in (definition := (yield from find_class(name)) or {}):
@@ -68,7 +73,11 @@ def _fetch(names: Iterable[str]) -> Flow[dict[str, JsonObject]]:
 
 
 def _explained_errors(document: DocumentNode, classes: ServerClasses, names: list[str]) -> Flow[list[JsonObject]]:
-    """Return the errors of a document. Only for an unknown class, the list of all confirms it and has similar names."""
+    """Return the errors for unknown names in a document, and fetch more classes if the errors need them.
+
+    The list of all classes is fetched only if a class seems to be unknown. The list confirms that the class is missing,
+    and provides similar names to suggest. `names` has the class names in the document.
+    """
 
     def errors_with(definitions: dict[str, JsonObject]) -> list[JsonObject]:
         targets = {name: {"class": name} for name in sorted(referred_classes(*definitions.values()))}
@@ -77,7 +86,7 @@ def _explained_errors(document: DocumentNode, classes: ServerClasses, names: lis
     known = classes.definitions
     errors = errors_with(known)
     if any("reference" in error["message"] or "Obj'" in error["message"] for error in errors):
-        # The advice for a reference names properties of its classes.
+        # An error about a cross-reference suggests properties of the target classes, so fetch these classes too.
         known = (yield from _fetch(sorted(referred_classes(*known.values()) - known.keys()))) | known
         errors = errors_with(known)
     if known and not any(map(is_unknown_class, errors)):
@@ -88,7 +97,7 @@ def _explained_errors(document: DocumentNode, classes: ServerClasses, names: lis
 
 
 class _ClassNames(Visitor):
-    """Collects the fields below `Get` and `Aggregate`, and the types of fragments."""
+    """Collects the class names in a document: the fields below `Get` and `Aggregate`, and the types of fragments."""
 
     def __init__(self) -> None:
         super().__init__()
@@ -102,7 +111,7 @@ class _ClassNames(Visitor):
     def enter_field(self, node: FieldNode, *context: Any) -> None:
         name = node.name.value
         parents = [item.name.value for item in context[-1] if isinstance(item, FieldNode)]
-        # A field without a parent is a root field, or stands in a fragment.
+        # A field without a parent is a root field, or is at the top level of a fragment definition.
         if parents in (["Get"], ["Aggregate"]) or not (parents or name in _ROOTS or name[0].islower()):
             self._names["" if name[0] == "_" else name[0].upper() + name[1:]] = None
 

@@ -1,7 +1,8 @@
-"""Rerank and generate by messages, for exactly the objects that a search has found.
+"""Run reranker and generative modules in separate gRPC messages, on exactly the objects that a search has found.
 
-In a search, servers run modules before they drop objects beyond a distance, and one text that fails takes all others of
-its message with it. These messages name their objects by uuid, so the search text is not embedded again.
+This works around two problems of modules that run inside a search. The server runs them before it drops the objects
+beyond a distance threshold, and one failed generation fails the whole message. The separate messages select their
+objects by uuid, so the search text is not embedded again.
 """
 
 from __future__ import annotations
@@ -26,16 +27,20 @@ if TYPE_CHECKING:
 
 
 Hit: TypeAlias = "tuple[str, FoundObject]"
-"""A result, and the uuid of the object that modules read for it. For a group, that is its first object."""
+"""A pair of a uuid and a result. Modules read the object with this uuid, which for a group is its first object."""
 
 _AT_ONCE = 10
-"""As many generations as a server runs at the same time for one query."""
+"""The maximum number of generation requests in flight. The server uses the same limit within one query."""
 
 _ALL = {"returnAllNonrefProperties": True}
 
 
 class ModuleCalls:
-    """Calls modules for objects of one class. `scope` has class and tenant, `selected` the properties of the query."""
+    """Runs reranker and generative modules on objects of one class.
+
+    `scope` has the message fields that all requests share, such as the class and the tenant. `selected` is the request
+    for the properties that the user's query selects.
+    """
 
     def __init__(self, scope: AnyDict, selected: AnyDict, tables: MessageTables) -> None:
         self._tables = tables
@@ -43,7 +48,10 @@ class ModuleCalls:
         self._selected = selected
 
     def rerank(self, hits: list[Hit], rerank: AnyDict) -> Flow[list[Hit]]:
-        """Add the scores of the reranker, and return the hits by score. Objects that were deleted since are missing."""
+        """Add the reranker's score to each hit, and return the hits with the highest score first.
+
+        Objects that were deleted after the search are left out.
+        """
         reply = yield from self._search(dict(hits), rerank=rerank, properties=with_properties({}, [rerank["property"]]))
         scores = {result.uuid: result.metadata.get("rerankScore", 0) for result in reply["results"]}
         kept = [hit for hit in hits if hit[0] in scores]
@@ -52,13 +60,13 @@ class ModuleCalls:
         return sorted(kept, key=lambda hit: -scores[hit[0]])
 
     def generate_for_each(self, hits: list[Hit], single: AnyDict) -> Flow[None]:
-        """Add a text or an error to each hit."""
+        """Run a single prompt for each hit in a request of its own, and store the text or the error in the hit."""
         names = prompt_properties(single["prompt"])
         plain: Collection[str] = self._selected.get("nonRefProperties", ())
         if not all(name in plain for name in names):
             plain = yield from self._plain_names([hits[0][0]])
         properties, unknown = yield from self._inputs(names, plain)
-        # Servers refuse unknown properties before they call the model only if these are requested.
+        # Request the unknown properties too. The server then rejects the message before it calls the model.
         message = {"generative": {"single": single}, "properties": with_properties(properties, unknown)}
         yield from concurrently([self._generate(hit, message) for hit in hits], _AT_ONCE)
 
@@ -73,7 +81,7 @@ class ModuleCalls:
             add_generated(result, single=found[0].generated if found else {}, error=error)
 
     def generate_for_all(self, hits: list[Hit], grouped: AnyDict) -> Flow[None]:
-        """Add the text about all hits, or an error, to the first one."""
+        """Run a grouped task on all hits, in their order, and store the text or the error in the first hit."""
         stored = yield from self._search(dict(hits), properties=_ALL)
         values = {result.uuid: result.values for result in stored["results"]}
         objects = [values[uuid] for uuid in dict(hits) if uuid in values]
@@ -91,25 +99,34 @@ class ModuleCalls:
         add_grouped(hits[0][1], reply)
 
     def grouped_task(self, grouped: AnyDict, plain: Collection[str] | None = None) -> Flow[JsonObject]:
-        """Return the fields of a message for a grouped task: `generative`, and the `properties` that it reads."""
+        """Return the message fields for a grouped task: `generative`, and the `properties` that the task reads.
+
+        `plain` has the names of the properties that are neither cross-references nor blobs. If it is None, these names
+        are looked up.
+        """
         if plain is None:
             plain = yield from self._plain_names()
         given = inner_list(section(grouped, "properties"), "values")
         properties, unknown = yield from self._inputs(given or sorted(plain), plain)
-        if known := [name for name in given if name not in unknown]:  # GraphQL ignores the others
+        if known := [name for name in given if name not in unknown]:  # GraphQL ignores the unknown names
             grouped, unknown = {**grouped, "properties": {"values": known}}, []
         return {"generative": {"grouped": grouped}, "properties": with_properties(properties, unknown)}
 
     def _plain_names(self, uuids: Collection[str] = ()) -> Flow[Collection[str]]:
-        """Return the properties that are neither references nor blobs. It needs no permission to read the schema."""
+        """Fetch objects, and return the names of their properties that are neither cross-references nor blobs.
+
+        Without `uuids`, one arbitrary object is fetched. Unlike a class lookup, this needs no permission to read the
+        schema.
+        """
         reply = yield from self._search(uuids, properties=_ALL)
         return [name for result in reply["results"] for name in result.values]
 
     def _inputs(self, names: list[str], plain: Collection[str]) -> Flow[tuple[JsonObject, list[str]]]:
-        """Return the request for the properties that a module reads, and the names that the class does not have.
+        """Return a request for the properties `names` that a module reads, and a list of the names that are unknown.
 
-        Servers add them to the reply as plain values otherwise. For nested objects and references that fails, after the
-        model was called. See `extractPropertiesForModules` in
+        If the message does not request such a property, the server adds it to the reply as a plain value. For nested
+        objects and cross-references that fails, after the model has been called. Requesting them explicitly avoids the
+        failure. See `extractPropertiesForModules` in
         https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/grpc/v1/parse_search_request.go
         """
         references = {item["referenceProperty"]: item for item in self._selected.get("refProperties", ())}
@@ -124,13 +141,16 @@ class ModuleCalls:
         return with_properties(request, [name for name in names if name in plain]), others
 
     def _search(self, uuids: Collection[str], **more: AnyDict) -> Flow[JsonObject]:
-        """Send a message for these objects, or for any one object."""
+        """Search for the objects with these uuids, or for one arbitrary object if `uuids` is empty.
+
+        `more` has additional fields for the message.
+        """
         which = {"limit": len(uuids), "filters": uuid_filter(list(uuids))} if uuids else {"limit": 1}
         return search({**self._scope, **which, "metadata": {"uuid": True}, **more}, self._tables)
 
 
 def with_properties(request: AnyDict, names: Iterable[str], references: Iterable[AnyDict] = ()) -> JsonObject:
-    """Return a request for properties that has these too."""
+    """Return a copy of a properties request that also asks for the properties `names` and for `references`."""
     objects = {item["propName"] for item in request.get("objectProperties", ())}
     plain = dict.fromkeys([*request.get("nonRefProperties", ()), *(name for name in names if name not in objects)])
     present = request.get("refProperties", [])
@@ -139,25 +159,28 @@ def with_properties(request: AnyDict, names: Iterable[str], references: Iterable
 
 
 def generation_error(refused: RefusedCall) -> str:
-    """Return the reason why a text failed. Raises the refusal if the search failed, or if the class has no module."""
+    """Return the error text of a call that the server rejected because a generation failed.
+
+    Raises `refused` instead if the search itself failed, or if the class has no generative module.
+    """
     if str(refused).startswith("explorer: "):
         raise refused
     return str(refused)
 
 
 def add_grouped(result: FoundObject, reply: JsonObject) -> None:
-    """Add the text of a grouped task, or its error, to a result. Replies leave out an empty text."""
+    """Store the text or the error of a grouped task from `reply` in a result. A reply without a text gives ""."""
     if "generativeError" in reply:
         add_generated(result, error=reply["generativeError"])
     else:
         add_generated(result, grouped=reply["generativeGroupedResults"] or {"values": [{"result": ""}]})
 
 
-# Hand objects to a generative module in a given order.
+# Pass objects to a generative module in a given order.
 #
-# A message can't combine sorting and generation, and a filter for uuids has the order of insertion. But servers apply a
-# boost before they call modules, so a boost that scores each object by its place restores any order. Its filters see
-# only strings, numbers and booleans among the properties, no uuid:
+# A message can't combine sorting and generation, and a filter by uuid returns objects in insertion order. The
+# workaround is a boost that scores each object by its position, because the server applies a boost before it calls
+# modules. The filters of a boost can compare only string, number and boolean properties, and not the uuid:
 # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/boost_scorer.go
 
 
@@ -165,7 +188,10 @@ _VALUE_FIELDS: dict[type[Any], str] = {str: "valueText", bool: "valueBoolean", i
 
 
 def distinguishing(objects: Sequence[JsonObject]) -> JsonObject:
-    """Return few and short properties that tell objects apart, each with one of its values."""
+    """Choose a small set of properties whose values distinguish the objects from each other, as far as possible.
+
+    Properties with short values are preferred. The result maps each chosen property to one of its values.
+    """
     examples = {name: value for item in objects for name, value in item.items() if type(value) in _VALUE_FIELDS}
     chosen: JsonObject = {}
     distinct = 1
@@ -177,9 +203,10 @@ def distinguishing(objects: Sequence[JsonObject]) -> JsonObject:
 
 
 def ordering_boost(objects: Sequence[JsonObject], examples: JsonObject) -> JsonObject:
-    """Return a boost that puts objects into this order. `examples` is the result of `distinguishing`.
+    """Return a boost that makes the server rank `objects` in their given order.
 
-    A boost has 20 conditions at most, so there is one for each binary digit of the score.
+    `examples` is the result of `distinguishing(objects)`. A boost can have at most 20 conditions, so there can't be a
+    condition for each object. Instead, there is one for each binary digit of the score.
     """
     kinds = dict.fromkeys(tuple(map(item.get, examples)) for item in objects)
     filters = [_joined("AND", list(map(_equals, examples, values, examples.values()))) for values in reversed(kinds)]
@@ -192,9 +219,13 @@ def ordering_boost(objects: Sequence[JsonObject], examples: JsonObject) -> JsonO
 
 
 def _equals(name: str, value: Any, example: Any) -> JsonObject:
+    """Return a boost filter for a property that equals `value`, or that is missing if `value` is None.
+
+    `example` is any value of the property's type.
+    """
     if value is not None:
         return _compared(name, "EQUAL", value)
-    # Boosts have no IsNull. A missing value is neither equal nor unequal to another.
+    # Boosts have no IsNull. A missing value is neither equal nor unequal to the example.
     return _joined("NOT", [_joined("OR", [_compared(name, "EQUAL", example), _compared(name, "NOT_EQUAL", example)])])
 
 

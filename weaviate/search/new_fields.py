@@ -1,7 +1,8 @@
-"""Fields of messages that are newer than this package's translation: `Client(api=...)` sends and reads them by name.
+"""Send and read the message fields that newer servers have added, which `Client(api=...)` supports by name.
 
-The translation leaves them in its messages as `Untranslated`. `completed` knows the type of each message, so it checks
-and converts them by the generated tables. The forms are those that `weaviate-codegen` gives to the query types.
+The handwritten translation does not know these fields, and puts `Untranslated` placeholders into its messages.
+`completed` then checks and converts the placeholders with the generated message tables. A query writes these fields in
+the form that the query types from `weaviate-codegen` describe.
 """
 
 from __future__ import annotations
@@ -48,11 +49,18 @@ _LISTS = frozenset({"BooleanArray", "IntArray", "NumberArray", "TextArray"})
 
 
 class NewFieldError(QueryValueError):
-    """A new field has a wrong value. GraphQL would only say that it does not know the field."""
+    """A field that only newer servers have was given an invalid value.
+
+    This error is more useful than falling back to GraphQL, which would only report the field as unknown.
+    """
 
 
 def completed(name: str, message: AnyDict, tables: MessageTables) -> Any:
-    """Return a message of this type with its `Untranslated` values converted."""
+    """Return a copy of `message` in which all `Untranslated` placeholders are replaced by converted values.
+
+    `name` is the type of the message, such as "SearchRequest". If that type has no new field for a placeholder, the
+    error of the placeholder is raised.
+    """
     kinds = tables.fields.get(name, {})
     whole: JsonObject = {}
     for key, value in message.items():
@@ -73,7 +81,10 @@ def completed(name: str, message: AnyDict, tables: MessageTables) -> Any:
 
 
 def _check_groups(name: str, message: JsonObject, tables: MessageTables) -> None:
-    """Of several fields that exclude each other, servers would take the last."""
+    """Raise `NewFieldError` if a message sets two fields of one protobuf `oneof`.
+
+    The server would silently use only the last of these fields.
+    """
     chosen: dict[str, str] = {}
     for key, group in tables.groups.get(name, {}).items():
         if message.get(key) is not None and chosen.setdefault(group, key) != key:
@@ -81,6 +92,10 @@ def _check_groups(name: str, message: JsonObject, tables: MessageTables) -> None
 
 
 def _converted(kind: str, value: Any, path: str, tables: MessageTables) -> Any:
+    """Check a value from a query against the field type `kind`, and convert it to its form in a message.
+
+    In the tables, "[T]" is a list, "{T}" is a map, and "T?" is optional. `path` names the value in errors.
+    """
     kind = kind.removesuffix("?")
     if kind[0] == "[":
         is_one = not is_list(value) or (kind == "[Vectors]" and not all(map(is_list, value)))
@@ -140,9 +155,12 @@ def _wrong(path: str, expected: str, value: Any) -> NewFieldError:
 
 
 def _spellings(enum: str, tables: MessageTables) -> dict[str, str | None]:
-    """Return the values of an enum as queries write them: FILTER_STRATEGY_ACORN is "acorn"."""
+    """Map the protobuf names of an enum's values to their spelling in queries, as in FILTER_STRATEGY_ACORN to "acorn".
+
+    The UNSPECIFIED value maps to None.
+    """
     names = tables.enums[enum]
-    start = commonprefix(names).rfind("_") + 1  # noqa: RUF071 - these are no paths
+    start = commonprefix(names).rfind("_") + 1  # noqa: RUF071 - these are not paths
     camel = {name: name[start].lower() + name[start:].title().replace("_", "")[1:] for name in names}
     return {name: None if name.endswith("UNSPECIFIED") else camel[name] for name in names}
 
@@ -151,7 +169,10 @@ def _spellings(enum: str, tables: MessageTables) -> dict[str, str | None]:
 
 
 def selects_new(field: Field, *, is_metadata: bool = False) -> bool:
-    """Return True if any `_additional` below a field selects a new field."""
+    """Return True if any `_additional` below `field` selects a field that only newer servers have.
+
+    `is_metadata` is True if `field` is itself inside `_additional`.
+    """
     owners = (name for name in field.tables.additions if "Metadata" in name or name == "SearchReply")
     if is_metadata and any(spells(field.name, new) for owner in owners for new in field.tables.additions[owner]):
         return True
@@ -160,16 +181,21 @@ def selects_new(field: Field, *, is_metadata: bool = False) -> bool:
 
 
 def new_metadata_request(field: Field) -> JsonObject:
-    """Return the flag that asks for a new field of `_additional`, if it needs one: `chance` or `returnChance`."""
+    """Return the `MetadataRequest` flag that makes a newer server send this `_additional` field.
+
+    For a field `chance`, the result may be `{"chance": True}` or `{"returnChance": True}`. The result is empty if the
+    field has no flag.
+    """
     tables, names = field.tables, (field.name, field.name[0].upper() + field.name[1:])
     flags = (flag for flag in tables.additions.get("MetadataRequest", ()) if flag.endswith(names))
     return {flag: True for flag in sorted(flags, key=len)[:1] if tables.fields["MetadataRequest"][flag][:4] == "bool"}
 
 
 def new_metadata_reader(field: Field) -> Callable[[AnyDict], Any] | None:
-    """Return the reader for a new field of `_additional`, None if there is no such field.
+    """Return a function that reads an `_additional` field of a newer server from the metadata of an object.
 
-    New fields of the whole reply are in the metadata of each object, under "reply".
+    Return None if the message tables have no such new field. A new field of the reply as a whole is read from the key
+    "reply" in the metadata of each object.
     """
     tables, name = field.tables, field.name
     owner = next((each for each in ("MetadataResult", "SearchReply") if name in tables.additions.get(each, ())), None)
@@ -178,13 +204,16 @@ def new_metadata_reader(field: Field) -> Callable[[AnyDict], Any] | None:
     read = value_reader(tables.fields[owner][name], field)
     if owner == "SearchReply":
         return lambda metadata: read(metadata.get("reply", {}).get(name))
-    zero = decode(owner, b"", tables=tables).get(name)  # replies leave it out
+    zero = decode(owner, b"", tables=tables).get(name)  # protobuf omits a default value
     flag = f"{name}Present" if f"{name}Present" in tables.fields[owner] else None
     return lambda metadata: read(metadata.get(name, zero)) if flag is None or metadata.get(flag) else None
 
 
 def value_reader(kind: str, field: Field) -> Callable[[Any], Any]:
-    """Return a function that gives a decoded value the form of an answer, with the selected fields."""
+    """Return a function that converts a decoded value of the type `kind` to its form in a GraphQL answer.
+
+    The converted value has only the subfields that `field` selects. None stays None.
+    """
     read = _reader(kind.removesuffix("?"), field)
     return lambda value: None if value is None else read(value)
 

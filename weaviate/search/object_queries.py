@@ -1,4 +1,4 @@
-"""Translate `Get { Article(...) { ... } }` to search messages."""
+"""Translate the GraphQL query `Get { Article(...) { ... } }` to gRPC search messages, and read their replies."""
 
 from __future__ import annotations
 
@@ -49,30 +49,38 @@ if TYPE_CHECKING:
     from weaviate.types import AnyDict, JsonObject
 
 _DEFAULT_LIMIT = 100
-"""The limit that GraphQL has for a query without limit, offset and autocut."""
+"""The limit that GraphQL applies to a query without `limit`, `offset` and `autocut`."""
 
 _THRESHOLD_LIMITS = (FIRST_STEP, 1000, MOST_RESULTS, 10 * MOST_RESULTS, 100 * MOST_RESULTS)
-"""The limits to try for all objects within a distance. Servers refuse those above QUERY_MAXIMUM_RESULTS."""
+"""The growing limits to try in a search for all objects within a distance.
+
+The server rejects a limit above its QUERY_MAXIMUM_RESULTS.
+"""
 
 _LEVELS = {level: f"CONSISTENCY_LEVEL_{level}" for level in ("ONE", "QUORUM", "ALL")}
 _MODULES = {"grouped": "GenerativeSearchGrouped", "rerank": "Rerank", "single": "GenerativeSearchSingle"}
 _OF_FIRST_ROW = ("generated", "queryProfile")
+"""The metadata that describes the whole query, which GraphQL puts into the first object."""
 _VECTORS = frozenset({"vector", "vectors"})
-"""The metadata that a search does not need to find objects."""
+"""The metadata that is fetched in a second step if a reply is too large."""
 
 
 class GetTranslation:
-    """A query for objects of one class. The constructor translates it, `answer()` sends it."""
+    """A `Get` query for one class. The constructor builds the messages, and `answer()` sends them.
+
+    `is_paid` is True if the query calls a generative or reranker module, which may cost money.
+    """
 
     def __init__(self, field: Field) -> None:
         if field.selection is None:
             raise QueryValueError(f"{field.name} needs the properties to select")
         self._selected = ClassSelection(field.name, field.selection)
-        # A message consists of what all messages of the query have in common, the search with its filter, and options.
+        # A message has three parts: `_scope`, which all messages of the query share, `_search`, which has the search
+        # and its filter, and `_options`.
         self._scope: messages.SearchRequest = {"collection": field.name, "uses127Api": True}
         self._options: messages.SearchRequest = {}
-        self._modules: JsonObject = {}  # "rerank", "single" and "grouped", as far as they need messages of their own
-        self._inputs: JsonObject = {}  # the properties that modules in the search read
+        self._modules: JsonObject = {}  # "rerank", "single" and "grouped", unless the search itself runs them
+        self._inputs: JsonObject = {}  # the request for the properties that modules read during the search
         self._arguments = field.arguments
         self._asks_for_all = asks_for_all(field.arguments)
         with Content(field.name, field.arguments, field.tables, is_class=True) as arguments:
@@ -87,7 +95,7 @@ class GetTranslation:
             raise GraphQLRequiredError("sort with groupBy")
         self._group = self._translate_additional(field.name)
         self.has_new_fields = bool(field.tables.additions) and self._translate_new_fields(field)
-        self._tables = field.tables if self.has_new_fields else INSTALLED  # which have faster readers
+        self._tables = field.tables if self.has_new_fields else INSTALLED  # INSTALLED has faster readers
         self.is_paid = bool(self._modules)
         self._place_modules()
 
@@ -122,7 +130,7 @@ class GetTranslation:
         if autocut is not None and autocut > 0:
             self._options["autocut"] = autocut
         self._offset = offset or 0
-        self._limits = [_DEFAULT_LIMIT if is_plain else max(limit or 0, 0)]  # 0 is the default of the server
+        self._limits = [_DEFAULT_LIMIT if is_plain else max(limit or 0, 0)]  # 0 selects the server's default
         if self._asks_for_all:
             totals: Sequence[int] = _THRESHOLD_LIMITS
             if needs_embedding(self._arguments):
@@ -130,6 +138,7 @@ class GetTranslation:
             self._limits = [total - self._offset for total in totals if total > self._offset] or [1]
 
     def _translate_additional(self, class_name: str) -> GroupSelection | None:
+        """Translate `generate` and `rerank`. If the query has groups, return the selection of their `group` field."""
         if (additional := self._selected.additional) is None:
             return None
         if (generate := additional.only("generate")) is not None and generate.arguments:
@@ -143,7 +152,7 @@ class GetTranslation:
         return GroupSelection(group, class_name, list(self._options["groupBy"].get("path", ())))
 
     def _translate_new_fields(self, field: Field) -> bool:
-        """Complete the parts of the message. Return True if the query sends or selects a new field."""
+        """Convert the fields that only newer servers have. Return True if the query sends or selects such a field."""
         tables, before = field.tables, (self._scope, self._search, self._options, self._sort, self._modules)
         self._scope, self._search, self._options = (completed("SearchRequest", part, tables) for part in before[:3])
         self._sort = [completed("SortBy", item, tables) for item in self._sort]
@@ -151,11 +160,15 @@ class GetTranslation:
         return before != (self._scope, self._search, self._options, self._sort, self._modules) or selects_new(field)
 
     def _place_modules(self) -> None:
-        """Let the search itself run a module where it would get the same objects as with GraphQL, and only once."""
+        """Decide whether the reranker or the grouped task can run inside the search message, to save a request.
+
+        That is possible only if the module would get the same objects as in GraphQL, and the search is sent only once.
+        All other modules run after the search, in separate messages.
+        """
         self._has_grouped_task = False
         if not self._modules or self._asks_for_all or (self._sort and self._is_near):
             return
-        # Groups are numbered before they are reranked. Only keyword searches rerank first, and then form groups.
+        # GraphQL numbers the groups before it reranks them. Only a keyword search reranks first and then forms groups.
         ranks_groups = "groupBy" in self._options and "bm25Search" not in self._search
         if "rerank" in self._modules and not has_threshold(self._arguments) and not ranks_groups:
             self._inputs = {"nonRefProperties": [self._modules["rerank"]["property"]]}
@@ -164,7 +177,10 @@ class GetTranslation:
             self._has_grouped_task = "grouped" in self._modules and not self._sort and "groupBy" not in self._options
 
     def traits(self) -> dict[str, bool]:
-        """Return what decides which API answers the query. See `FIRST_CHOICE`."""
+        """Return the traits that decide between GraphQL and gRPC, each with True if it applies to this query.
+
+        The names of the traits are keys of `FIRST_CHOICE`.
+        """
         return {
             "all objects within a distance": self._asks_for_all,
             "hybrid search by a multi-vector": has_multi_vector(self._search.get("hybridSearch", {})),
@@ -173,7 +189,7 @@ class GetTranslation:
         }
 
     def answer(self) -> Flow[list[JsonObject]]:
-        """Return the objects as GraphQL does."""
+        """Send the messages of the query, and return the objects in GraphQL's format. Vectors are still packed."""
         if not self._has_grouped_task:
             return (yield from self._answer_within_threshold())
         task = yield from self._calls().grouped_task(self._modules["grouped"])
@@ -183,7 +199,10 @@ class GetTranslation:
         return (yield from whole._answer_within_threshold())
 
     def only_message(self) -> JsonObject | None:
-        """Return the message that `answer` sends for a query without `traits`, None for groups and profiles."""
+        """Return the single message that `answer` sends, so that a prepared query can use it as a template.
+
+        Call this only if none of the `traits` applies. Return None for a query with `groupBy` or `queryProfile`.
+        """
         properties, metadata = self._selected.request(0)
         if "groupBy" in self._options or "queryProfile" in metadata:
             return None
@@ -192,7 +211,10 @@ class GetTranslation:
         return _with_limit(message | selected, self._limits[0])
 
     def answer_to(self, message: AnyDict) -> Flow[list[JsonObject]]:
-        """Send `only_message` with other values, and return what `answer` does."""
+        """Send `message`, and return the objects in the same format as `answer`.
+
+        `message` is the result of `only_message`, in which a prepared query has replaced values such as the filter.
+        """
         reply = yield from search(message)
         return self._selected.read([*zip(reply["results"])])
 
@@ -203,9 +225,11 @@ class GetTranslation:
         return search(message, self._tables)
 
     def _answer_within_threshold(self) -> Flow[list[JsonObject]]:
+        """Answer the query. If `autocut` or `groupBy` is combined with a threshold and no limit, search twice."""
         if not self._asks_for_all or self._options.keys().isdisjoint({"autocut", "groupBy"}):
             return (yield from self._answer(self._limits, self._offset))
-        # These options are for the objects within the threshold alone, but messages apply them to all up to the limit.
+        # autocut and groupBy must see only the objects within the threshold, but the gRPC API applies them to all
+        # objects up to the limit. So find the objects within the threshold first, and then search among their uuids.
         offset = self._offset if self._sort or "groupBy" in self._options else 0
         within = yield from self._found(self._limits, offset=self._offset - offset)
         if not within:
@@ -229,7 +253,7 @@ class GetTranslation:
         return self._selected.read(rows)
 
     def _run_modules(self, hits: list[Hit]) -> Flow[list[FoundObject]]:
-        """Rerank, then generate, and return the results in their final order."""
+        """Run the reranker and then the generative module, and return the results in their final order."""
         calls, modules = self._calls(), self._modules
         if hits and "rerank" in modules:
             first = hits[0][1]
@@ -244,19 +268,27 @@ class GetTranslation:
         return [result for _, result in hits]
 
     def _send(self, limits: Sequence[int], message: AnyDict) -> Flow[JsonObject]:
-        """Send a search, and return the reply without objects that only an added limit lets in."""
+        """Send a search with `_send_with_limits`, and return its reply.
+
+        In a search for all objects within a certainty, hits that lack the multi-vector are removed from the reply.
+        """
         searches = (near for name, near in self._arguments.items() if name.startswith("near"))
         if not (self._asks_for_all and any(near and near.get("certainty") for near in searches)):
             return (yield from self._send_with_limits(limits, message))
-        # With a limit, a distance above 2 passes every certainty. An object without the multi-vector has such a one:
+        # If a search has a limit, the server lets a distance above 2 pass every certainty. An object that lacks the
+        # multi-vector has such a distance, so request the distances and drop these objects:
         # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L639
         metadata = {**message["metadata"], "distance": True}
         reply = yield from self._send_with_limits(limits, {**message, "metadata": metadata})
         return {**reply, "results": [each for each in reply["results"] if each.metadata.get("distance", 0) <= 2]}
 
     def _send_with_limits(self, limits: Sequence[int], message: AnyDict) -> Flow[JsonObject]:
-        """Send a search with growing limits until its results don't fill the limit, and return the reply."""
-        if "boost" in message:  # servers score only the properties that are requested
+        """Send a search with each of `limits` in turn until it returns fewer results than the limit. Return that reply.
+
+        In a search for all objects within a threshold, a limit that the server rejects as too high is lowered, and a
+        warning is issued if the results still fill the last limit.
+        """
+        if "boost" in message:  # the server boosts only by properties that the message requests
             scored = _properties_of(message["boost"]["conditions"])
             message = {**message, "properties": with_properties(message["properties"], scored)}
         reply: JsonObject = {}
@@ -266,7 +298,7 @@ class GetTranslation:
         while untried:
             limit = untried.pop(0)
             try:
-                reply = yield from self._reply(_with_limit(message, limit) | new)  # also those that are 0
+                reply = yield from self._reply(_with_limit(message, limit) | new)  # keep new fields that are 0
             except RefusedCall as refused:
                 total = lower_limit(limit + offset, refused) if self._asks_for_all else None
                 if total is None or total <= offset:
@@ -280,9 +312,10 @@ class GetTranslation:
         return reply
 
     def _reply(self, message: JsonObject) -> Flow[JsonObject]:
-        """Send a search. If the reply is too large for a message, read it in parts.
+        """Send one search, and return its reply. If the reply exceeds the size limit, fetch the objects in parts.
 
-        If a grouped task fails, the search is repeated without: GraphQL gives the objects beside the error.
+        If a grouped task fails, the search is sent again without the task, because GraphQL returns the objects along
+        with the error. The reply then has the error under "generativeError".
         """
         try:
             if not self._inputs:
@@ -300,7 +333,7 @@ class GetTranslation:
         return (yield from self._in_parts(message))
 
     def _in_parts(self, message: JsonObject) -> Flow[JsonObject]:
-        """Find the objects of a search first, then fetch them in parts."""
+        """Run a search without properties and vectors, fetch these by uuid in parts, and return a combined reply."""
         metadata: JsonObject = message.get("metadata") or {}
         vectors = {key: metadata[key] for key in metadata if key in _VECTORS}
         others = {key: metadata[key] for key in metadata if key not in _VECTORS}
@@ -314,7 +347,10 @@ class GetTranslation:
         return {**reply, "results": [found[result.uuid] for result in kept]}
 
     def _objects(self, uuids: list[str], more: JsonObject, *, in_halves: bool = False) -> Flow[dict[str, FoundObject]]:
-        """Fetch objects by uuid, in as many parts as the size of messages needs."""
+        """Fetch objects, and return them by uuid. Split the uuids in half whenever a reply is too large.
+
+        `more` has additional fields for the message. `in_halves=True` splits the uuids before the first attempt.
+        """
         found: dict[str, FoundObject] = {}
         middle = len(uuids) // 2 if in_halves else 0
         for part in filter(None, (uuids[:middle], uuids[middle:])):
@@ -327,7 +363,7 @@ class GetTranslation:
         return found
 
     def _found(self, limits: Sequence[int], **changes: Unpack[messages.SearchRequest]) -> Flow[list[str]]:
-        """Return the uuids of the objects that the search finds."""
+        """Run the search without its options, and return only the uuids. `changes` overrides fields of the message."""
         message = {**self._scope, **self._search, **changes, "properties": {}, "metadata": {"uuid": True}}
         reply = yield from self._send(limits, message)
         return [result.uuid for result in reply["results"]]
@@ -335,7 +371,10 @@ class GetTranslation:
     def _results(
         self, limits: Sequence[int], order: Sequence[str] = (), **changes: Unpack[messages.SearchRequest]
     ) -> Flow[list[FoundObject]]:
-        """Return the results of the search with all selected fields, in this order."""
+        """Run the search, and return its results with the selected properties and metadata.
+
+        If `order` is given, the results are sorted like these uuids. `changes` overrides fields of the message.
+        """
         places = {uuid: place for place, uuid in enumerate(order)}
         properties, selected = self._selected.request(0)
         needs_uuids = places or self._modules or (self._sort and self._is_near) or self._selected.size > 1
@@ -344,7 +383,8 @@ class GetTranslation:
         reply = yield from self._send(limits, {**message, "properties": properties, "metadata": metadata})
         results: list[FoundObject] = reply["results"]
         if "hybridSearch" in self._search and "distance" in selected and metadata != selected and not self.is_paid:
-            # Servers leave out the distances of hybrid searches that ask for uuids, and of those with modules.
+            # The server omits the distances of a hybrid search that requests uuids or runs a module. If the uuids were
+            # added here, repeat the search without them to get the distances.
             distances = yield from self._send(limits, {**message, "properties": {}, "metadata": selected})
             for result, found in zip(results, distances["results"], strict=False):
                 result.metadata = {**found.metadata, "id": result.uuid}
@@ -363,8 +403,12 @@ class GetTranslation:
                 result.add_metadata(reply={name: reply.get(name) for name in names})
 
     def _sorted_search(self, limits: Sequence[int]) -> Flow[list[FoundObject]]:
-        """Search, then let the server sort the objects: a message can't combine both."""
-        if not limits[0] and needs_embedding(self._arguments):  # any objects show the server's default limit
+        """Return the results of a vector search in the order of `sort`.
+
+        One message can't have both, so a second message lets the server sort the objects that the search has found.
+        """
+        if not limits[0] and needs_embedding(self._arguments):
+            # Find out the server's default limit with a query that has no search, so the text is embedded only once.
             limits = [len((yield from self._ask({**self._scope, "properties": {}}))["results"])]
         elif not limits[0]:
             limits = [len((yield from self._found(limits, offset=self._offset)))]
@@ -376,7 +420,8 @@ class GetTranslation:
         properties = [name for name in names if name != "id" and name[0] != "_"]
         in_order = yield from self._fetch(
             list(by_uuid),
-            sortBy=[*self._sort, self._sort[-1]],  # with one criterion, servers may drop objects that lack the property
+            # With a single criterion, the server may drop objects that lack the property. So repeat the last one.
+            sortBy=[*self._sort, self._sort[-1]],
             properties={"nonRefProperties": properties},
         )
         uuids: list[str] = []
@@ -388,7 +433,7 @@ class GetTranslation:
         return [by_uuid[uuid] for uuid in uuids[self._offset :]]
 
     def _rows(self, selected: ClassSelection, results: list[FoundObject]) -> Flow[list[Row]]:
-        """Return the objects with all their references, which may take further messages."""
+        """Return a `Row` for each result. Send more messages for selected fields that the search could not request."""
         replies = [results]
         for number in range(1, selected.size):
             uuids = [result.uuid for result in results]
@@ -397,18 +442,21 @@ class GetTranslation:
         return list(zip(*replies, strict=True))
 
     def _fetch(self, uuids: list[str], **more: Unpack[messages.SearchRequest]) -> Flow[list[FoundObject]]:
-        """Send a search for objects that were found before."""
+        """Fetch the objects with these uuids in one message. `more` adds or overrides fields of the message."""
         common = {"limit": len(uuids), "filters": uuid_filter(uuids), "properties": {}, "metadata": {"uuid": True}}
         return list((yield from self._ask({**self._scope, **common, **more}))["results"])
 
     def _groups(self, limits: Sequence[int]) -> Flow[list[JsonObject]]:
-        """Return the groups of a search. As in GraphQL, each is an object whose own properties are null."""
+        """Run a search with `groupBy`, and return one object for each group.
+
+        As in GraphQL, the properties of this object are null, and the group is in its `_additional { group }`.
+        """
         hits = None if self._group is None else self._group.hits
         selected: tuple[AnyDict, AnyDict] = ({}, {}) if hits is None else hits.request(0)
         properties, metadata = selected
         message = {**self._scope, **self._search, **self._options, "offset": self._offset, "properties": properties}
         reply = yield from self._send(limits, {**message, "metadata": {**metadata, "uuid": True}})
-        first = self._offset if self._is_near else 0  # where the numbers of groups begin
+        first = self._offset if self._is_near else 0  # the id of the first group
         groups = [FoundObject() for _ in reply["groupByResults"]]
         for number, (group, result) in enumerate(zip(groups, reply["groupByResults"], strict=True), first):
             if self._group is not None:
@@ -428,7 +476,10 @@ class GetTranslation:
 
 
 def _use_default_vector(hit: FoundObject) -> None:
-    """Let a sole vector `default` be the `vector` of a hit of a group, where a query can't select named ones."""
+    """If the only named vector of a hit is "default", make it available as `_additional { vector }`.
+
+    This is for the hits of a group, where a GraphQL query can't select named vectors.
+    """
     vectors = inner_list(hit.metadata, "vectors")
     if [each["name"] for each in vectors] == [DEFAULT_VECTOR] and isinstance(
         packed := packed_vector(vectors[0]), bytes
@@ -437,12 +488,12 @@ def _use_default_vector(hit: FoundObject) -> None:
 
 
 def _with_limit(message: AnyDict, limit: int) -> JsonObject:
-    """Return a message with a limit, and without its empty fields."""
+    """Return a copy of a message with this limit, and without empty or zero fields. An empty `properties` is kept."""
     return {key: value for key, value in {**message, "limit": limit}.items() if value or key == "properties"}
 
 
 def _properties_of(message: Any) -> Iterator[str]:
-    """Return the names of all properties that the conditions of a boost use."""
+    """Yield the names of the properties that the conditions of a boost use, except internal ones such as `_id`."""
     if is_list(message):
         for item in message:
             yield from _properties_of(item)

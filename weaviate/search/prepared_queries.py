@@ -1,9 +1,12 @@
-"""Translate the shape of a query once, and only its values for each call, like a prepared statement of SQL.
+"""Translate the shape of a query once, and only its values in each call, like a prepared statement in SQL.
 
-The shape is the text of the query with examples in place of its values. A template is made from that text alone: it
-holds nothing that a server said, and no search, filter or tenant of a user. Templates are for queries that one free
-message answers. `Translation` does everything else, and words all errors. That includes queries with the new fields of
-`Client(api=...)`, so a template is the same for all clients.
+The shape of a query is its text with fixed examples in place of its values. A template is the cached translation of a
+shape. It is built from that text alone, so it contains no data from a server, and no search, filter or tenant of a
+user.
+
+Templates are used only for queries that take a single message and call no generative or reranker module. `Translation`
+handles all other queries, and produces all error messages. It also handles queries with the new fields of
+`Client(api=...)`, so all clients can share the same templates.
 """
 
 from __future__ import annotations
@@ -44,7 +47,7 @@ if TYPE_CHECKING:
 
 _MOST_TEMPLATES = 256
 _LONGEST_SHAPE = 4000
-"""Characters."""
+"""The maximum length of a shape that is cached, in characters."""
 
 _SCOPE = {"tenant": 'tenant:"t"', "where": 'where:{path:"p" operator:IsNull valueBoolean:true}'}
 _EXAMPLES = {
@@ -61,17 +64,25 @@ _EXAMPLES = {
         "offset": "offset:1",
     },
 }
-"""The arguments that are values. Each becomes one field of the message, whatever the others are."""
+"""The arguments that count as values, with the example that replaces each of them in a shape.
+
+Each of these arguments becomes one field of the message, independently of the other arguments.
+"""
 
 _RANKED_HYBRID = 'hybrid:{query:"q" fusionType:rankedFusion}'
-"""A shape of its own, because its rows are read in another way."""
+"""The example for a hybrid search with ranked fusion. It needs its own shape, because its rows are read differently."""
 
 _PART_OF_SHAPE = frozenset({"autocut", "consistencyLevel", "groupBy", "limit", "sort"})
 
 
 @dataclass(frozen=True, slots=True)
 class _Template:
-    """`message` has the examples. `send` sends it with other values, and returns the objects."""
+    """The cached translation of a query shape.
+
+    `message` is the search message with the example values. `send` sends such a message with the real values, and
+    returns the objects. `key` is the key of the class in the answer, and `vectors` has the paths of the selected
+    vectors.
+    """
 
     root: Field
     key: str
@@ -82,7 +93,10 @@ class _Template:
 
 
 class PreparedQuery:
-    """A query as the message of its template. It sends the same bytes as its `Translation`, and has the same answer."""
+    """A query whose message was built from a cached template.
+
+    It sends the same bytes and returns the same answer as a `Translation` of the same document.
+    """
 
     is_paid = needs_messages = False
     is_best_by_messages = True
@@ -91,7 +105,7 @@ class PreparedQuery:
         self._document, self._template, self._message = document, template, message
 
     def answer(self, names: KnownNames | None = None, *, arrays: bool = False) -> Flow[JsonObject]:
-        """See `Translation.answer`."""
+        """Send the message, and return the GraphQL response. The arguments are the same as for `Translation.answer`."""
         template = self._template
         try:
             objects = yield from template.send(self._message)
@@ -106,7 +120,7 @@ class PreparedQuery:
 
 
 def prepared(document: DocumentNode, operation_name: str | None = None) -> PreparedQuery | None:
-    """Return a document as the message of a template, None if it needs a `Translation`."""
+    """Return a `PreparedQuery` for a document, or None if the document needs a full `Translation`."""
     operation = document.definitions[0] if len(document.definitions) == 1 and not operation_name else None
     if not isinstance(operation, OperationDefinitionNode) or operation.operation is not OperationType.QUERY:
         return None
@@ -126,12 +140,16 @@ def prepared(document: DocumentNode, operation_name: str | None = None) -> Prepa
 
 
 def _only_field(parent: OperationDefinitionNode | FieldNode) -> FieldNode | None:
+    """Return the subfield of `parent` if it selects exactly one field, without directives. Otherwise return None."""
     nodes = () if parent.selection_set is None else parent.selection_set.selections
     return nodes[0] if len(nodes) == 1 and isinstance(nodes[0], FieldNode) and not nodes[0].directives else None
 
 
 def _shape(kind: str, query: FieldNode, arguments: JsonObject) -> str | None:
-    """Return the text of a query with examples for its values, None if it may have values in other places."""
+    """Return the text of a query with examples in place of its values. `kind` is "Get" or "Aggregate".
+
+    Return None if the query can't use a template: a subfield has arguments, or an argument is null or unsupported.
+    """
     selected = "" if query.selection_set is None else print_node(query.selection_set)
     if "(" in selected or None in arguments.values():
         return None
@@ -149,12 +167,14 @@ def _shape(kind: str, query: FieldNode, arguments: JsonObject) -> str | None:
 
 @lru_cache(maxsize=_MOST_TEMPLATES)
 def _template(shape: str) -> _Template | None:
+    """Translate a shape to a template. Return None if the shape is invalid, or if a template can't answer it."""
     try:
         root, query = Translation(parse(shape, no_location=True)).only_query()
     except (GraphQLError, WeaviateQueryError):
         return None
     (field,) = root.fields
-    if query is None or field.selection is None or not field.name[0].isupper():  # then its name is always checked
+    # A class name that is not capitalized must be checked in every call, which `Translation` does.
+    if query is None or field.selection is None or not field.name[0].isupper():
         return None
     message = query.only_message()
     paths = tuple(vector_paths([root]))
@@ -162,7 +182,11 @@ def _template(shape: str) -> _Template | None:
 
 
 def _values(kind: str, arguments: JsonObject) -> JsonObject | None:
-    """Return the fields of the message for the values of a query, None if one changes how it is answered."""
+    """Translate the values of a query to the message fields that replace the examples of its template.
+
+    Return None if a value needs a full `Translation`, such as a beacon, an invalid limit, or a distance without a
+    limit.
+    """
     fields: JsonObject = {}
     for name, value in arguments.items():
         if name == "where":
@@ -180,7 +204,10 @@ def _values(kind: str, arguments: JsonObject) -> JsonObject | None:
 
 
 def _after_failure(flow: Flow[JsonObject], error: Exception) -> Flow[JsonObject]:
-    """Go on with a flow whose first request was sent already, and failed."""
+    """Run `flow`, but raise `error` in it instead of sending its first request.
+
+    The prepared query has already sent that request and got this error. The flow handles the error without a resend.
+    """
     failures = [error]
 
     def send(step: FlowStep) -> Flow[Response]:

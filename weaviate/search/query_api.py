@@ -1,4 +1,4 @@
-"""Pickled queries of versions up to 0.5.0 look for `QueryApi` here."""
+"""The former module of `QueryApi`. Queries that were pickled by version 0.5.0 or earlier import the class from here."""
 
 from weaviate._core.pickles import former_names
 

@@ -1,7 +1,8 @@
-"""Decode the replies to searches: results with the values that GraphQL has, vectors, and numbers in texts.
+"""Decode the replies to gRPC searches, and format their values, vectors and numbers as GraphQL does.
 
-Results and their properties are most of a reply. They have readers of their own, which make no dict for each message
-and read numbers below 128 without a call. Everything else takes the general way of `weaviate.connect.protobuf`.
+Results and their properties make up most of a reply, so they have handwritten decoders for speed. These decoders don't
+build a dict for each nested message, and they read a varint below 128 without a function call. All other fields use the
+generic decoder in `weaviate.connect.protobuf`.
 """
 
 from __future__ import annotations
@@ -37,13 +38,14 @@ _NOTHING: Mapping[str, Any] = MappingProxyType({})
 
 
 class FoundObject:
-    """An object in a reply.
+    """An object in the reply to a search.
 
-    `metadata` has only the fields that were sent. `kinds` says which values are a "geoValue" or a "phoneValue", which
-    look like nested objects. Only referenced objects have a `class_name`.
+    `values` has its properties, and `references` has the referenced objects by property name. `metadata` has only the
+    fields that the server sent. `kinds` marks the properties that are a "geoValue" or a "phoneValue", which otherwise
+    look like nested objects. `class_name` is set only for referenced objects.
     """
 
-    values: JsonObject = {}  # noqa: RUF012 - replaced, never changed. A constructor would cost time for each object
+    values: JsonObject = {}  # noqa: RUF012 - never mutated, only replaced. A constructor would slow down decoding
     metadata: Mapping[str, Any] = _NOTHING
     references: Mapping[str, Sequence[FoundObject]] = _NOTHING
     kinds: Mapping[str, str] = _NOTHING
@@ -52,16 +54,16 @@ class FoundObject:
 
     @property
     def uuid(self) -> str:
-        """The uuid, "" if it was not requested."""
+        """The uuid of the object, or "" if the search did not request it."""
         return str(self.metadata.get("id", ""))
 
     def add_metadata(self, **fields: Any) -> None:
-        """Add fields to the metadata, or replace them."""
+        """Add fields to the metadata. An existing field with the same name is replaced."""
         self.metadata = {**self.metadata, **fields}
 
 
 def search(message: Mapping[str, Any], tables: MessageTables = INSTALLED) -> Flow[JsonObject]:
-    """Send a search, and return its reply. Each result in it is a `FoundObject`."""
+    """Send a gRPC search message, and return the decoded reply. Each result in the reply is a `FoundObject`."""
     return call("Search", message, _SHORTCUTS if tables is INSTALLED else _shortcuts_for(tables), tables)
 
 
@@ -85,7 +87,10 @@ def _read_result(data: bytes, position: int, end: int) -> FoundObject:
 
 
 def _read_properties(data: bytes, position: int, end: int, found: FoundObject, unused: int = _CLASS) -> FoundObject:
-    """Read a `PropertiesResult`. The field with the key `unused` is left out."""
+    """Decode a `PropertiesResult` message into `found`, and return `found`.
+
+    The field with the protobuf key `unused` is skipped. By default, that is the class name.
+    """
     while position < end:
         key, size, start = data[position], data[position + 1], position + 2
         if key != _VALUES and key != unused:  # noqa: PLR1714 - faster than a set
@@ -102,7 +107,7 @@ def _read_properties(data: bytes, position: int, end: int, found: FoundObject, u
 
 
 def _read_other(name: str, data: bytes, position: int, found: FoundObject) -> int:
-    """Read one field of a message the general way, and return the position behind it."""
+    """Decode one field of the message type `name` into `found`, with the generic decoder. Return the next position."""
     key, start = read_varint(data, position)
     end = skip(key, data, start)
     _add_fields(message_reader(name, _SHORTCUTS, sparse=True)(data, position, end), found)
@@ -118,7 +123,10 @@ def _add_fields(message: JsonObject, found: FoundObject) -> None:
 
 
 def _read_values(data: bytes, position: int, end: int, found: FoundObject) -> JsonObject:
-    """Read `Properties`, a map in which servers write each name before its value."""
+    """Decode a `Properties` message to a dict, store the dict in `found.values`, and return it.
+
+    The message is a protobuf map. This decoder relies on the server writing the name of each entry before its value.
+    """
     values: JsonObject = {}
     found.values = values
     while position < end:
@@ -175,7 +183,7 @@ def _list(content: JsonObject) -> Any:
 
 
 _SHORTCUTS: Shortcuts = (
-    ("SearchReply.took", None),  # its shortest decimal takes as long as three results
+    ("SearchReply.took", None),  # skipped, because decoding this float takes as long as three results
     ("SearchResult", _read_result),
     ("PropertiesResult", lambda data, start, end: _read_properties(data, start, end, FoundObject(), -1)),
     ("Properties", lambda data, start, end: _read_values(data, start, end, FoundObject())),
@@ -184,7 +192,10 @@ _SHORTCUTS: Shortcuts = (
 
 @cache
 def _shortcuts_for(tables: MessageTables) -> Shortcuts:
-    """Return readers that also find the metadata of a newer server. They take the general way, except for values."""
+    """Return the decoders for the message tables of a newer server, which also decode its new metadata fields.
+
+    Only property values use the fast handwritten decoder. All other fields use the generic decoder.
+    """
 
     def read_values(data: bytes, start: int, end: int) -> FoundObject:
         _read_values(data, start, end, found := FoundObject())
@@ -206,13 +217,17 @@ def _shortcuts_for(tables: MessageTables) -> Shortcuts:
 
 
 def inner_list(message: Mapping[str, Any] | None, key: str) -> list[Any]:
-    """Return a nested list, or an empty one if it is missing or null."""
+    """Return the list `message[key]`. Return an empty list if `message` is None, or if the key is missing or null."""
     found: list[Any] | None = None if message is None else message.get(key)
     return found or []
 
 
 def packed_vector(vector: JsonObject) -> bytes | list[bytes]:
-    """Return a named vector as 32-bit floats. A multi-vector begins with its dimensions, and becomes a list."""
+    """Return the bytes of a `Vectors` message, which are packed 32-bit floats.
+
+    For a multi-vector, return a list with the bytes of each row. The first two bytes of a multi-vector hold the number
+    of dimensions of a row.
+    """
     data: bytes = vector["vectorBytes"]
     if vector["type"] != "VECTOR_TYPE_MULTI_FP32":
         return data
@@ -221,13 +236,16 @@ def packed_vector(vector: JsonObject) -> bytes | list[bytes]:
 
 
 def certainty_of(distance: float) -> float:
-    """Compute the certainty from a distance, rounded as in GraphQL."""
+    """Convert a cosine distance to a certainty, with the same rounding as the server's GraphQL API."""
     (exact,) = struct.unpack("<f", struct.pack("<f", distance))
     return json_number(1 - exact / 2)
 
 
 def number_text(value: float) -> str:
-    """Format a number as GraphQL does: whole ones have no point, small and large ones have an exponent."""
+    """Format a number as a string, as the server's GraphQL API does.
+
+    A whole number has no decimal point, and a very small or large number has an exponent: "3", "0.5", "1e-05", "1e+06".
+    """
     number = Decimal(repr(value)).normalize()
     if not number or -4 <= number.adjusted() < 6:
         return f"{number:f}"

@@ -1,4 +1,4 @@
-"""The rows of an answer: what to request for the selected properties and `_additional`, and how to read them."""
+"""Build the requests for the properties and `_additional` fields that a query selects, and read them from replies."""
 
 from __future__ import annotations
 
@@ -38,7 +38,10 @@ _GRAPHQL_ONLY = frozenset(
 
 
 class AdditionalFields:
-    """The selected fields below `_additional` of one class. With aliases, it can be selected several times."""
+    """The `_additional` fields that a query selects for one class.
+
+    With aliases, a query can select `_additional` several times. `selections` has one item for each of these.
+    """
 
     def __init__(self, selections: Sequence[Selection], class_name: str, *, is_reference: bool) -> None:
         self._type = f"{class_name}Additional"
@@ -48,12 +51,15 @@ class AdditionalFields:
             {field.key: _reader(field, self._type) for field in part if field.name != "__typename"}
             for part in self._parts
         ]
-        # Even without a search, GraphQL has the score "0" and the explanation "". References have neither.
+        # Even without a search, GraphQL returns the score "0" and the explanation "", except for referenced objects.
         never_null = _STORED if is_reference else _STORED | _SCORES
         self.is_never_null = not never_null.isdisjoint(field.name for field in self._fields)
 
     def only(self, name: str) -> Field | None:
-        """Return the field of that name, for fields of which a message has one."""
+        """Return the selected field with this name, or None if it is not selected.
+
+        A message can request such a field only once, so two differing selections raise `GraphQLRequiredError`.
+        """
         found = [field for field in self._fields if field.name == name]
         for field in found[1:]:
             if field.arguments != found[0].arguments or (name == "group" and field.selection != found[0].selection):
@@ -61,7 +67,7 @@ class AdditionalFields:
         return found[0] if found else None
 
     def request(self) -> messages.MetadataRequest:
-        """Return the metadata to request."""
+        """Return the `MetadataRequest` message that asks for the selected fields."""
         request: JsonObject = {}
         for field in self._fields:
             name = field.name
@@ -69,7 +75,7 @@ class AdditionalFields:
                 names = [item.name for item in field.selection.fields if item.name != "__typename"]
                 request["vectors"] = [*request.get("vectors", ()), *names]
             elif name == "certainty":
-                # Messages round the certainty to float32, and GraphQL does not. So it is computed from the distance.
+                # The gRPC API rounds the certainty to float32, unlike GraphQL. So compute it from the distance.
                 request |= {"certainty": True, "distance": True}
             elif name in _STORED or name in _FOUND:
                 request["uuid" if name == "id" else name] = True
@@ -78,7 +84,11 @@ class AdditionalFields:
         return cast("messages.MetadataRequest", request)
 
     def read(self, metadata: AnyDict, number: int = 0) -> JsonObject | None:
-        """Return the value of one selection, which is null if the server has no value for any field of them all."""
+        """Return the value of `_additional` for an object with this metadata.
+
+        `number` is the index of the selection, if the query selects `_additional` several times. As in GraphQL, the
+        result is None if no field of any selection has a value.
+        """
         values = {key: read(metadata) for key, read in self._readers[number].items()}
         may_be_null = not self.is_never_null and all(value is None for value in values.values())
         if may_be_null and all(read(metadata) is None for readers in self._readers for read in readers.values()):
@@ -89,6 +99,7 @@ class AdditionalFields:
 
 
 def _reader(field: Field, type_name: str) -> Callable[[AnyDict], Any]:
+    """Return a function that reads one `_additional` field from the metadata of an object."""
     fields = field.fields
     match field.name:
         case "vectors":
@@ -128,13 +139,17 @@ def _rerank_reader(fields: Sequence[Field], type_name: str) -> Callable[[AnyDict
 def _when_present(
     name: str, convert: Callable[[Any], Any] = lambda value: value, zero: Any = 0
 ) -> Callable[[AnyDict], Any]:
-    """Return a reader for a value with a flag. Messages leave out the value `zero`."""
+    """Return a function that reads the metadata field `name`, and applies `convert` to its value.
+
+    The function returns None unless the flag `<name>Present` is set. `zero` is the default value of the field, which
+    protobuf omits from a reply.
+    """
     flag = f"{name}Present"
     return lambda metadata: convert(metadata.get(name, zero)) if metadata.get(flag) else None
 
 
 def _finite(number: float) -> float | None:
-    """Return None for the infinite distance of an object without the vector."""
+    """Return a finite number unchanged, or else None. An object that lacks the vector has an infinite distance."""
     return number if isfinite(number) else None
 
 
@@ -142,18 +157,18 @@ _distance = _when_present("distance", _finite)
 
 
 def _certainty(metadata: AnyDict) -> float | None:
-    # Servers leave the certainty out unless the metric is cosine. The distance alone does not tell that.
+    # The server sends a certainty only for the cosine metric. The distance alone does not show the metric.
     distance = _distance(metadata) if metadata.get("certaintyPresent") else None
     return None if distance is None else certainty_of(distance)
 
 
 def _query_profile(metadata: AnyDict) -> str | None:
-    # GraphQL has the profile as JSON in a string.
+    # GraphQL returns the profile as a JSON string.
     profile = metadata.get("queryProfile")
     return None if profile is None else orjson.dumps(profile["shards"], option=orjson.OPT_SORT_KEYS).decode()
 
 
-# GraphQL has times and scores as strings, and a missing vector as an empty list.
+# GraphQL returns times and scores as strings, and a missing vector as an empty list.
 _READERS: dict[str, Callable[[AnyDict], Any]] = {
     "certainty": _certainty,
     "creationTimeUnix": _when_present("creationTimeUnix", str),
@@ -173,7 +188,10 @@ _READERS: dict[str, Callable[[AnyDict], Any]] = {
 
 
 Row: TypeAlias = "Sequence[FoundObject]"
-"""One object in the replies to all messages of a query. It is empty where a reply does not have it."""
+"""The parts of one object, one from the reply to each message of the query.
+
+A part is an empty `FoundObject` if its reply does not contain the object.
+"""
 
 _WHOLE = frozenset(
     {
@@ -182,18 +200,22 @@ _WHOLE = frozenset(
         *("national", "nationalFormatted", "valid"),
     }
 )
-"""Fields of geo coordinates and phone numbers, which a message can only request as a whole."""
+"""The subfields of geo coordinates and phone numbers. A message can request these two types only as a whole."""
 
 _TYPES = {"geoValue": "GeoCoordinatesObj", "phoneValue": "PhoneNumberObj"}
 _GROUP_FIELDS = frozenset({"__typename", "count", "groupedBy", "hits", "id", "maxDistance", "minDistance"})
 
 
 class ClassSelection:
-    """The selected fields of one class.
+    """The fields that a query selects from one class: builds the requests for them, and reads them from the replies.
 
-    It may take several messages; `size` says how many. Each can ask for the references of a property to one class only,
-    as in `... on Author {} ... on Publisher {}`. A nested object with a capital in its names is requested as a whole,
-    which leaves out blobs, so that its other fields are requested again.
+    `size` is the number of messages that are needed to request all fields. There are three reasons for more than one:
+
+    * A message can follow a cross-reference property to only one class, so `... on Author {} ... on Publisher {}` needs
+      two messages.
+    * Some nested cross-references can't share a message. See `_distribute`.
+    * A nested object with a capitalized field name must be requested as a whole, which omits its blobs. A second
+      message requests its other fields by name.
     """
 
     def __init__(
@@ -222,11 +244,11 @@ class ClassSelection:
 
     @property
     def classes(self) -> set[str]:
-        """Return the classes that the references lead to, at any depth."""
+        """The names of the classes that the selected cross-references lead to, at any depth."""
         return {name for references in self._references for name in references.classes}
 
     def request(self, number: int) -> tuple[messages.PropertiesRequest, messages.MetadataRequest]:
-        """Return the properties and the metadata to request with the message of this number."""
+        """Return the properties and the metadata to request in the message with the index `number`, counted from 0."""
         properties: messages.PropertiesRequest = {}
         metadata: messages.MetadataRequest = {}
         if number == 0:
@@ -243,10 +265,11 @@ class ClassSelection:
         return properties, metadata
 
     def read(self, rows: Sequence[Row]) -> list[JsonObject]:
-        """Return the objects as GraphQL does, but with packed vectors. See `convert_vectors`."""
+        """Convert rows to objects in GraphQL's format. Vectors stay packed as bytes until `convert_vectors` runs."""
         empty = self._empty
         objects = [empty | row[0].values for row in rows]
-        if self._has_aliases or sum(map(len, objects)) > len(empty) * len(rows):  # modules and boosts add some
+        # A reply has properties that the query did not select if a module or a boost needed them.
+        if self._has_aliases or sum(map(len, objects)) > len(empty) * len(rows):
             objects = [{key: row[0].values.get(name) for key, name in self._names.items()} for row in rows]
         for key, read in self._computed:
             for values, row in zip(objects, rows, strict=True):
@@ -254,7 +277,10 @@ class ClassSelection:
         return objects
 
     def _column(self, field: Field, class_name: str) -> Callable[[Row], Any] | None:
-        """Note what to request for a field. Return its reader, or None if replies have the value as it is."""
+        """Record what must be requested for a field, and return a function that reads the field from a row.
+
+        Return None for a plain property, whose value is copied from the reply unchanged.
+        """
         name, selection = field.name, field.selection
         if name == "__typename":
             return lambda _: self._type
@@ -268,7 +294,8 @@ class ClassSelection:
             self._references.append(_References(name, selection))
             return self._references[-1].read
         if all(item.name == "__typename" for item in selection.fields):
-            return lambda _: None  # it has a value for objects only: for references GraphQL gives null as well
+            # Only a nested object would have a value here. For a cross-reference, GraphQL returns null as well.
+            return lambda _: None
         self._properties.setdefault(name, []).extend(selection.fields)
 
         def read_nested(row: Row) -> Any:
@@ -282,7 +309,10 @@ class ClassSelection:
 
 
 class _References:
-    """The references of a property by class. `start` is the number of the first message that requests them."""
+    """A selected cross-reference property, with a `ClassSelection` for each of its target classes.
+
+    The property is requested in `size` consecutive messages, and `start` is the index of the first.
+    """
 
     def __init__(self, name: str, selection: Selection) -> None:
         self.name = name
@@ -293,7 +323,10 @@ class _References:
         self.size = sum(target.size for target in self._targets.values())
 
     def request(self, number: int) -> messages.RefPropertiesRequest | None:
-        """Return the references to request with the message of this number, None for none."""
+        """Return the request for this property in the message with the index `number`.
+
+        Return None if that message does not request the property.
+        """
         number -= self.start
         for class_name, target in self._targets.items():
             if 0 <= number < target.size:
@@ -308,7 +341,10 @@ class _References:
         return None
 
     def read(self, row: Row) -> list[JsonObject] | None:
-        """Return the referenced objects, ordered by class as in GraphQL. None if the object has no such property."""
+        """Return the objects that `row` refers to, ordered by class as in GraphQL.
+
+        Return None if no reply has this cross-reference property for the object.
+        """
         found: list[JsonObject] | None = None
         start = self.start
         for class_name, target in self._targets.items():
@@ -323,10 +359,11 @@ class _References:
 
 
 def _distribute(references: Sequence[_References]) -> int:
-    """Choose the message that requests each property, and return the number of messages.
+    """Assign each cross-reference property to a message by setting its `start`, and return the number of messages.
 
-    If an object is reached in several ways that ask for different references of it, servers lose some at random. So a
-    property with nested references shares a message with such properties only that lead to other classes.
+    If one message reaches an object along several paths that request different cross-references of it, the server drops
+    some of these at random. As a workaround, a property with nested cross-references shares a message only with
+    properties that lead to other classes.
     """
     names: set[str] = set()
     classes: set[str] = set()
@@ -341,8 +378,11 @@ def _distribute(references: Sequence[_References]) -> int:
 
 
 def _share_metadata(references: Iterable[Any]) -> None:
-    """Ask for the same metadata of all references to a class: servers give an object that is reached in several ways
-    only what one of them asks for."""
+    """Change the requests in place, so that all cross-references to one class request the same metadata.
+
+    If one message reaches an object along several paths, the server returns only the metadata that one of the paths
+    requests. As a workaround, each path requests the metadata of all paths.
+    """
     by_class: dict[str, list[JsonObject]] = {}
 
     def collect(requests: Iterable[JsonObject]) -> None:
@@ -361,7 +401,7 @@ def _share_metadata(references: Iterable[Any]) -> None:
 
 
 class GroupSelection:
-    """The selected fields of `_additional { group }`."""
+    """The fields that a query selects in `_additional { group }`. `path` is the path of its `groupBy` argument."""
 
     def __init__(self, field: Field, class_name: str, path: list[str]) -> None:
         self._fields = field.fields
@@ -378,7 +418,7 @@ class GroupSelection:
         )
 
     def read(self, number: int, result: JsonObject, rows: Sequence[Row]) -> JsonObject:
-        """Return the group with this number. `rows` has its objects."""
+        """Convert one group of a reply to GraphQL's format. `number` becomes its `id`, and `rows` become its `hits`."""
         values = {
             "id": number,
             "count": result["numberOfObjects"],
@@ -396,7 +436,7 @@ class GroupSelection:
 
 
 def _properties_request(properties: Mapping[str, list[Field]]) -> messages.PropertiesRequest:
-    """Return the request for properties and their selected fields."""
+    """Return the `PropertiesRequest` for a mapping from property names to their selected subfields."""
     names: list[str] = []
     objects: list[messages.ObjectPropertiesRequest] = []
     for name, fields in properties.items():
@@ -408,12 +448,16 @@ def _properties_request(properties: Mapping[str, list[Field]]) -> messages.Prope
 
 
 def _has_capital(field: Field) -> bool:
-    """Return True if a nested name begins with a capital. Servers make it small in requests, and find nothing."""
+    """Return True if the name of a field, or of a subfield at any depth, begins with an uppercase letter.
+
+    Such a nested field can't be requested by name. The server lowercases the first letter, and then finds no value:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/grpc/v1/parse_search_request.go#L1110
+    """
     return field.name[0].isupper() or (field.selection is not None and any(map(_has_capital, field.selection.fields)))
 
 
 def _without_capitals(fields: Iterable[Field]) -> list[Field]:
-    """Return the fields that can be requested by name, at any depth."""
+    """Return the fields without `__typename` and without names that begin with an uppercase letter, at any depth."""
     small: list[Field] = []
     for field in fields:
         if field.name[0].isupper() or field.name == "__typename":
@@ -426,7 +470,7 @@ def _without_capitals(fields: Iterable[Field]) -> list[Field]:
 
 
 def _object_request(name: str, fields: Iterable[Field]) -> messages.ObjectPropertiesRequest:
-    """Return the request for the fields of a nested object, at any depth."""
+    """Return the request for the selected `fields` of the nested object property `name`, at any depth."""
     plain: dict[str, None] = {}
     nested: dict[str, list[Field]] = {}
     for field in fields:
@@ -439,7 +483,10 @@ def _object_request(name: str, fields: Iterable[Field]) -> messages.ObjectProper
 
 
 def _united(value: Any, rest: Any) -> Any:
-    """Return a nested object or a list of them with the fields of both, at any depth."""
+    """Merge two partial values of a nested object, at any depth. Lists are merged item by item.
+
+    If both have a value for the same field, the value in `rest` wins unless it is None.
+    """
     if is_list(value) and is_list(rest):
         return list(map(_united, value, rest))
     if is_object(value) and is_object(rest):
@@ -448,7 +495,7 @@ def _united(value: Any, rest: Any) -> Any:
 
 
 def _selected_fields(selection: Selection, value: Any, type_name: str) -> Any:
-    """Return the selected fields of an object, or of each object in a list."""
+    """Return only the selected fields of a nested object, or of each object in a list. None stays None."""
     if value is None:
         return None
     if is_list(value):

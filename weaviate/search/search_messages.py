@@ -1,4 +1,4 @@
-"""Searches (`nearVector`, `nearText`, `bm25`, `hybrid`, ...) and their boost as fields of a search message."""
+"""Translate search arguments such as `nearVector`, `bm25`, `hybrid`, `boost` and `sort` to gRPC message fields."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ _WORD_OPERATORS = {"And": "OPERATOR_AND", "AndCross": "OPERATOR_AND_CROSS", "Or"
 
 
 def vector_message(vector: list[Any]) -> messages.Vectors:
-    """Return the message for a vector or a multi-vector."""
+    """Pack a vector or a multi-vector as 32-bit floats, and return it as a `Vectors` message."""
     if isinstance(vector, PackedVector):
         return {"vectorBytes": vector.packed, "type": "VECTOR_TYPE_SINGLE_FP32"}
     rows: list[list[float]] = vector if vector and isinstance(vector[0], list) else [vector]
@@ -50,12 +50,12 @@ def vector_message(vector: list[Any]) -> messages.Vectors:
 
 
 def has_multi_vector(search: messages.NearVector | messages.Hybrid) -> bool:
-    """Return True for a search by a multi-vector."""
+    """Return True if the `vectors` of a search message contain a multi-vector."""
     return any(vector.get("type") == "VECTOR_TYPE_MULTI_FP32" for vector in search.get("vectors", ()))
 
 
 def _near(near: Content) -> Any:
-    """Return the fields that all vector searches have."""
+    """Translate the keys that all `near...` searches share: the target vectors, `certainty` and `distance`."""
     if "certainty" in near and "distance" in near:
         raise QueryValueError(f"{near.name} has both certainty and distance: give one of them")
     return {"targets": _targets(near), "certainty": near.take("certainty"), "distance": near.take("distance")}
@@ -72,11 +72,11 @@ def _near_vector(near: Content) -> messages.NearVector:
         names = message["targets"].get("targetVectors", ())
         vectors = {name: _vectors_of(by_target, name) for name in names}
         if len(names) == 1:
-            (message["vectors"],) = vectors.values()  # Aggregate takes one vector in no other way
+            (message["vectors"],) = vectors.values()  # Aggregate accepts a single vector only in this field
         else:
             message["vectorForTargets"] = [{"name": name, "vectors": items} for name, items in vectors.items()]
     if (certainty := message.get("certainty")) and has_multi_vector(message):
-        # With a certainty, Weaviate 1.39 also returns the farthest objects.
+        # With a multi-vector and a certainty, Weaviate 1.39 also returns the farthest objects. Send a distance instead.
         return {**message, "certainty": None, "distance": 2 * (1 - certainty)}
     return message
 
@@ -101,7 +101,7 @@ def _move(move: Content) -> messages.NearTextSearchMove:
 
 
 def _uuid(content: Content) -> Any:
-    """Return the id of an object that is given by id or beacon."""
+    """Return the uuid of an object that is given by the key `id` or `beacon`. If both are given, `id` wins."""
     uuid, beacon = content.take("id"), content.take("beacon")
     return str(beacon).rpartition("/")[2] if beacon and not uuid else uuid
 
@@ -124,7 +124,9 @@ def _hybrid(search: Content) -> messages.Hybrid:
     search.refuse("operands")
     message: messages.Hybrid = {
         "query": search.take("query"),
-        "useAlphaParam": True,  # without it alpha is 0, and only keywords count
+        # Without this flag, the server ignores `alphaParam` and uses an alpha of 0, which is a pure keyword search:
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/grpc/v1/parse_search_request.go#L308
+        "useAlphaParam": True,
         "alphaParam": search.take("alpha"),
         "vectorDistance": search.take("maxVectorDistance"),
         "properties": search.take_list("properties"),
@@ -135,13 +137,14 @@ def _hybrid(search: Content) -> messages.Hybrid:
     }
     if not 0 <= (message["alphaParam"] or 0) <= 1:
         raise QueryValueError("alpha should be between 0.0 and 1.0")
-    for inner in search.take_list("searches")[:1]:  # as in GraphQL, which ignores the others
+    for inner in search.take_list("searches")[:1]:  # GraphQL also uses only the first item
         with Content("hybrid.searches", inner, search.tables) as searches:
             message["nearVector"] = searches.translate("nearVector", _near_vector)
             message["nearText"] = text = searches.translate("nearText", _near_text)
-        if text and (text["certainty"] or text["distance"] is not None):  # servers ignore them there
+        # Inside a hybrid search, the gRPC API ignores the threshold of nearText, and the objects of its moves.
+        if text and (text["certainty"] or text["distance"] is not None):
             raise GraphQLRequiredError("a hybrid search with the distance of a nearText search")
-        if text and any(text[move] and text[move]["uuids"] for move in ("moveTo", "moveAway")):  # and these
+        if text and any(text[move] and text[move]["uuids"] for move in ("moveTo", "moveAway")):
             raise GraphQLRequiredError("a hybrid search with objects in moveTo or moveAwayFrom")
     return message
 
@@ -162,7 +165,10 @@ def _combination(targets: Content) -> messages.Targets:
 
 
 def _weights(weights: Content, names: list[str]) -> list[messages.WeightsForTarget]:
-    """Return one weight for each target vector, in the order of `names`. A repeated name has a list of weights."""
+    """Return one weight for each target vector, in the order of `names`.
+
+    If a name occurs several times in `names`, `weights` must have a list with a weight for each occurrence.
+    """
     left = {name: list(weights.take_list(name)) for name in dict.fromkeys(names)}
     for name, values in left.items():
         if len(values) < names.count(name):
@@ -183,15 +189,16 @@ SEARCHES: dict[str, tuple[str, Callable[[Content], object]]] = {
     "nearVector": ("nearVector", _near_vector),
     "nearVideo": ("nearVideo", _near_media("video")),
 }
+"""Maps the name of each GraphQL search argument to its message field, and to the function that translates it."""
 
 
 def take_searches(arguments: Content) -> JsonObject:
-    """Return the searches among the arguments of a query as fields of a message: `{"nearVector": {...}}`."""
+    """Remove the searches from the arguments of a query, and return them as message fields: `{"nearVector": {...}}`."""
     return {SEARCHES[name][0]: arguments.translate(name, SEARCHES[name][1]) for name in arguments.among(SEARCHES)}
 
 
 def boost_message(boost: Content) -> messages.Boost:
-    """Return the message for `boost`."""
+    """Translate the `boost` argument to a message."""
     conditions = boost.translate_each("conditions", _condition)
     return {"conditions": conditions, "weight": boost.take("weight"), "depth": boost.take_count("depth")}
 
@@ -199,11 +206,12 @@ def boost_message(boost: Content) -> messages.Boost:
 def _condition(condition: Content) -> messages.BoostCondition:
     where, path = condition.take("filter"), f"{condition.name}.filter"
     if where is not None:
-        check_value(where, "Where", path)  # the tables have no boost, so the check of the query did not reach it
+        # The GraphQL tables don't describe `boost`, so `check_query` has not checked this filter.
+        check_value(where, "Where", path)
         where = translated(path, where, filter_message, condition.tables)
     return {
         "weight": condition.take("weight"),
-        "filter": cast("messages.Filters", where),  # messages leave out None
+        "filter": cast("messages.Filters", where),  # None is left out when the message is serialized
         "numericDecay": condition.translate("numericDecay", _decay),
         "timeDecay": condition.translate("timeDecay", _decay),
         "propertyValue": condition.translate("propertyValue", _property_value),
@@ -220,14 +228,14 @@ def _property_value(function: Content) -> messages.BoostPropertyValueFunction:
 
 
 def mmr_message(mmr: Content) -> messages.Selection:
-    """Return the `selection` of a vector search for `mmr`."""
+    """Translate the `mmr` argument (maximal marginal relevance) to the `selection` field of a vector search."""
     message: messages.SelectionMMR = {"limit": mmr.take_count("limit"), "balance": mmr.take("balance")}
     message.update(mmr.take_new())
     return {"mmr": message}
 
 
 def sort_message(sort: Content) -> messages.SortBy:
-    """Return the message for one criterion of `sort`."""
+    """Translate one criterion of the `sort` argument to a message."""
     order = sort.take("order") or "asc"
     if str(order) not in {"asc", "desc"}:
         raise QueryValueError(f"sort.order is {order!r}: it must be asc or desc")
@@ -235,7 +243,7 @@ def sort_message(sort: Content) -> messages.SortBy:
 
 
 def group_by_message(group_by: Content) -> messages.GroupBy:
-    """Return the message for `groupBy`."""
+    """Translate the `groupBy` argument of a `Get` query to a message."""
     groups, objects = group_by.take_int("groups") or 0, group_by.take_int("objectsPerGroup") or 0
     return {"path": group_by.take_list("path"), "numberOfGroups": groups, "objectsPerGroup": objects}
 
@@ -257,4 +265,7 @@ TRANSLATIONS: dict[str, tuple[str, Callable[[Content], Any]]] = {
         for kind in ("Audio", "Depth", "IMU", "Image", "Text", "Thermal", "Video")
     },
 }
-"""The messages that queries write in GraphQL's form, each with its type in the tables and its translation."""
+"""The message types that a query writes in GraphQL's form, even inside a field of a newer server.
+
+Each maps to the name of its type in the GraphQL tables, and to the function that translates it.
+"""

@@ -1,4 +1,4 @@
-"""Translate GraphQL documents to search messages, and the replies to the answer that `/v1/graphql` would give."""
+"""Translate GraphQL documents to gRPC messages, and their replies to the response that `/v1/graphql` would give."""
 
 from __future__ import annotations
 
@@ -48,15 +48,18 @@ _ROOTS: dict[str, type[AggregateTranslation | GetTranslation]] = {
 
 FIRST_CHOICE = {
     "boost or mmr": "messages",  # GraphQL has neither
-    "hybrid search by a multi-vector": "messages",  # nor this
-    "new fields": "messages",  # those of `Client(api=...)`
-    "all objects within a distance": "messages",  # GraphQL cuts them off
+    "hybrid search by a multi-vector": "messages",  # GraphQL does not have this search
+    "new fields": "messages",  # the fields of newer servers, with `Client(api=...)`
+    "all objects within a distance": "messages",  # GraphQL truncates the results
     "several or invalid queries": "graphql",  # one request, and the server's own errors
     "several messages": "graphql",  # one request
     "modules after the search": "graphql",  # fewer requests
     "an object of another class": "graphql",  # one request
 }
-"""The API for a query with `query_api="auto"`. The first row that applies decides. Without one, messages answer."""
+"""The API that `query_api="auto"` prefers for a query with each trait.
+
+The first trait that applies decides. If no trait applies, the query is sent as gRPC messages.
+"""
 
 _IN_STEPS = frozenset({"modules after the search", "several messages", "several or invalid queries"})
 _ONLY_MESSAGES = frozenset({"boost or mmr", "hybrid search by a multi-vector", "new fields"})
@@ -70,9 +73,10 @@ def answer_document(
     names: KnownNames | None = None,
     arrays: bool = False,
 ) -> Flow[JsonObject]:
-    """Translate a document, send its messages, and return `{"data": ..., "errors": [...]}` as GraphQL has it.
+    """Answer a GraphQL document with gRPC messages, and return the response `{"data": ..., "errors": [...]}`.
 
-    `names` finds unknown names. Raises `GraphQLRequiredError` for a clause that messages have no equivalent for.
+    If `names` is given, it checks for unknown class and property names. `arrays=True` returns vectors as numpy arrays.
+    Raises `GraphQLRequiredError` for a clause that the gRPC API does not support.
     """
     try:
         translation = Translation(document, variables, operation_name, INSTALLED if names is None else names.tables)
@@ -85,10 +89,13 @@ def answer_document(
 def _unknown_names(
     document: DocumentNode, names: KnownNames | None, *, fresh: bool = False, is_needed: bool = False
 ) -> Flow[list[JsonObject]]:
-    """Return the errors for unknown names.
+    """Return the GraphQL errors for unknown names in a document, or an empty list if `names` is None.
 
-    If the look-up fails, a refusal keeps the server's reason, and names that the server has checked itself are right.
-    For others, which `is_needed` stands for, its error is raised, unless the user may not read the classes.
+    `is_needed=True` means that the document has names that the server does not check. `fresh=True` bypasses the cache.
+
+    If the class lookup fails, the result is an empty list, so the caller keeps the server's own answer or error. There
+    are two exceptions. `UnauthorizedException` is always raised. With `is_needed=True`, any other lookup error is
+    raised too, except a 403, which means that the user may not read the classes.
     """
     if names is None or (names.only_if_needed and not is_needed):
         return []
@@ -100,14 +107,18 @@ def _unknown_names(
         if is_needed and not (isinstance(error, UnexpectedStatusCodeException) and error.status_code == 403):
             raise
     except ValueError:
-        pass  # the classes have no GraphQL schema
+        pass  # no GraphQL schema can be built from the classes
     return []
 
 
 def check_names(
     document: DocumentNode, roots: Sequence[Field], names: KnownNames | None, data: JsonObject, *, fresh: bool = False
 ) -> Flow[list[JsonObject]]:
-    """Return the errors for unknown names, unless the values in `data` show that all exist."""
+    """Return the GraphQL errors for unknown names in a document, or an empty list.
+
+    `data` is the data of the answer, and is empty if the query has not been sent yet. If every selected field has a
+    value there, all names exist, and no lookup is made. `fresh=True` bypasses the cache.
+    """
     gaps: set[bool] = set()
     for root in roots:
         for field in root.fields:
@@ -119,10 +130,12 @@ def check_names(
 
 
 class Translation:
-    """A document as search messages.
+    """A GraphQL document that is translated to gRPC messages. `answer()` sends them.
 
-    Raises `GraphQLRequiredError` for a clause that messages have no equivalent for, and `QueryTypeError` or
-    `QueryValueError` for a document that GraphQL would refuse as a whole.
+    `is_paid` is True if a query calls a generative or reranker module, which may cost money.
+
+    The constructor raises `GraphQLRequiredError` for a clause that the gRPC API does not support. It raises
+    `QueryTypeError` or `QueryValueError` for a document that the GraphQL API would reject as a whole.
     """
 
     def __init__(
@@ -158,35 +171,43 @@ class Translation:
 
     @property
     def needs_messages(self) -> bool:
-        """True if GraphQL does not have a clause of the document."""
+        """True if the document has a clause that only the gRPC API supports."""
         return not _ONLY_MESSAGES.isdisjoint(self._traits)
 
     @property
     def is_best_by_messages(self) -> bool:
-        """True if messages are the first choice on a server that has both APIs."""
+        """True if the document should be sent as gRPC messages when the server offers both gRPC and GraphQL."""
         return next((api for trait, api in FIRST_CHOICE.items() if trait in self._traits), "messages") == "messages"
 
     def refusals(self) -> list[QueryValueError]:
-        """Return the errors of the queries that are invalid. The others of the document are still answered."""
+        """Return the errors of the invalid queries in the document. `answer` still answers the valid queries."""
         return [each for root in self._queries.values() for each in root.values() if isinstance(each, QueryValueError)]
 
     def only_query(self) -> tuple[Field, AggregateTranslation | GetTranslation | None]:
-        """Return the first root field, and its query if that is valid, free, and needs nothing special."""
+        """Return the first root field and its query, for use as the template of a prepared query.
+
+        The query is None if it is invalid, calls a generative or reranker module, or has a trait of `FIRST_CHOICE`.
+        """
         root = self._roots[0]
         query = next(iter(self._queries[root.key].values()), None)
         return root, None if self._traits or self.is_paid or isinstance(query, QueryValueError) else query
 
     def probe(self) -> JsonObject:
-        """Return a search message that costs nothing, and needs no other permission than the queries."""
+        """Return a minimal search message, to test whether the gRPC API works before a paid query is sent.
+
+        The message calls no module, and needs no permission beyond those of the document's queries.
+        """
         field = next(field for root in self._roots for field in root.fields if field.selection is not None)
         return {"collection": field.name, "tenant": field.arguments.get("tenant"), "limit": 1, "properties": {}}
 
     def answer(self, names: KnownNames | None = None, *, arrays: bool = False) -> Flow[JsonObject]:
-        """Send the messages, and return `{"data": ..., "errors": [...]}` as GraphQL has it.
+        """Send the messages, and return the GraphQL response `{"data": ..., "errors": [...]}`.
 
-        If a query fails, or a selected field has no value, `names` finds out whether it exists. For a paid query it
-        does so first, because an error would discard the results, and without its memory
-        unless it takes one message. `arrays` returns vectors as arrays of numpy.
+        If a query fails, or a selected field has no value, `names` checks the document for unknown names. A paid query
+        is checked before it is sent, because an error afterwards would discard results that cost money. That check
+        bypasses the cache if the query takes several messages.
+
+        `arrays=True` returns vectors as numpy arrays.
         """
         data: JsonObject = {}
         errors: list[JsonObject] = []
@@ -205,7 +226,10 @@ class Translation:
         return {"errors": unknown} if unknown else {"data": data}
 
     def _answer(self, root: Field, errors: list[JsonObject]) -> Flow[Any]:
-        """Return the answers of the queries below a root field. A rejected query is null and adds an error."""
+        """Send the queries below a root field, and return their results by key.
+
+        The result of a rejected query is None, and its error is appended to `errors`.
+        """
         if root.selection is None:
             return "WeaviateObj"  # __typename
         answers: JsonObject = {}
@@ -227,7 +251,10 @@ class Translation:
 
 
 def _translate(root: Field) -> dict[str, _Query]:
-    """Return the queries below a root field by their keys. An invalid query is replaced by its error."""
+    """Translate the queries below a root field, and return them by key.
+
+    A query with an invalid value is returned as its `QueryValueError`, so that the other queries can still be answered.
+    """
     if root.name == "__typename":
         return {}
     if root.name not in _ROOTS:
@@ -248,11 +275,15 @@ def _translate(root: Field) -> dict[str, _Query]:
     return queries
 
 
-# Search near an object of another class. Messages take only a uuid, and look for it in the class that is searched.
+# `nearObject` with an object of another class. The gRPC API accepts only a uuid, and looks it up in the searched class.
+# The workaround is to fetch the vector of the object, and to search with `nearVector`.
 
 
 def foreign_object(query: Field) -> tuple[str, str] | None:
-    """Return the class and the uuid in the beacon of `nearObject`, if that is another class than the query's."""
+    """Return the class name and uuid from the beacon of `nearObject`, if it points to another class than the query's.
+
+    Return None for all other queries. Raises `QueryValueError` for a malformed beacon.
+    """
     near = query.arguments.get("nearObject")
     # Servers ignore the beacon if there is an id too.
     if not near or near.get("id") or not near.get("beacon"):
@@ -265,7 +296,7 @@ def foreign_object(query: Field) -> tuple[str, str] | None:
 
 
 def by_vector_of(query: Field, class_name: str, uuid: str) -> Flow[Field]:
-    """Return the query with a search by the vector of an object in place of `nearObject`."""
+    """Fetch the vector of an object, and return a copy of the query with `nearVector` in place of `nearObject`."""
     arguments = dict(query.arguments)
     near = {key: value for key, value in arguments.pop("nearObject").items() if key not in {"beacon", "id"}}
     try:
@@ -286,6 +317,7 @@ def by_vector_of(query: Field, class_name: str, uuid: str) -> Flow[Field]:
 
 
 def _vector(found: JsonObject, name: str | None) -> Any:
+    """Return the vector `name` of an object, or its default vector for None. Raises `QueryValueError` if missing."""
     vectors = vectors_of(found)
     # As on the server, "default" also names the unnamed vector, and a single named vector needs no name:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/near_params_vector.go#L268-L297
