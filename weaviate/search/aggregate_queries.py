@@ -21,7 +21,7 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.connect.message_tables import MessageTables
     from weaviate.connect.protobuf import messages
-    from weaviate.search.fields import Field
+    from weaviate.search.fields import SelectedField
     from weaviate.types import AnyDict, JsonObject
 
 _COMMON = frozenset({"__typename", "count", "type"})
@@ -33,16 +33,16 @@ _KINDS = {
 }
 """The metrics that each kind of aggregation request offers. Servers accept `int` for numbers and dates as well."""
 
-_FIGURES = frozenset[str]().union(*_KINDS.values())
+_METRICS = frozenset[str]().union(*_KINDS.values())
 _DEFAULT_OCCURRENCES = 5
-_UNREAD = (("AggregateReply.took", None),)
+_SKIPPED_FIELDS = (("AggregateReply.took", None),)
 """The fields of the reply that are skipped during decoding."""
 
 
 class AggregateTranslation:
     """An `Aggregate` query for one class. The constructor builds the message, and `answer()` sends it."""
 
-    def __init__(self, field: Field) -> None:
+    def __init__(self, field: SelectedField) -> None:
         if field.selection is None:
             raise QueryValueError(f"{field.name} needs the figures to select")
         self._class_name = field.name
@@ -54,7 +54,7 @@ class AggregateTranslation:
             self._translate_options(arguments)
             self._message.update(arguments.take_new())
         self._message["objectsCount"] = any(item.name == "meta" for item in self._fields)
-        properties: dict[str, list[Field]] = {}
+        properties: dict[str, list[SelectedField]] = {}
         for item in self._fields:
             if item.selection is None and item.name != "__typename":
                 example = "value" if item.name == "groupedBy" else "count"
@@ -62,11 +62,13 @@ class AggregateTranslation:
             if item.selection is not None and item.name not in {"groupedBy", "meta"}:
                 properties.setdefault(item.name, []).extend(item.fields)
         self._message["aggregations"] = [_aggregation(*item, field.tables) for item in properties.items()]
-        self._tables, self.has_new_fields = field.tables, False
+        self._tables = field.tables
+        self.has_new_fields = False
         if field.tables.additions:
-            before, self._message = self._message, completed("AggregateRequest", self._message, field.tables)
-            names = {figure.name for figures in properties.values() for figure in figures}
-            self.has_new_fields = before != self._message or not names <= _FIGURES
+            before = self._message
+            self._message = completed("AggregateRequest", before, field.tables)
+            names = {metric.name for metrics in properties.values() for metric in metrics}
+            self.has_new_fields = before != self._message or not names <= _METRICS
 
     def _translate_search(self, arguments: Content) -> None:
         arguments.refuse("ask")
@@ -109,7 +111,7 @@ class AggregateTranslation:
 
         `message` is the result of `only_message`, in which a prepared query may have replaced the filter or tenant.
         """
-        reply = yield from call("Aggregate", message, _UNREAD, self._tables)
+        reply = yield from call("Aggregate", message, _SKIPPED_FIELDS, self._tables)
         if reply.get("singleResult") is not None:
             return [self._read(reply["singleResult"])]
         return [self._read(group) for group in inner_list(section(reply, "groupedResults"), "groups")]
@@ -119,7 +121,7 @@ class AggregateTranslation:
         properties = {item["property"]: item for item in found}
         return select(self._fields, self._type, lambda field: self._value(field, group, properties))
 
-    def _value(self, field: Field, group: JsonObject, properties: dict[str, JsonObject]) -> JsonObject | None:
+    def _value(self, field: SelectedField, group: JsonObject, properties: dict[str, JsonObject]) -> JsonObject | None:
         fields = field.fields
         if field.name == "meta":
             return select_from({"count": group["objectsCount"]}, fields, f"{self._type}MetaObject")
@@ -131,19 +133,19 @@ class AggregateTranslation:
             return select_from(values, fields, f"{self._type}GroupedByObj")
         if field.name not in properties:
             return None
-        ((kind, figures),) = ((key, value) for key, value in properties[field.name].items() if key != "property")
+        ((kind, metrics),) = ((key, value) for key, value in properties[field.name].items() if key != "property")
         type_name = f"{self._type}{field.name}"
-        return select(fields, f"{type_name}Obj", lambda item: _figure(item, type_name, kind, figures))
+        return select(fields, f"{type_name}Obj", lambda item: _read_metric(item, type_name, kind, metrics))
 
 
-def _aggregation(name: str, figures: list[Field], tables: MessageTables) -> Any:
+def _aggregation(name: str, metrics: list[SelectedField], tables: MessageTables) -> Any:
     """Return the aggregation request for the selected metrics of the property `name`.
 
     The data type of the property is not known here, so the request has the first kind that offers all selected metrics.
     Raises `QueryValueError` if no kind does.
     """
-    names = {figure.name for figure in figures}
-    kinds = _with_new_figures(tables) if tables.additions else _KINDS
+    names = {metric.name for metric in metrics}
+    kinds = _with_new_metrics(tables) if tables.additions else _KINDS
     kind = next((kind for kind, known in kinds.items() if names <= known), None)
     if kind is None:
         known = frozenset[str]().union(*kinds.values())
@@ -155,12 +157,12 @@ def _aggregation(name: str, figures: list[Field], tables: MessageTables) -> Any:
     if "type" in names and kind == "int":
         # If no object matches, a reply has the type only if the request also asks for the count.
         request["count"] = True
-    if limits := [_occurrences(figure) for figure in figures if figure.name == "topOccurrences"]:
+    if limits := [_occurrences(metric) for metric in metrics if metric.name == "topOccurrences"]:
         request |= {"topOccurences": True, "topOccurencesLimit": max(limits)}  # the messages spell it with one r
     return {"property": name, kind: request}
 
 
-def _with_new_figures(tables: MessageTables) -> dict[str, frozenset[str]]:
+def _with_new_metrics(tables: MessageTables) -> dict[str, frozenset[str]]:
     """Return `_KINDS` plus the metrics that newer servers have added.
 
     The result has separate entries for numbers and dates, because a new metric may exist for only one of these types.
@@ -170,20 +172,20 @@ def _with_new_figures(tables: MessageTables) -> dict[str, frozenset[str]]:
     return {kind: known.union(tables.additions.get(requests.get(kind, ""), ())) for kind, known in kinds.items()}
 
 
-def _figure(field: Field, type_name: str, kind: str, figures: JsonObject) -> Any:
+def _read_metric(field: SelectedField, type_name: str, kind: str, metrics: JsonObject) -> Any:
     """Return the value of one selected metric from the reply for a property. NaN becomes None."""
     if field.name == "topOccurrences":
-        items = inner_list(section(figures, "topOccurences"), "items")
+        items = inner_list(section(metrics, "topOccurences"), "items")
         type_name = f"{type_name}TopOccurrencesObj"
         return [select_from(item, field.fields, type_name) for item in items[: _occurrences(field)]]
-    value = figures.get(field.name)
-    if value is not None and field.name not in _FIGURES:
+    value = metrics.get(field.name)
+    if value is not None and field.name not in _METRICS:
         types = field.tables.fields
         value = value_reader(types[types["AggregateReplyAggregationsAggregation"][kind]][field.name], field)(value)
     return None if isinstance(value, float) and isnan(value) else value
 
 
-def _occurrences(field: Field) -> int:
+def _occurrences(field: SelectedField) -> int:
     """Return the `limit` argument of a `topOccurrences` field, or GraphQL's default."""
     limit = Content(field.name, field.arguments).take_count("limit")
     return _DEFAULT_OCCURRENCES if limit is None else limit

@@ -14,13 +14,13 @@ from weaviate.types import is_list, is_object
 if TYPE_CHECKING:
     from collections.abc import Iterable, Iterator
 
-    from weaviate.search.fields import Field
+    from weaviate.search.fields import SelectedField
     from weaviate.types import JsonObject
 
 KeyPath: TypeAlias = tuple[str, ...]
 
 
-def vector_paths(fields: Iterable[Field], parent: str = "") -> Iterator[KeyPath]:
+def vector_paths(fields: Iterable[SelectedField], parent: str = "") -> Iterator[KeyPath]:
     """Yield the path of keys to each selected vector in the answer, including vectors in cross-references and groups.
 
     An example of a path is `("Get", "Article", "_additional", "vector")`. `parent` is the name of the field that

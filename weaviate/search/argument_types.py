@@ -16,7 +16,7 @@ from weaviate.types import is_list, is_object
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
 
-    from weaviate.search.fields import Field
+    from weaviate.search.fields import SelectedField
 
 _Check: TypeAlias = "Callable[[Any, str], None]"
 
@@ -32,7 +32,7 @@ _CHECKED_BY_FILTERS = frozenset({"IntOrList", "TextOrList", "DateOrList"})
 """Types that `filters.py` checks instead. It accepts 64-bit integers, and converts values if nothing is lost."""
 
 
-def check_query(root: str, query: Field) -> None:
+def check_query(root: str, query: SelectedField) -> None:
     """Raise `QueryTypeError` if a class query, or a field that it selects, has an invalid argument.
 
     `root` is "Get" or "Aggregate", and `query` is the field of the class below that root.
@@ -47,7 +47,7 @@ def check_arguments(root: str, arguments: Mapping[str, Any]) -> None:
     _check_keys(arguments, tables.GET_ARGUMENTS if root == "Get" else tables.AGGREGATE_ARGUMENTS, "")
 
 
-def _check_fields(parent: Field) -> None:
+def _check_fields(parent: SelectedField) -> None:
     """Check the arguments of all fields below `parent`, and that `_additional` fields have subfields where needed."""
     additional = default_checker().tables.ADDITIONAL
     selection = parent.selection
@@ -57,7 +57,11 @@ def _check_fields(parent: Field) -> None:
             rule = "has no subfields" if known.selection is None else "needs a selection of subfields"
             raise QueryTypeError(f"_additional.{field.name} {rule}")
         if field.arguments:
-            types = known.arguments if known else {"limit": "Int"} if field.name == "topOccurrences" else {}
+            types: Mapping[str, str] = {}
+            if known:
+                types = known.arguments
+            elif field.name == "topOccurrences":
+                types = {"limit": "Int"}
             new = field.tables.additions.get("Rerank", ()) if field.name == "rerank" else ()
             if unknown := field.arguments.keys() - {*types, *new}:
                 raise QueryTypeError(f"{field.name} has no argument {min(unknown)!r}")
@@ -83,7 +87,8 @@ def check_value(value: Any, type_: str, path: str) -> None:
 @cache
 def _check_for(type_: str) -> _Check:
     """Return a function that checks a value against a type of the tables. An unknown type accepts every value."""
-    tables, type_ = default_checker().tables, type_.removesuffix("!")
+    tables = default_checker().tables
+    type_ = type_.removesuffix("!")
     if type_ in _SCALARS:
         return _scalar_check(*_SCALARS[type_])
     if type_ in tables.INPUTS or type_[0] == "{":
@@ -100,7 +105,7 @@ def _check_for(type_: str) -> _Check:
 def _scalar_check(expected: str, fits: Callable[[Any], bool]) -> _Check:
     def check(value: Any, path: str) -> None:
         if not fits(value):
-            raise _wrong(path, expected, value)
+            raise _type_error(path, expected, value)
 
     return check
 
@@ -118,8 +123,10 @@ def _object_check(type_: str, types: Mapping[str, str]) -> _Check:
 
     def check(value: Any, path: str) -> None:
         if not is_object(value):
-            raise _wrong(path, "an object", value)
-        _check_keys(value, dict.fromkeys(value, type_[1:-1]) if type_[0] == "{" else types, f"{path}.")
+            raise _type_error(path, "an object", value)
+        is_map = type_[0] == "{"
+        key_types = dict.fromkeys(value, type_[1:-1]) if is_map else types
+        _check_keys(value, key_types, f"{path}.")
         for key in required:
             if value.get(key) is None:
                 raise QueryTypeError(f"{path} needs the key {key!r}")
@@ -127,5 +134,5 @@ def _object_check(type_: str, types: Mapping[str, str]) -> _Check:
     return check
 
 
-def _wrong(path: str, expected: str, value: Any) -> QueryTypeError:
+def _type_error(path: str, expected: str, value: Any) -> QueryTypeError:
     return QueryTypeError(f"{path} must be {expected}, {value!r:.80} was given")

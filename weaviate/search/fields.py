@@ -60,7 +60,7 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 
-_MOST_FIELDS = 10_000
+_MAX_FRAGMENT_FIELDS = 10_000
 """The maximum number of fields that fragments may add to a document. Nested fragments can double it at each level."""
 
 
@@ -77,7 +77,7 @@ class Selection:
     `by_class` maps a class name to the selection of its fragment, such as `... on Author { name }`.
     """
 
-    fields: tuple[Field, ...] = ()
+    fields: tuple[SelectedField, ...] = ()
     by_class: Mapping[str, Selection] = field(default_factory=dict[str, "Selection"])
 
     def of(self, class_name: str) -> Selection:
@@ -96,7 +96,7 @@ class Selection:
             return self
         return merged([replace(self, by_class={}), *(selection.of_any() for selection in self.by_class.values())])
 
-    def every_field(self) -> Iterator[Field]:
+    def every_field(self) -> Iterator[SelectedField]:
         """Yield the direct fields and the fields of all fragments, without merging duplicates."""
         yield from self.fields
         for selection in self.by_class.values():
@@ -108,7 +108,7 @@ class Selection:
 
 
 @dataclass(frozen=True, slots=True)
-class Field:
+class SelectedField:
     """A field that a GraphQL query selects.
 
     `key` is the key of the field in the answer: its alias if it has one, or else its name. `selection` is None for a
@@ -122,12 +122,16 @@ class Field:
     tables: MessageTables = INSTALLED
 
     @property
-    def fields(self) -> tuple[Field, ...]:
+    def fields(self) -> tuple[SelectedField, ...]:
         """The direct subfields of this field, including the subfields in fragments for any class."""
         return () if self.selection is None else self.selection.of_any().fields
 
 
-def select(fields: Iterable[Field], type_name: str, value_of: Callable[[Field], Any]) -> JsonObject:
+Field = SelectedField
+"""The name under which `weaviate._query` imports `SelectedField`."""
+
+
+def select(fields: Iterable[SelectedField], type_name: str, value_of: Callable[[SelectedField], Any]) -> JsonObject:
     """Build an object of the answer: a dict that maps the key of each field to `value_of(field)`.
 
     The field `__typename` gets the value `type_name`.
@@ -135,25 +139,25 @@ def select(fields: Iterable[Field], type_name: str, value_of: Callable[[Field], 
     return {field.key: type_name if field.name == "__typename" else value_of(field) for field in fields}
 
 
-def select_from(values: Mapping[str, Any], fields: Iterable[Field], type_name: str) -> JsonObject:
+def select_from(values: Mapping[str, Any], fields: Iterable[SelectedField], type_name: str) -> JsonObject:
     """Build an object of the answer by looking up the name of each field in `values`. A missing value becomes None."""
     return select(fields, type_name, lambda field: values.get(field.name))
 
 
 def merged(selections: Iterable[Selection]) -> Selection:
     """Merge several selections into one. Fields with the same key become one field with the subfields of both."""
-    fields: dict[str, Field] = {}
+    fields: dict[str, SelectedField] = {}
     by_class: dict[str, Selection] = {}
     for selection in selections:
         for item in selection.fields:
             known = fields.get(item.key)
-            fields[item.key] = item if known is None else _union(known, item)
+            fields[item.key] = item if known is None else _merge_fields(known, item)
         for name, inner in selection.by_class.items():
             by_class[name] = merged([by_class[name], inner]) if name in by_class else inner
     return Selection(tuple(map(fields.__getitem__, sorted(fields))), by_class)
 
 
-def _union(first: Field, second: Field) -> Field:
+def _merge_fields(first: SelectedField, second: SelectedField) -> SelectedField:
     """Merge two fields that have the same key. Raises `QueryValueError` if their names or arguments differ."""
     if first.name != second.name or first.arguments != second.arguments:
         raise QueryValueError(f"{first.key!r} is selected twice, and differently: give one of them an alias")
@@ -173,11 +177,9 @@ def selected_fields(
     named = [node for node in operations if node.name is not None and node.name.value == operation_name]
     chosen = named if operation_name else operations
     if len(chosen) != 1:
-        raise QueryValueError(
-            f"the document has no operation {operation_name!r}"
-            if operation_name
-            else f"the document has {len(operations)} operations: give the name of one"
-        )
+        if operation_name:
+            raise QueryValueError(f"the document has no operation {operation_name!r}")
+        raise QueryValueError(f"the document has {len(operations)} operations: give the name of one")
     operation = chosen[0]
     if operation.operation is not OperationType.QUERY:
         raise QueryValueError(f"the server has queries only, no {operation.operation.value}")
@@ -187,15 +189,15 @@ def selected_fields(
         if definition.default_value is not None
     }
     fragments = {node.name.value: node for node in document.definitions if isinstance(node, FragmentDefinitionNode)}
-    return _Reader(fragments, {**values, **variables}, tables).selection(operation.selection_set)
+    return _SelectionReader(fragments, {**values, **variables}, tables).selection(operation.selection_set)
 
 
-def document_of(roots: Iterable[Field]) -> DocumentNode:
+def document_of(roots: Iterable[SelectedField]) -> DocumentNode:
     """Build a GraphQL document that selects these root fields. This is the reverse of `selected_fields`."""
     return query_document(*map(node_of, roots))
 
 
-def node_of(item: Field) -> FieldNode:
+def node_of(item: SelectedField) -> FieldNode:
     """Build the GraphQL syntax node for a field, with its alias, arguments and subfields."""
     arguments = [argument_node(name, value_node(value)) for name, value in item.arguments.items() if value is not None]
     selections = None if item.selection is None else _selection_nodes(item.selection)
@@ -212,11 +214,13 @@ def value_node(value: Any) -> ValueNode:
     if is_mapping(value):
         return object_node((key, value_node(item)) for key, item in value.items() if item is not None)
     if is_list(value):
-        return VectorValueNode(vector=value) if value and type(value[0]) is float else list_node(map(value_node, value))
+        if value and type(value[0]) is float:
+            return VectorValueNode(vector=value)
+        return list_node(map(value_node, value))
     return enum_node(str(value)) if isinstance(value, EnumName) else json_value(value, "an argument")
 
 
-class _Reader:
+class _SelectionReader:
     """Converts the syntax nodes of a document to a `Selection`, and resolves fragments, directives and variables."""
 
     def __init__(
@@ -225,12 +229,12 @@ class _Reader:
         self._tables = tables
         self._fragments = fragments
         self._variables = variables
-        self._open: list[str] = []
+        self._fragments_in_progress: list[str] = []
         self._resolved: dict[str, tuple[Selection, int]] = {}
         self._spread_fields = 0
 
     def selection(self, node: SelectionSetNode) -> Selection:
-        fields: list[Field] = []
+        fields: list[SelectedField] = []
         parts: list[Selection] = []
         for item in node.selections:
             if item.directives and not all(map(self._includes, item.directives)):
@@ -240,12 +244,12 @@ class _Reader:
             elif isinstance(item, FragmentSpreadNode):
                 parts.append(self._spread(item.name.value))
             elif isinstance(item, InlineFragmentNode):
-                parts.append(self._typed(item.type_condition, item.selection_set))
+                parts.append(self._fragment_selection(item.type_condition, item.selection_set))
         own = Selection(tuple(fields))
         return merged([own, *parts]) if parts or len(fields) > 1 else own
 
-    def _field(self, node: FieldNode) -> Field:
-        return Field(
+    def _field(self, node: FieldNode) -> SelectedField:
+        return SelectedField(
             node.name.value,
             (node.alias or node.name).value,
             entries(node.arguments, self._variables) if node.arguments else {},
@@ -257,20 +261,20 @@ class _Reader:
         """Return the selection of the named fragment. Each fragment is resolved once and then cached."""
         if name not in self._fragments:
             raise QueryValueError(f"the fragment {name!r} is not defined")
-        if name in self._open:
+        if name in self._fragments_in_progress:
             raise QueryValueError(f"the fragment {name!r} contains itself")
         if name not in self._resolved:
-            self._open.append(name)
+            self._fragments_in_progress.append(name)
             fragment = self._fragments[name]
-            selection = self._typed(fragment.type_condition, fragment.selection_set)
-            self._resolved[self._open.pop()] = selection, selection.size()
+            selection = self._fragment_selection(fragment.type_condition, fragment.selection_set)
+            self._resolved[self._fragments_in_progress.pop()] = selection, selection.size()
         selection, size = self._resolved[name]
         self._spread_fields += size or 1
-        if self._spread_fields > _MOST_FIELDS:
-            raise QueryValueError(f"the fragments select more than {_MOST_FIELDS} fields: divide the query")
+        if self._spread_fields > _MAX_FRAGMENT_FIELDS:
+            raise QueryValueError(f"the fragments select more than {_MAX_FRAGMENT_FIELDS} fields: divide the query")
         return selection
 
-    def _typed(self, condition: NamedTypeNode | None, node: SelectionSetNode) -> Selection:
+    def _fragment_selection(self, condition: NamedTypeNode | None, node: SelectionSetNode) -> Selection:
         """Return the selection of a fragment, stored under the class that its type condition names."""
         selection = self.selection(node)
         if condition is None or not (selection.fields or selection.by_class):
@@ -281,7 +285,8 @@ class _Reader:
 
     def _includes(self, directive: DirectiveNode) -> bool:
         """Return False if an `@include` or `@skip` directive excludes its field or fragment."""
-        name, arguments = directive.name.value, entries(directive.arguments or (), self._variables)
+        name = directive.name.value
+        arguments = entries(directive.arguments or (), self._variables)
         if name not in {"include", "skip"} or len(arguments) != 1 or type(arguments.get("if")) is not bool:
             raise QueryValueError(f"the directive @{name} is invalid: use @include or @skip, with (if: true) or false")
         return arguments["if"] is not (name == "skip")
@@ -354,22 +359,22 @@ class Content:
         self.name = name
         self.tables = tables
         self._prefix = "" if is_class else f"{name}."
-        self._rest = {key: value for key, value in content.items() if value is not None}
+        self._remaining = {key: value for key, value in content.items() if value is not None}
 
     def __contains__(self, key: object) -> bool:
-        return key in self._rest
+        return key in self._remaining
 
     def among(self, keys: Container[str]) -> list[str]:
         """Return the keys that are in `keys`, were given, and have not been taken yet."""
-        return [key for key in self._rest if key in keys]
+        return [key for key in self._remaining if key in keys]
 
     def left(self) -> list[str]:
         """Return the keys that have not been taken yet."""
-        return list(self._rest)
+        return list(self._remaining)
 
     def take(self, key: str) -> Any:
         """Remove a key and return its value. Return None if the key is missing."""
-        return self._rest.pop(key, None)
+        return self._remaining.pop(key, None)
 
     def take_int(self, key: str) -> int | None:
         """Remove a key and return its value, or None if it is missing. Raises `QueryTypeError` for a non-integer."""
@@ -391,7 +396,9 @@ class Content:
         A single value is wrapped in a list, as in GraphQL.
         """
         value = self.take(key)
-        return [] if value is None else value if is_list(value) else [value]
+        if value is None:
+            return []
+        return value if is_list(value) else [value]
 
     def take_choice(self, key: str, choices: Mapping[str, str], *, required: bool = False) -> Any:
         """Remove a key that has an enum value, and return `choices[value]`. Return None if the key is missing.
@@ -412,7 +419,7 @@ class Content:
 
         If `keys` is given, the keys in `keys` are removed instead. The result is a dict to merge into a message.
         """
-        new = list(filter(self.tables.is_addition, self._rest)) if keys is None else self.among(keys)
+        new = list(filter(self.tables.is_addition, self._remaining)) if keys is None else self.among(keys)
         return {key: Untranslated(f"{self._prefix}{key}", self.take(key), self._unknown(key)) for key in new}
 
     def _unknown(self, key: str) -> QueryTypeError:
@@ -433,15 +440,15 @@ class Content:
 
     def refuse(self, key: str) -> None:
         """Remove a key that gRPC messages don't support, and raise `GraphQLRequiredError` if its value is truthy."""
-        if self._rest.pop(key, None):
+        if self._remaining.pop(key, None):
             raise GraphQLRequiredError(f"{self.name}.{key}")
 
     def __enter__(self) -> Self:
         return self
 
     def __exit__(self, kind: object, *_: object) -> None:
-        if kind is None and self._rest:
-            raise self._unknown(next(iter(self._rest)))
+        if kind is None and self._remaining:
+            raise self._unknown(next(iter(self._remaining)))
 
 
 def translated(name: str, value: Any, message_of: Callable[[Content], T], tables: MessageTables = INSTALLED) -> T:

@@ -45,8 +45,9 @@ _VALUES = {
 _VALUE_KEYS = frozenset({*_VALUES, "valueGeoRange"})
 _TIMES = frozenset({"_creationTimeUnix", "_lastUpdateTimeUnix"})
 _EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
-_FIRST, _LAST = -62_135_596_800_000, 253_402_300_799_999
-"""The range of a date, from the year 1 to the year 9999, in milliseconds since the Unix epoch."""
+# The range of a date, from the year 1 to the year 9999, in milliseconds since the Unix epoch.
+_MIN_MILLISECONDS = -62_135_596_800_000
+_MAX_MILLISECONDS = 253_402_300_799_999
 
 
 def filter_message(where: Content) -> messages.Filters:
@@ -61,7 +62,8 @@ def filter_message(where: Content) -> messages.Filters:
         raise QueryValueError(f"{where.name} has neither a path nor operands")
     if len(path) % 2 == 0:
         raise QueryValueError(f"{where.name}.path is {path}: a reference is followed by a class and a property")
-    if len(keys := where.among(_VALUE_KEYS)) > 1:
+    keys = where.among(_VALUE_KEYS)
+    if len(keys) > 1:
         raise QueryValueError(f"{where.name} has {' and '.join(keys)}: give one value")
     message: messages.Filters = {"operator": operator, "target": _target(path)}
     if keys and keys[0] in _VALUES:
@@ -106,7 +108,8 @@ def _value(field: str, value: Any, *, is_time: bool) -> Any:
 def _whole_number(value: Any) -> int:
     with suppress(OverflowError, TypeError, ValueError):
         number = int(value)
-        if (isinstance(value, str) or number == value) and type(value) is not bool and -(2**63) <= number < 2**63:
+        is_lossless = isinstance(value, str) or number == value
+        if is_lossless and type(value) is not bool and -(2**63) <= number < 2**63:
             return number
     raise QueryValueError(f"valueInt must be a whole number of 64 bits, {value!r:.80} was given")
 
@@ -119,7 +122,8 @@ def _date(value: Any) -> Any:
     text = str(value)
     if not re.fullmatch("-?[0-9]{1,100}", text):
         return value
-    moment = _EPOCH + timedelta(milliseconds=min(max(int(text), _FIRST), _LAST))
+    milliseconds = min(max(int(text), _MIN_MILLISECONDS), _MAX_MILLISECONDS)
+    moment = _EPOCH + timedelta(milliseconds=milliseconds)
     return moment.isoformat(timespec="milliseconds").replace("+00:00", "Z")
 
 

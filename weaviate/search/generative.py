@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Sequence
 
     from weaviate.connect.protobuf import messages
-    from weaviate.search.fields import Field
+    from weaviate.search.fields import SelectedField
     from weaviate.search.replies import FoundObject
     from weaviate.types import AnyDict, JsonObject
 
@@ -40,7 +40,7 @@ _PLACEHOLDER = re.compile(r"\{([\w\s]*)\}", re.ASCII)
 _ENUMS = {"reasoningEffort": "REASONING_EFFORT_", "verbosity": "VERBOSITY_"}
 
 
-def rerank_message(field: Field) -> messages.Rerank:
+def rerank_message(field: SelectedField) -> messages.Rerank:
     """Translate the field `rerank(property: ..., query: ...)` to a message."""
     with Content("rerank", field.arguments, field.tables) as rerank:
         if not field.arguments.get("property"):
@@ -50,7 +50,7 @@ def rerank_message(field: Field) -> messages.Rerank:
         return message
 
 
-def generate_message(field: Field) -> messages.GenerativeSearch:
+def generate_message(field: SelectedField) -> messages.GenerativeSearch:
     """Translate the field `generate(singleResult: {...}, groupedResult: {...})` to a message.
 
     Raises `GraphQLRequiredError` if the field selects metadata that gRPC replies don't have.
@@ -64,11 +64,11 @@ def generate_message(field: Field) -> messages.GenerativeSearch:
     def single(content: Content) -> JsonObject:
         # GraphQL ignores the spaces in "{ title }", but the gRPC API treats them as part of the property name.
         prompt = _PLACEHOLDER.sub(lambda name: f"{{{name[1].strip()}}}", content.take("prompt") or "")
-        return {"prompt": prompt, **_call(content, metadata)}
+        return {"prompt": prompt, **_model_call_settings(content, metadata)}
 
     def grouped(content: Content) -> JsonObject:
         properties = _option("properties", content.take_list("properties") or None)
-        return {"task": content.take("task"), "properties": properties, **_call(content, metadata)}
+        return {"task": content.take("task"), "properties": properties, **_model_call_settings(content, metadata)}
 
     with Content("generate", with_shared_settings(field.arguments), field.tables) as given:
         return {"single": given.translate("singleResult", single), "grouped": given.translate("groupedResult", grouped)}
@@ -101,7 +101,7 @@ def add_generated(result: FoundObject, **parts: Any) -> None:
     result.add_metadata(generated=given | result.metadata.get("generated", {}))
 
 
-def _call(content: Content, metadata: list[str]) -> JsonObject:
+def _model_call_settings(content: Content, metadata: list[str]) -> JsonObject:
     """Return the message fields that configure a call to a model: `debug`, and the options of at most one provider.
 
     `metadata` has the names of the providers whose metadata the query selects.
@@ -110,10 +110,13 @@ def _call(content: Content, metadata: list[str]) -> JsonObject:
     content.refuse("octoai")
     tables = content.tables
     new = tables.additions.get("GenerativeProvider", frozenset())
-    if len(providers := content.among(_PROVIDERS | (new & tables.groups["GenerativeProvider"].keys()))) > 1:
+    new_providers = new & tables.groups["GenerativeProvider"].keys()
+    providers = content.among(_PROVIDERS | new_providers)
+    if len(providers) > 1:
         raise QueryValueError(f"{content.name} has options for {' and '.join(providers)}: give one provider")
     query = {name: content.translate(name, partial(_options, name)) for name in providers if name not in new}
-    if query := query | content.take_new(new):
+    query |= content.take_new(new)
+    if query:
         message["queries"] = [query]
     if metadata:
         queries = message.setdefault("queries", [{metadata[0]: {}}])
@@ -123,7 +126,8 @@ def _call(content: Content, metadata: list[str]) -> JsonObject:
 
 def _options(provider: str, content: Content) -> JsonObject:
     """Translate the options of a provider. Options that a newer server has added stay in `content`."""
-    new = content.tables.additions.get(content.tables.fields["GenerativeProvider"].get(provider, ""), ())
+    message_type = content.tables.fields["GenerativeProvider"].get(provider, "")
+    new = content.tables.additions.get(message_type, ())
     return {_SPELLINGS.get(key, key): _option(key, content.take(key)) for key in content.left() if key not in new}
 
 
@@ -135,7 +139,7 @@ def _option(key: str, value: Any) -> Any:
     return value
 
 
-def generate_reader(fields: Sequence[Field], class_name: str) -> Callable[[AnyDict], JsonObject | None]:
+def generate_reader(fields: Sequence[SelectedField], class_name: str) -> Callable[[AnyDict], JsonObject | None]:
     """Return a function that reads the selected fields of `generate` from the metadata of a result.
 
     The function returns None if nothing was generated for the result.
@@ -145,7 +149,7 @@ def generate_reader(fields: Sequence[Field], class_name: str) -> Callable[[AnyDi
         generated = metadata.get("generated")
         if generated is None:
             return None
-        single, grouped = (_first(generated.get(name)) for name in ("single", "grouped"))
+        single, grouped = (_first_value(generated.get(name)) for name in ("single", "grouped"))
         call = single if "single" in generated else grouped
         values: JsonObject = {
             "debug": _debug(call.get("debug")),
@@ -157,13 +161,15 @@ def generate_reader(fields: Sequence[Field], class_name: str) -> Callable[[AnyDi
         return select(
             fields,
             f"{class_name}AdditionalGenerate",
-            lambda item: _selected(item, values.get(item.name), f"{class_name}{_TYPES.get(item.name, item.name)}"),
+            lambda item: _selected(
+                item, values.get(item.name), f"{class_name}{_TYPE_SUFFIXES.get(item.name, item.name)}"
+            ),
         )
 
     return read
 
 
-def _first(result: Any) -> JsonObject:
+def _first_value(result: Any) -> JsonObject:
     for value in inner_list(result, "values"):
         return value or {}
     return {}
@@ -178,11 +184,11 @@ def _call_metadata(metadata: JsonObject) -> JsonObject:
     return {name: {"meta": content} if name == "cohere" else content for name, content in metadata.items()}
 
 
-_TYPES = {"debug": "Debug", "usage": "UsageMetadata"}
+_TYPE_SUFFIXES = {"debug": "Debug", "usage": "UsageMetadata"}
 """The suffix that a field adds to a GraphQL type name, where the suffix differs from the name of the field."""
 
 
-def _selected(field: Field, content: Any, type_name: str) -> Any:
+def _selected(field: SelectedField, content: Any, type_name: str) -> Any:
     """Return the subfields of `content` that `field` selects, or all of `content` if the field has no subfields.
 
     GraphQL spells some fields in snake_case, while the reply has them in camelCase.
@@ -194,7 +200,9 @@ def _selected(field: Field, content: Any, type_name: str) -> Any:
     return select(
         field.fields,
         f"{type_name}Fields",
-        lambda item: _selected(item, content.get(_camel(item.name)), f"{type_name}{_TYPES.get(item.name, item.name)}"),
+        lambda item: _selected(
+            item, content.get(_camel(item.name)), f"{type_name}{_TYPE_SUFFIXES.get(item.name, item.name)}"
+        ),
     )
 
 

@@ -22,14 +22,14 @@ if TYPE_CHECKING:
     from graphql import GraphQLSchema, GraphQLUnionType
     from graphql.language import DocumentNode, Node
 
-    from weaviate.search.fields import Field, Selection
+    from weaviate.search.fields import SelectedField, Selection
     from weaviate.types import JsonObject
 
 _PREFIXES = ("aggregate: ", "parse params: ", "extract filters: ")
 _UNKNOWN_IN_FILTER = "no such prop with name"
 
 
-def error_of(reason: str, document: DocumentNode, root: Field, query: Field) -> JsonObject:
+def error_of(reason: str, document: DocumentNode, root: SelectedField, query: SelectedField) -> JsonObject:
     """Return the GraphQL error for a query that was rejected with the text `reason`.
 
     The prefixes that only the gRPC API adds are removed from the text. `root` and `query` give the path of the error.
@@ -121,7 +121,8 @@ class _SelectionsRule(ScalarLeafsRule):
         type_ = cast("Any", self.context).get_type()
         named: Any = None if type_ is None else cast("Any", get_named_type(type_))
         if node.selection_set is None and is_union_type(named):
-            name, example = node.name.value, _example(named)
+            name = node.name.value
+            example = _example(named)
             reason = f'Field "{name}" is a cross-reference: select fields of its class, as in "{name} {{ {example} }}".'
             self.report_error(GraphQLError(reason, node))
         elif node.selection_set is not None or not is_object_type(named):

@@ -42,18 +42,20 @@ def answer_introspection(
     The introspection fields are resolved in the client. Any other fields of the document are sent as gRPC messages.
     """
     try:
-        schema = (yield from read_server_classes()).build(exact=True)
+        classes = yield from read_server_classes()
+        schema = classes.build(exact=True)
     except ValueError as error:
         return {"errors": [{"locations": [], "message": str(error), "path": None}]}
     if schema is None:
         return {"errors": name_errors(document, schema)}
     if errors := validate(schema, document):
         return {"errors": _formatted(errors)}
-    values, budget = dict(variables or {}), _Budget(schema)
+    values = dict(variables or {})
+    limit = _FieldLimit(schema)
     try:
-        result = execute_sync(schema, document, None, None, values, operation_name, middleware=[budget])
-    except _OverBudget:
-        message = f"the introspection query returns more than {budget.size} fields: select each part of the schema once"
+        result = execute_sync(schema, document, None, None, values, operation_name, middleware=[limit])
+    except _TooManyFields:
+        message = f"the introspection query returns more than {limit.size} fields: select each part of the schema once"
         return {"errors": [{"locations": [], "message": message, "path": None}]}
     if result.errors:
         return {"errors": _formatted(result.errors)}
@@ -64,14 +66,14 @@ def answer_introspection(
     return answer
 
 
-class _OverBudget(BaseException):
+class _TooManyFields(BaseException):
     """Aborts an introspection query whose answer has too many fields.
 
     This is not an `Exception`, because graphql-core would catch that and continue with the next field.
     """
 
 
-class _Budget:
+class _FieldLimit:
     """A graphql-core middleware that limits the number of fields in the answer to an introspection query.
 
     With aliases and fragments, a short query could otherwise repeat the schema until memory runs out.
@@ -87,7 +89,7 @@ class _Budget:
     def resolve(self, resolver: Callable[..., object], /, *args: Any, **arguments: Any) -> object:
         self._left -= 1
         if self._left < 0:
-            raise _OverBudget
+            raise _TooManyFields
         return resolver(*args, **arguments)
 
 

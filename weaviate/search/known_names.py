@@ -45,29 +45,34 @@ class KnownNames:
         definition fails, that error is raised.
         """
         shape = document_shape(document)
-        before, is_current = self._catalog.recall(shape)
+        cached, is_current = self._catalog.recall(shape)
         if is_current and not fresh:
             return []
         errors: list[JsonObject] = []
 
         def check() -> Flow[ServerClasses | None]:
             names = _ClassNames.of(document)
-            definitions = yield from _fetch(names)
-            is_same = is_current and before.definitions == definitions
-            classes = before if is_same else ServerClasses(definitions, (yield from read_meta()))
-            found = [] if classes == before else (yield from _explained_errors(document, classes, names))
-            errors.extend(error for error in found if not is_about_addition(error["message"], self.tables))
+            definitions = yield from _fetch_classes(names)
+            if is_current and cached.definitions == definitions:
+                classes = cached
+            else:
+                meta = yield from read_meta()
+                classes = ServerClasses(definitions, meta)
+            if classes != cached:
+                found = yield from _explained_errors(document, classes, names)
+                errors.extend(error for error in found if not is_about_addition(error["message"], self.tables))
             return None if errors else classes
 
         yield from self._catalog.learn(shape, check())
         return errors
 
 
-def _fetch(names: Iterable[str]) -> Flow[dict[str, JsonObject]]:
+def _fetch_classes(names: Iterable[str]) -> Flow[dict[str, JsonObject]]:
     """Fetch the definitions of these classes, and return them by name. Classes that don't exist are left out."""
     found: dict[str, JsonObject] = {}
     for name in names:
-        if "class" in (definition := (yield from find_class(name)) or {}):
+        definition = yield from find_class(name)
+        if definition and "class" in definition:
             found[name] = definition
     return found
 
@@ -87,7 +92,9 @@ def _explained_errors(document: DocumentNode, classes: ServerClasses, names: lis
     errors = errors_with(known)
     if any("reference" in error["message"] or "Obj'" in error["message"] for error in errors):
         # An error about a cross-reference suggests properties of the target classes, so fetch these classes too.
-        known = (yield from _fetch(sorted(referred_classes(*known.values()) - known.keys()))) | known
+        missing = sorted(referred_classes(*known.values()) - known.keys())
+        fetched = yield from _fetch_classes(missing)
+        known = fetched | known
         errors = errors_with(known)
     if known and not any(map(is_unknown_class, errors)):
         return errors
@@ -105,7 +112,8 @@ class _ClassNames(Visitor):
 
     @classmethod
     def of(cls, document: DocumentNode) -> list[str]:
-        visit(document, visitor := cls())
+        visitor = cls()
+        visit(document, visitor)
         return [name for name in visitor._names if name]
 
     def enter_field(self, node: FieldNode, *context: Any) -> None:

@@ -29,10 +29,10 @@ if TYPE_CHECKING:
 Hit: TypeAlias = "tuple[str, FoundObject]"
 """A pair of a uuid and a result. Modules read the object with this uuid, which for a group is its first object."""
 
-_AT_ONCE = 10
+_MAX_CONCURRENT_GENERATIONS = 10
 """The maximum number of generation requests in flight. The server uses the same limit within one query."""
 
-_ALL = {"returnAllNonrefProperties": True}
+_ALL_PROPERTIES = {"returnAllNonrefProperties": True}
 
 
 class ModuleCalls:
@@ -68,7 +68,7 @@ class ModuleCalls:
         properties, unknown = yield from self._inputs(names, plain)
         # Request the unknown properties too. The server then rejects the message before it calls the model.
         message = {"generative": {"single": single}, "properties": with_properties(properties, unknown)}
-        yield from concurrently([self._generate(hit, message) for hit in hits], _AT_ONCE)
+        yield from concurrently([self._generate(hit, message) for hit in hits], _MAX_CONCURRENT_GENERATIONS)
 
     def _generate(self, hit: Hit, message: JsonObject) -> Flow[None]:
         uuid, result = hit
@@ -82,14 +82,14 @@ class ModuleCalls:
 
     def generate_for_all(self, hits: list[Hit], grouped: AnyDict) -> Flow[None]:
         """Run a grouped task on all hits, in their order, and store the text or the error in the first hit."""
-        stored = yield from self._search(dict(hits), properties=_ALL)
+        stored = yield from self._search(dict(hits), properties=_ALL_PROPERTIES)
         values = {result.uuid: result.values for result in stored["results"]}
         objects = [values[uuid] for uuid in dict(hits) if uuid in values]
         if not objects:
             add_generated(hits[0][1], error="the objects were deleted before their text was generated")
             return
         message = yield from self.grouped_task(grouped, objects[0])
-        if examples := distinguishing(objects):
+        if examples := distinguishing_properties(objects):
             message["boost"] = ordering_boost(objects, examples)
             message["properties"] = with_properties(message["properties"], examples)
         try:
@@ -109,7 +109,8 @@ class ModuleCalls:
         given = inner_list(section(grouped, "properties"), "values")
         properties, unknown = yield from self._inputs(given or sorted(plain), plain)
         if known := [name for name in given if name not in unknown]:  # GraphQL ignores the unknown names
-            grouped, unknown = {**grouped, "properties": {"values": known}}, []
+            grouped = {**grouped, "properties": {"values": known}}
+            unknown = []
         return {"generative": {"grouped": grouped}, "properties": with_properties(properties, unknown)}
 
     def _plain_names(self, uuids: Collection[str] = ()) -> Flow[Collection[str]]:
@@ -118,7 +119,7 @@ class ModuleCalls:
         Without `uuids`, one arbitrary object is fetched. Unlike a class lookup, this needs no permission to read the
         schema.
         """
-        reply = yield from self._search(uuids, properties=_ALL)
+        reply = yield from self._search(uuids, properties=_ALL_PROPERTIES)
         return [name for result in reply["results"] for name in result.values]
 
     def _inputs(self, names: list[str], plain: Collection[str]) -> Flow[tuple[JsonObject, list[str]]]:
@@ -187,7 +188,7 @@ def add_grouped(result: FoundObject, reply: JsonObject) -> None:
 _VALUE_FIELDS: dict[type[Any], str] = {str: "valueText", bool: "valueBoolean", int: "valueNumber", float: "valueNumber"}
 
 
-def distinguishing(objects: Sequence[JsonObject]) -> JsonObject:
+def distinguishing_properties(objects: Sequence[JsonObject]) -> JsonObject:
     """Choose a small set of properties whose values distinguish the objects from each other, as far as possible.
 
     Properties with short values are preferred. The result maps each chosen property to one of its values.
@@ -195,21 +196,24 @@ def distinguishing(objects: Sequence[JsonObject]) -> JsonObject:
     examples = {name: value for item in objects for name, value in item.items() if type(value) in _VALUE_FIELDS}
     chosen: JsonObject = {}
     distinct = 1
-    for name in sorted(examples, key=lambda name: (sum(len(str(item.get(name))) for item in objects), name)):
+    lengths = {name: sum(len(str(item.get(name))) for item in objects) for name in examples}
+    for name in sorted(examples, key=lambda name: (lengths[name], name)):
         count = len({tuple(map(item.get, (*chosen, name))) for item in objects})
         if count > distinct:
-            chosen[name], distinct = examples[name], count
+            chosen[name] = examples[name]
+            distinct = count
     return chosen
 
 
 def ordering_boost(objects: Sequence[JsonObject], examples: JsonObject) -> JsonObject:
     """Return a boost that makes the server rank `objects` in their given order.
 
-    `examples` is the result of `distinguishing(objects)`. A boost can have at most 20 conditions, so there can't be a
-    condition for each object. Instead, there is one for each binary digit of the score.
+    `examples` is the result of `distinguishing_properties(objects)`. A boost can have at most 20 conditions, so there
+    can't be a condition for each object. Instead, there is one for each binary digit of the score.
     """
-    kinds = dict.fromkeys(tuple(map(item.get, examples)) for item in objects)
-    filters = [_joined("AND", list(map(_equals, examples, values, examples.values()))) for values in reversed(kinds)]
+    distinct = dict.fromkeys(tuple(map(item.get, examples)) for item in objects)
+    # The index of a filter is the score of its objects, so the first object comes last and gets the highest score.
+    filters = [_joined("AND", list(map(_equals, examples, values, examples.values()))) for values in reversed(distinct)]
     weights = [2**digit for digit in range((len(filters) - 1).bit_length())]
     conditions = [
         {"weight": weight, "filter": _joined("OR", [item for score, item in enumerate(filters) if score & weight])}

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from collections.abc import Callable
 
     from weaviate.connect.message_tables import MessageTables
-    from weaviate.search.fields import Field
+    from weaviate.search.fields import SelectedField
     from weaviate.types import AnyDict, JsonObject
 
 _INTEGERS = {
@@ -62,25 +62,28 @@ def completed(name: str, message: AnyDict, tables: MessageTables) -> Any:
     error of the placeholder is raised.
     """
     kinds = tables.fields.get(name, {})
-    whole: JsonObject = {}
+    result: JsonObject = {}
     for key, value in message.items():
         kind = kinds.get(key, "").removesuffix("?")
         if isinstance(value, Untranslated):
-            new = tables.additions.get(kind if value.is_choice else name, ())
-            if not (any(spells(value.value, each) for each in new) if value.is_choice else key in new):
+            if value.is_choice:
+                is_new = any(spells(value.value, each) for each in tables.additions.get(kind, ()))
+            else:
+                is_new = key in tables.additions.get(name, ())
+            if not is_new:
                 raise value.error
-            whole[key] = _converted(kind, value.value, value.path, tables)
+            result[key] = _converted(kind, value.value, value.path, tables)
         elif is_object(value) and kind in tables.fields:
-            whole[key] = completed(kind, value, tables)
+            result[key] = completed(kind, value, tables)
         elif is_list(value) and kind[1:-1] in tables.fields:
-            whole[key] = [completed(kind[1:-1], item, tables) for item in value]
+            result[key] = [completed(kind[1:-1], item, tables) for item in value]
         else:
-            whole[key] = value
-    _check_groups(name, whole, tables)
-    return whole
+            result[key] = value
+    _check_one_of(name, result, tables)
+    return result
 
 
-def _check_groups(name: str, message: JsonObject, tables: MessageTables) -> None:
+def _check_one_of(name: str, message: JsonObject, tables: MessageTables) -> None:
     """Raise `NewFieldError` if a message sets two fields of one protobuf `oneof`.
 
     The server would silently use only the last of these fields.
@@ -107,7 +110,7 @@ def _converted(kind: str, value: Any, path: str, tables: MessageTables) -> Any:
     if kind in tables.enums:
         found = min((name for name in tables.enums[kind] if spells(value, name)), key=len, default=None)
         if found is None:
-            raise _wrong(path, f"one of {', '.join(filter(None, _spellings(kind, tables).values()))}", value)
+            raise _value_error(path, f"one of {', '.join(filter(None, _spellings(kind, tables).values()))}", value)
         return found
     return _message(kind, value, path, tables) if kind in tables.fields else _scalar(kind, value, path)
 
@@ -132,7 +135,7 @@ def _message(name: str, value: Any, path: str, tables: MessageTables) -> Any:
     if unknown := given.keys() - kinds.keys():
         raise NewFieldError(f"{path} has no key {min(unknown)!r}: its keys are {', '.join(kinds)}")
     message = {key: _converted(kinds[key], item, f"{path}.{key}", tables) for key, item in given.items()}
-    _check_groups(name, message, tables)
+    _check_one_of(name, message, tables)
     return message
 
 
@@ -141,16 +144,16 @@ def _scalar(kind: str, value: Any, path: str) -> Any:
         try:
             return base64.b64decode(value, validate=True)
         except (TypeError, ValueError):
-            raise _wrong(path, "a string in base64", value) from None
+            raise _value_error(path, "a string in base64", value) from None
     if (allowed := _INTEGERS.get(kind)) is not None:
         if type(value) is not int or value not in allowed:
-            raise _wrong(path, f"a whole number from {allowed.start} to {allowed.stop - 1}", value)
+            raise _value_error(path, f"a whole number from {allowed.start} to {allowed.stop - 1}", value)
     elif not _SCALARS[kind][1](value):
-        raise _wrong(path, _SCALARS[kind][0], value)
+        raise _value_error(path, _SCALARS[kind][0], value)
     return value
 
 
-def _wrong(path: str, expected: str, value: Any) -> NewFieldError:
+def _value_error(path: str, expected: str, value: Any) -> NewFieldError:
     return NewFieldError(f"{path} must be {expected}, {value!r:.80} was given")
 
 
@@ -168,7 +171,7 @@ def _spellings(enum: str, tables: MessageTables) -> dict[str, str | None]:
 # Results
 
 
-def selects_new(field: Field, *, is_metadata: bool = False) -> bool:
+def selects_new(field: SelectedField, *, is_metadata: bool = False) -> bool:
     """Return True if any `_additional` below `field` selects a field that only newer servers have.
 
     `is_metadata` is True if `field` is itself inside `_additional`.
@@ -180,24 +183,29 @@ def selects_new(field: Field, *, is_metadata: bool = False) -> bool:
     return any(selects_new(item, is_metadata=is_metadata or field.name == "_additional") for item in below)
 
 
-def new_metadata_request(field: Field) -> JsonObject:
+def new_metadata_request(field: SelectedField) -> JsonObject:
     """Return the `MetadataRequest` flag that makes a newer server send this `_additional` field.
 
     For a field `chance`, the result may be `{"chance": True}` or `{"returnChance": True}`. The result is empty if the
     field has no flag.
     """
-    tables, names = field.tables, (field.name, field.name[0].upper() + field.name[1:])
+    tables = field.tables
+    names = (field.name, field.name[0].upper() + field.name[1:])
     flags = (flag for flag in tables.additions.get("MetadataRequest", ()) if flag.endswith(names))
-    return {flag: True for flag in sorted(flags, key=len)[:1] if tables.fields["MetadataRequest"][flag][:4] == "bool"}
+    shortest = min(flags, key=len, default=None)
+    if shortest is not None and tables.fields["MetadataRequest"][shortest].startswith("bool"):
+        return {shortest: True}
+    return {}
 
 
-def new_metadata_reader(field: Field) -> Callable[[AnyDict], Any] | None:
+def new_metadata_reader(field: SelectedField) -> Callable[[AnyDict], Any] | None:
     """Return a function that reads an `_additional` field of a newer server from the metadata of an object.
 
     Return None if the message tables have no such new field. A new field of the reply as a whole is read from the key
     "reply" in the metadata of each object.
     """
-    tables, name = field.tables, field.name
+    tables = field.tables
+    name = field.name
     owner = next((each for each in ("MetadataResult", "SearchReply") if name in tables.additions.get(each, ())), None)
     if owner is None:
         return None
@@ -209,7 +217,7 @@ def new_metadata_reader(field: Field) -> Callable[[AnyDict], Any] | None:
     return lambda metadata: read(metadata.get(name, zero)) if flag is None or metadata.get(flag) else None
 
 
-def value_reader(kind: str, field: Field) -> Callable[[Any], Any]:
+def value_reader(kind: str, field: SelectedField) -> Callable[[Any], Any]:
     """Return a function that converts a decoded value of the type `kind` to its form in a GraphQL answer.
 
     The converted value has only the subfields that `field` selects. None stays None.
@@ -218,7 +226,7 @@ def value_reader(kind: str, field: Field) -> Callable[[Any], Any]:
     return lambda value: None if value is None else read(value)
 
 
-def _reader(kind: str, field: Field) -> Callable[[Any], Any]:
+def _reader(kind: str, field: SelectedField) -> Callable[[Any], Any]:
     tables = field.tables
     if kind[0] in "[{":
         item = _reader(kind[1:-1], field)

@@ -43,7 +43,7 @@ if TYPE_CHECKING:
 
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
-    from weaviate.search.fields import Field
+    from weaviate.search.fields import SelectedField
     from weaviate.search.module_calls import Hit
     from weaviate.search.rows import Row
     from weaviate.types import AnyDict, JsonObject
@@ -59,7 +59,7 @@ The server rejects a limit above its QUERY_MAXIMUM_RESULTS.
 
 _LEVELS = {level: f"CONSISTENCY_LEVEL_{level}" for level in ("ONE", "QUORUM", "ALL")}
 _MODULES = {"grouped": "GenerativeSearchGrouped", "rerank": "Rerank", "single": "GenerativeSearchSingle"}
-_OF_FIRST_ROW = ("generated", "queryProfile")
+_QUERY_METADATA = ("generated", "queryProfile")
 """The metadata that describes the whole query, which GraphQL puts into the first object."""
 _VECTORS = frozenset({"vector", "vectors"})
 """The metadata that is fetched in a second step if a reply is too large."""
@@ -71,7 +71,7 @@ class GetTranslation:
     `is_paid` is True if the query calls a generative or reranker module, which may cost money.
     """
 
-    def __init__(self, field: Field) -> None:
+    def __init__(self, field: SelectedField) -> None:
         if field.selection is None:
             raise QueryValueError(f"{field.name} needs the properties to select")
         self._selected = ClassSelection(field.name, field.selection)
@@ -85,7 +85,8 @@ class GetTranslation:
         self._asks_for_all = asks_for_all(field.arguments)
         with Content(field.name, field.arguments, field.tables, is_class=True) as arguments:
             searches = take_searches(arguments)
-            self._has_search, self._is_near = bool(searches), bool(searches.keys() - {"bm25Search", "hybridSearch"})
+            self._has_search = bool(searches)
+            self._is_near = bool(searches.keys() - {"bm25Search", "hybridSearch"})
             self._search = self._translate_search(arguments, searches)
             self._translate_options(arguments)
             self._translate_limits(arguments)
@@ -151,10 +152,13 @@ class GetTranslation:
             return None
         return GroupSelection(group, class_name, list(self._options["groupBy"].get("path", ())))
 
-    def _translate_new_fields(self, field: Field) -> bool:
+    def _translate_new_fields(self, field: SelectedField) -> bool:
         """Convert the fields that only newer servers have. Return True if the query sends or selects such a field."""
-        tables, before = field.tables, (self._scope, self._search, self._options, self._sort, self._modules)
-        self._scope, self._search, self._options = (completed("SearchRequest", part, tables) for part in before[:3])
+        tables = field.tables
+        before = (self._scope, self._search, self._options, self._sort, self._modules)
+        self._scope = completed("SearchRequest", self._scope, tables)
+        self._search = completed("SearchRequest", self._search, tables)
+        self._options = completed("SearchRequest", self._options, tables)
         self._sort = [completed("SortBy", item, tables) for item in self._sort]
         self._modules = {name: completed(_MODULES[name], part, tables) for name, part in self._modules.items()}
         return before != (self._scope, self._search, self._options, self._sort, self._modules) or selects_new(field)
@@ -193,10 +197,11 @@ class GetTranslation:
         if not self._has_grouped_task:
             return (yield from self._answer_within_threshold())
         task = yield from self._calls().grouped_task(self._modules["grouped"])
-        whole = copy(self)
-        whole._modules = {name: part for name, part in self._modules.items() if name != "grouped"}
-        whole._options, whole._inputs = {**self._options, "generative": task["generative"]}, task["properties"]
-        return (yield from whole._answer_within_threshold())
+        with_task = copy(self)
+        with_task._modules = {name: part for name, part in self._modules.items() if name != "grouped"}
+        with_task._options = {**self._options, "generative": task["generative"]}
+        with_task._inputs = task["properties"]
+        return (yield from with_task._answer_within_threshold())
 
     def only_message(self) -> JsonObject | None:
         """Return the single message that `answer` sends, so that a prepared query can use it as a template.
@@ -221,7 +226,7 @@ class GetTranslation:
     def _calls(self) -> ModuleCalls:
         return ModuleCalls(self._scope, self._selected.request(0)[0], self._tables)
 
-    def _ask(self, message: AnyDict) -> Flow[JsonObject]:
+    def _send_once(self, message: AnyDict) -> Flow[JsonObject]:
         return search(message, self._tables)
 
     def _answer_within_threshold(self) -> Flow[list[JsonObject]]:
@@ -231,7 +236,7 @@ class GetTranslation:
         # autocut and groupBy must see only the objects within the threshold, but the gRPC API applies them to all
         # objects up to the limit. So find the objects within the threshold first, and then search among their uuids.
         offset = self._offset if self._sort or "groupBy" in self._options else 0
-        within = yield from self._found(self._limits, offset=self._offset - offset)
+        within = yield from self._find_uuids(self._limits, offset=self._offset - offset)
         if not within:
             return []
         narrowed = copy(self)
@@ -254,12 +259,14 @@ class GetTranslation:
 
     def _run_modules(self, hits: list[Hit]) -> Flow[list[FoundObject]]:
         """Run the reranker and then the generative module, and return the results in their final order."""
-        calls, modules = self._calls(), self._modules
+        calls = self._calls()
+        modules = self._modules
         if hits and "rerank" in modules:
             first = hits[0][1]
-            moved = {key: first.metadata[key] for key in _OF_FIRST_ROW if key in first.metadata}
+            moved = {key: first.metadata[key] for key in _QUERY_METADATA if key in first.metadata}
             first.metadata = {key: value for key, value in first.metadata.items() if key not in moved}
-            if hits := (yield from calls.rerank(hits, modules["rerank"])):
+            hits = yield from calls.rerank(hits, modules["rerank"])
+            if hits:
                 hits[0][1].add_metadata(**moved)
         if hits and "grouped" in modules:
             yield from calls.generate_for_all(hits, modules["grouped"])
@@ -273,7 +280,8 @@ class GetTranslation:
         In a search for all objects within a certainty, hits that lack the multi-vector are removed from the reply.
         """
         searches = (near for name, near in self._arguments.items() if name.startswith("near"))
-        if not (self._asks_for_all and any(near and near.get("certainty") for near in searches)):
+        is_within_certainty = self._asks_for_all and any(near and near.get("certainty") for near in searches)
+        if not is_within_certainty:
             return (yield from self._send_with_limits(limits, message))
         # If a search has a limit, the server lets a distance above 2 pass every certainty. An object that lacks the
         # multi-vector has such a distance, so request the distances and drop these objects:
@@ -319,14 +327,17 @@ class GetTranslation:
         """
         try:
             if not self._inputs:
-                return (yield from self._ask(message))
-            inputs = self._inputs["nonRefProperties"], self._inputs.get("refProperties", ())
-            return (yield from self._ask({**message, "properties": with_properties(message["properties"], *inputs)}))
+                return (yield from self._send_once(message))
+            names = self._inputs["nonRefProperties"]
+            references = self._inputs.get("refProperties", ())
+            properties = with_properties(message["properties"], names, references)
+            return (yield from self._send_once({**message, "properties": properties}))
         except RefusedCall as refused:
             if "generative" not in message:
                 raise
             error = generation_error(refused)
-            return {**(yield from self._ask({**message, "generative": None})), "generativeError": error}
+            reply = yield from self._send_once({**message, "generative": None})
+            return {**reply, "generativeError": error}
         except ReplyTooLargeError:
             if not message.keys().isdisjoint({"boost", "generative", "groupBy", "rerank"}):
                 raise
@@ -337,7 +348,7 @@ class GetTranslation:
         metadata: JsonObject = message.get("metadata") or {}
         vectors = {key: metadata[key] for key in metadata if key in _VECTORS}
         others = {key: metadata[key] for key in metadata if key not in _VECTORS}
-        reply = yield from self._ask({**message, "properties": {}, "metadata": {**others, "uuid": True}})
+        reply = yield from self._send_once({**message, "properties": {}, "metadata": {**others, "uuid": True}})
         selected = {"properties": message["properties"], "metadata": {**vectors, "uuid": True}}
         found = yield from self._objects([result.uuid for result in reply["results"]], selected, in_halves=True)
         kept: list[FoundObject] = [result for result in reply["results"] if result.uuid in found]
@@ -355,14 +366,15 @@ class GetTranslation:
         middle = len(uuids) // 2 if in_halves else 0
         for part in filter(None, (uuids[:middle], uuids[middle:])):
             try:
-                found |= {result.uuid: result for result in (yield from self._fetch(part, **more))}
+                results = yield from self._fetch(part, **more)
+                found |= {result.uuid: result for result in results}
             except ReplyTooLargeError:
                 if len(part) == 1:
                     raise
                 found |= yield from self._objects(part, more, in_halves=True)
         return found
 
-    def _found(self, limits: Sequence[int], **changes: Unpack[messages.SearchRequest]) -> Flow[list[str]]:
+    def _find_uuids(self, limits: Sequence[int], **changes: Unpack[messages.SearchRequest]) -> Flow[list[str]]:
         """Run the search without its options, and return only the uuids. `changes` overrides fields of the message."""
         message = {**self._scope, **self._search, **changes, "properties": {}, "metadata": {"uuid": True}}
         reply = yield from self._send(limits, message)
@@ -409,9 +421,11 @@ class GetTranslation:
         """
         if not limits[0] and needs_embedding(self._arguments):
             # Find out the server's default limit with a query that has no search, so the text is embedded only once.
-            limits = [len((yield from self._ask({**self._scope, "properties": {}}))["results"])]
+            reply = yield from self._send_once({**self._scope, "properties": {}})
+            limits = [len(reply["results"])]
         elif not limits[0]:
-            limits = [len((yield from self._found(limits, offset=self._offset)))]
+            found = yield from self._find_uuids(limits, offset=self._offset)
+            limits = [len(found)]
         results = yield from self._results([limit + self._offset for limit in limits])
         by_uuid = {result.uuid: result for result in results}
         if not by_uuid:
@@ -444,7 +458,8 @@ class GetTranslation:
     def _fetch(self, uuids: list[str], **more: Unpack[messages.SearchRequest]) -> Flow[list[FoundObject]]:
         """Fetch the objects with these uuids in one message. `more` adds or overrides fields of the message."""
         common = {"limit": len(uuids), "filters": uuid_filter(uuids), "properties": {}, "metadata": {"uuid": True}}
-        return list((yield from self._ask({**self._scope, **common, **more}))["results"])
+        reply = yield from self._send_once({**self._scope, **common, **more})
+        return list(reply["results"])
 
     def _groups(self, limits: Sequence[int]) -> Flow[list[JsonObject]]:
         """Run a search with `groupBy`, and return one object for each group.
@@ -481,9 +496,10 @@ def _use_default_vector(hit: FoundObject) -> None:
     This is for the hits of a group, where a GraphQL query can't select named vectors.
     """
     vectors = inner_list(hit.metadata, "vectors")
-    if [each["name"] for each in vectors] == [DEFAULT_VECTOR] and isinstance(
-        packed := packed_vector(vectors[0]), bytes
-    ):
+    if [each["name"] for each in vectors] != [DEFAULT_VECTOR]:
+        return
+    packed = packed_vector(vectors[0])
+    if isinstance(packed, bytes):
         hit.add_metadata(vectorBytes=packed)
 
 

@@ -41,12 +41,12 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow, FlowStep
     from weaviate.connect.transport import Response
     from weaviate.search.answer_vectors import KeyPath
-    from weaviate.search.fields import Field, Selection
+    from weaviate.search.fields import SelectedField, Selection
     from weaviate.search.known_names import KnownNames
     from weaviate.types import JsonObject
 
-_MOST_TEMPLATES = 256
-_LONGEST_SHAPE = 4000
+_MAX_TEMPLATES = 256
+_MAX_SHAPE_LENGTH = 4000
 """The maximum length of a shape that is cached, in characters."""
 
 _SCOPE = {"tenant": 'tenant:"t"', "where": 'where:{path:"p" operator:IsNull valueBoolean:true}'}
@@ -84,7 +84,7 @@ class _Template:
     vectors.
     """
 
-    root: Field
+    root: SelectedField
     key: str
     selection: Selection
     message: JsonObject
@@ -102,7 +102,9 @@ class PreparedQuery:
     is_best_by_messages = True
 
     def __init__(self, document: DocumentNode, template: _Template, message: JsonObject) -> None:
-        self._document, self._template, self._message = document, template, message
+        self._document = document
+        self._template = template
+        self._message = message
 
     def answer(self, names: KnownNames | None = None, *, arrays: bool = False) -> Flow[JsonObject]:
         """Send the message, and return the GraphQL response. The arguments are the same as for `Translation.answer`."""
@@ -110,11 +112,14 @@ class PreparedQuery:
         try:
             objects = yield from template.send(self._message)
         except (QueryValueError, RefusedCall, ReplyTooLargeError) as error:
-            return (yield from _after_failure(Translation(self._document).answer(names, arrays=arrays), error))
+            flow = Translation(self._document).answer(names, arrays=arrays)
+            return (yield from _after_failure(flow, error))
         data = {template.root.key: {template.key: objects}}
         has_gaps = [*fields_without_values(template.selection, objects[:1])]
-        if has_gaps and (unknown := (yield from check_names(self._document, [template.root], names, data))):
-            return {"errors": unknown}
+        if has_gaps:
+            unknown = yield from check_names(self._document, [template.root], names, data)
+            if unknown:
+                return {"errors": unknown}
         convert_vectors(data, template.vectors, arrays=arrays)
         return {"data": data}
 
@@ -125,18 +130,23 @@ def prepared(document: DocumentNode, operation_name: str | None = None) -> Prepa
     if not isinstance(operation, OperationDefinitionNode) or operation.operation is not OperationType.QUERY:
         return None
     root = None if operation.variable_definitions else _only_field(operation)
-    query = None if root is None or root.alias or root.arguments else _only_field(root)
-    if root is None or query is None or (kind := root.name.value) not in _EXAMPLES:
+    if root is None or root.alias or root.arguments:
+        return None
+    query = _only_field(root)
+    kind = root.name.value
+    if query is None or kind not in _EXAMPLES:
         return None
     try:
         arguments = entries(query.arguments or (), {})
         check_arguments(kind, arguments)
         shape = _shape(kind, query, arguments)
-        template = None if shape is None or len(shape) > _LONGEST_SHAPE else _template(shape)
+        template = None if shape is None or len(shape) > _MAX_SHAPE_LENGTH else _template(shape)
         values = None if template is None else _values(kind, arguments)
     except WeaviateQueryError:
         return None
-    return None if template is None or values is None else PreparedQuery(document, template, template.message | values)
+    if template is None or values is None:
+        return None
+    return PreparedQuery(document, template, template.message | values)
 
 
 def _only_field(parent: OperationDefinitionNode | FieldNode) -> FieldNode | None:
@@ -153,7 +163,8 @@ def _shape(kind: str, query: FieldNode, arguments: JsonObject) -> str | None:
     selected = "" if query.selection_set is None else print_node(query.selection_set)
     if "(" in selected or None in arguments.values():
         return None
-    examples, parts = _EXAMPLES[kind], ""
+    examples = _EXAMPLES[kind]
+    parts = ""
     for node in query.arguments or ():
         name = node.name.value
         if name == "hybrid" and arguments[name].get("fusionType") == "rankedFusion" and name in examples:
@@ -162,10 +173,13 @@ def _shape(kind: str, query: FieldNode, arguments: JsonObject) -> str | None:
             parts += f" {examples.get(name) or print_node(node)}"
         else:
             return None
-    return f"{{{kind}{{{(query.alias or query.name).value}:{query.name.value}{parts and f'({parts})'}{selected}}}}}"
+    key = (query.alias or query.name).value
+    argument_list = f"({parts})" if parts else ""
+    class_query = f"{key}:{query.name.value}{argument_list}{selected}"
+    return "{" + kind + "{" + class_query + "}}"
 
 
-@lru_cache(maxsize=_MOST_TEMPLATES)
+@lru_cache(maxsize=_MAX_TEMPLATES)
 def _template(shape: str) -> _Template | None:
     """Translate a shape to a template. Return None if the shape is invalid, or if a template can't answer it."""
     try:
@@ -200,7 +214,8 @@ def _values(kind: str, arguments: JsonObject) -> JsonObject | None:
             if value == "" or (name == "limit" and value < 1) or (name == "offset" and value < 0):
                 return None
             fields[name] = value or None
-    return None if INSTALLED.additions and completed("SearchRequest", fields, INSTALLED) != fields else fields
+    has_new_fields = INSTALLED.additions and completed("SearchRequest", fields, INSTALLED) != fields
+    return None if has_new_fields else fields
 
 
 def _after_failure(flow: Flow[JsonObject], error: Exception) -> Flow[JsonObject]:

@@ -25,13 +25,18 @@ if TYPE_CHECKING:
     from weaviate.connect.protobuf import Shortcuts
     from weaviate.types import JsonObject
 
-_PROPERTIES, _METADATA = (field_key("SearchResult", field) for field in ("properties", "metadata"))
-_VALUES, _CLASS = (field_key("PropertiesResult", field) for field in ("nonRefProps", "targetCollection"))
+# The protobuf keys of fields. A key consists of the field number and the wire type.
+_PROPERTIES = field_key("SearchResult", "properties")
+_METADATA = field_key("SearchResult", "metadata")
+_VALUES = field_key("PropertiesResult", "nonRefProps")
+_CLASS = field_key("PropertiesResult", "targetCollection")
 _ENTRY = field_key("Properties", "fields")
-_ENTRY_NAME, _ENTRY_VALUE = 1 << 3 | 2, 2 << 3 | 2  # the same in all maps of protobuf
-_INTEGER, _NUMBER, _BOOLEAN, _NULL = (
-    field_key("Value", field) for field in ("intValue", "numberValue", "boolValue", "nullValue")
-)
+_ENTRY_NAME = 1 << 3 | 2  # in every protobuf map, the name is field 1 and the value is field 2
+_ENTRY_VALUE = 2 << 3 | 2
+_INTEGER = field_key("Value", "intValue")
+_NUMBER = field_key("Value", "numberValue")
+_BOOLEAN = field_key("Value", "boolValue")
+_NULL = field_key("Value", "nullValue")
 _TEXTS = frozenset(field_key("Value", field) for field in ("textValue", "dateValue", "uuidValue"))
 _read_double = struct.Struct("<d").unpack_from
 _NOTHING: Mapping[str, Any] = MappingProxyType({})
@@ -70,7 +75,9 @@ def search(message: Mapping[str, Any], tables: MessageTables = INSTALLED) -> Flo
 def _read_result(data: bytes, position: int, end: int) -> FoundObject:
     found = FoundObject()
     while position < end:
-        key, size, start = data[position], data[position + 1], position + 2
+        key = data[position]
+        size = data[position + 1]
+        start = position + 2
         if key != _PROPERTIES and key != _METADATA:  # noqa: PLR1714 - faster than a set
             position = _read_other("SearchResult", data, position, found)
             continue
@@ -92,7 +99,9 @@ def _read_properties(data: bytes, position: int, end: int, found: FoundObject, u
     The field with the protobuf key `unused` is skipped. By default, that is the class name.
     """
     while position < end:
-        key, size, start = data[position], data[position + 1], position + 2
+        key = data[position]
+        size = data[position + 1]
+        start = position + 2
         if key != _VALUES and key != unused:  # noqa: PLR1714 - faster than a set
             position = _read_other("PropertiesResult", data, position, found)
             continue
@@ -134,7 +143,8 @@ def _read_values(data: bytes, position: int, end: int, found: FoundObject) -> Js
             key, position = read_varint(data, position)
             position = skip(key, data, position)
             continue
-        size, start = data[position + 1], position + 2
+        size = data[position + 1]
+        start = position + 2
         if size > 127:
             size, start = read_varint(data, position + 1)
             length, first = read_varint(data, start + 1)
@@ -147,7 +157,8 @@ def _read_values(data: bytes, position: int, end: int, found: FoundObject) -> Js
         position = start + size
         if data[start] != _ENTRY_NAME or data[last] != _ENTRY_VALUE or not value <= position <= end:
             raise IndexError("a property lacks its name or its value")
-        name, key = data[first:last].decode(), data[value] if value < position else _NULL
+        name = data[first:last].decode()
+        key = data[value] if value < position else _NULL
         if key in _TEXTS:
             length, first = (data[value + 1], value + 2) if size < 128 else read_varint(data, value + 1)
             values[name] = data[first : first + length].decode()
@@ -198,7 +209,8 @@ def _shortcuts_for(tables: MessageTables) -> Shortcuts:
     """
 
     def read_values(data: bytes, start: int, end: int) -> FoundObject:
-        _read_values(data, start, end, found := FoundObject())
+        found = FoundObject()
+        _read_values(data, start, end, found)
         return found
 
     def read_object(name: str, data: bytes, start: int, end: int) -> FoundObject:
@@ -252,4 +264,6 @@ def number_text(value: float) -> str:
     digits = "".join(map(str, number.as_tuple().digits))
     fraction = f".{digits[1:]}" if len(digits) > 1 else ""
     exponent = number.adjusted()
-    return f"{'-' if value < 0 else ''}{digits[0]}{fraction}e{'-' if exponent < 0 else '+'}{abs(exponent):02}"
+    sign = "-" if value < 0 else ""
+    exponent_sign = "-" if exponent < 0 else "+"
+    return f"{sign}{digits[0]}{fraction}e{exponent_sign}{abs(exponent):02}"

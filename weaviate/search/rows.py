@@ -21,15 +21,15 @@ if TYPE_CHECKING:
     from collections.abc import Callable, Iterable, Mapping, Sequence
 
     from weaviate.connect.protobuf import messages
-    from weaviate.search.fields import Field
+    from weaviate.search.fields import SelectedField
     from weaviate.types import AnyDict, JsonObject
 
 
 # `_additional`: the metadata to request for it, and its value in a row.
 
 
-_STORED = frozenset({"creationTimeUnix", "id", "lastUpdateTimeUnix", "vector", "vectors"})
-_FOUND = frozenset({"distance", "explainScore", "isConsistent", "queryProfile", "score"})
+_STORED_METADATA = frozenset({"creationTimeUnix", "id", "lastUpdateTimeUnix", "vector", "vectors"})
+_SEARCH_METADATA = frozenset({"distance", "explainScore", "isConsistent", "queryProfile", "score"})
 _SCORES = frozenset({"explainScore", "score"})
 _GRAPHQL_ONLY = frozenset(
     {"answer", "classification", "featureProjection", "interpretation", "nearestNeighbors", "semanticPath"}
@@ -52,10 +52,10 @@ class AdditionalFields:
             for part in self._parts
         ]
         # Even without a search, GraphQL returns the score "0" and the explanation "", except for referenced objects.
-        never_null = _STORED if is_reference else _STORED | _SCORES
+        never_null = _STORED_METADATA if is_reference else _STORED_METADATA | _SCORES
         self.is_never_null = not never_null.isdisjoint(field.name for field in self._fields)
 
-    def only(self, name: str) -> Field | None:
+    def only(self, name: str) -> SelectedField | None:
         """Return the selected field with this name, or None if it is not selected.
 
         A message can request such a field only once, so two differing selections raise `GraphQLRequiredError`.
@@ -77,7 +77,7 @@ class AdditionalFields:
             elif name == "certainty":
                 # The gRPC API rounds the certainty to float32, unlike GraphQL. So compute it from the distance.
                 request |= {"certainty": True, "distance": True}
-            elif name in _STORED or name in _FOUND:
+            elif name in _STORED_METADATA or name in _SEARCH_METADATA:
                 request["uuid" if name == "id" else name] = True
             else:
                 request |= new_metadata_request(field)
@@ -98,7 +98,7 @@ class AdditionalFields:
         return select(self._parts[number], self._type, lambda field: values[field.key])
 
 
-def _reader(field: Field, type_name: str) -> Callable[[AnyDict], Any]:
+def _reader(field: SelectedField, type_name: str) -> Callable[[AnyDict], Any]:
     """Return a function that reads one `_additional` field from the metadata of an object."""
     fields = field.fields
     match field.name:
@@ -118,7 +118,7 @@ def _reader(field: Field, type_name: str) -> Callable[[AnyDict], Any]:
             raise QueryTypeError(with_regeneration(f"_additional has no field {name!r}"))
 
 
-def _vectors_reader(fields: Sequence[Field], type_name: str) -> Callable[[AnyDict], Any]:
+def _vectors_reader(fields: Sequence[SelectedField], type_name: str) -> Callable[[AnyDict], Any]:
     def read(metadata: AnyDict) -> JsonObject:
         vectors = {vector["name"]: packed_vector(vector) for vector in inner_list(metadata, "vectors")}
         return select_from(vectors, fields, type_name)
@@ -126,7 +126,7 @@ def _vectors_reader(fields: Sequence[Field], type_name: str) -> Callable[[AnyDic
     return read
 
 
-def _rerank_reader(fields: Sequence[Field], type_name: str) -> Callable[[AnyDict], Any]:
+def _rerank_reader(fields: Sequence[SelectedField], type_name: str) -> Callable[[AnyDict], Any]:
     def read(metadata: AnyDict) -> list[JsonObject] | None:
         if not metadata.get("rerankScorePresent"):
             return None
@@ -193,7 +193,7 @@ Row: TypeAlias = "Sequence[FoundObject]"
 A part is an empty `FoundObject` if its reply does not contain the object.
 """
 
-_WHOLE = frozenset(
+_GEO_AND_PHONE_FIELDS = frozenset(
     {
         *("__typename", "latitude", "longitude"),
         *("countryCode", "defaultCountry", "input", "international", "internationalFormatted"),
@@ -213,7 +213,7 @@ class ClassSelection:
 
     * A message can follow a cross-reference property to only one class, so `... on Author {} ... on Publisher {}` needs
       two messages.
-    * Some nested cross-references can't share a message. See `_distribute`.
+    * Some nested cross-references can't share a message. See `_assign_messages`.
     * A nested object with a capitalized field name must be requested as a whole, which omits its blobs. A second
       message requests its other fields by name.
     """
@@ -223,7 +223,7 @@ class ClassSelection:
     ) -> None:
         self._type = type_name or class_name
         self._is_reference = is_reference
-        self._properties: dict[str, list[Field]] = {}
+        self._properties: dict[str, list[SelectedField]] = {}
         self._references: list[_References] = []
         fields = selection.of(class_name).fields
         self._additional = {
@@ -235,12 +235,12 @@ class ClassSelection:
         self._empty: JsonObject = dict.fromkeys(self._names)
         self._has_aliases = any(field.key != field.name for field in fields)
         self._computed = [(field.key, read) for field in fields if (read := self._column(field, class_name))]
-        self._again = {
-            name: small
+        self._second_request = {
+            name: lowercase_fields
             for name, fields in self._properties.items()
-            if any(map(_has_capital, fields)) and (small := _without_capitals(fields))
+            if any(map(_has_capital, fields)) and (lowercase_fields := _without_capitals(fields))
         }
-        self.size = max(_distribute(self._references), 2 if self._again else 1)
+        self.size = max(_assign_messages(self._references), 2 if self._second_request else 1)
 
     @property
     def classes(self) -> set[str]:
@@ -255,8 +255,8 @@ class ClassSelection:
             properties = _properties_request(self._properties)
             if self.additional is not None:
                 metadata = self.additional.request()
-        elif number == 1 and self._again:
-            properties["objectProperties"] = [_object_request(*item) for item in self._again.items()]
+        elif number == 1 and self._second_request:
+            properties["objectProperties"] = [_object_request(*item) for item in self._second_request.items()]
         found = [request for references in self._references if (request := references.request(number)) is not None]
         if found:
             properties["refProperties"] = found
@@ -276,12 +276,13 @@ class ClassSelection:
                 values[key] = read(row)
         return objects
 
-    def _column(self, field: Field, class_name: str) -> Callable[[Row], Any] | None:
+    def _column(self, field: SelectedField, class_name: str) -> Callable[[Row], Any] | None:
         """Record what must be requested for a field, and return a function that reads the field from a row.
 
         Return None for a plain property, whose value is copied from the reply unchanged.
         """
-        name, selection = field.name, field.selection
+        name = field.name
+        selection = field.selection
         if name == "__typename":
             return lambda _: self._type
         if selection is None:
@@ -299,9 +300,10 @@ class ClassSelection:
         self._properties.setdefault(name, []).extend(selection.fields)
 
         def read_nested(row: Row) -> Any:
-            value, kind = row[0].values.get(name), row[0].kinds.get(name)
-            if name in self._again and len(row) > 1:
-                value = _united(value, row[1].values.get(name))
+            value = row[0].values.get(name)
+            kind = row[0].kinds.get(name)
+            if name in self._second_request and len(row) > 1:
+                value = _merge_nested(value, row[1].values.get(name))
             type_name = f"{class_name}{name}{_TYPES[kind]}" if kind else f"{class_name}_{name}_object"
             return _selected_fields(selection, value, type_name)
 
@@ -352,13 +354,14 @@ class _References:
             start += target.size
             if any(part is not None for part in parts):
                 rows = list(zip_longest(*(part or () for part in parts), fillvalue=FoundObject()))
-                if others := {item.class_name for part in parts for item in part or ()} - {class_name}:
+                others = {item.class_name for part in parts for item in part or ()} - {class_name}
+                if others:
                     raise QueryValueError(f"{self.name} refers to objects of {min(others)}, never of {class_name}")
                 found = (found or []) + target.read(rows)
         return found
 
 
-def _distribute(references: Sequence[_References]) -> int:
+def _assign_messages(references: Sequence[_References]) -> int:
     """Assign each cross-reference property to a message by setting its `start`, and return the number of messages.
 
     If one message reaches an object along several paths that request different cross-references of it, the server drops
@@ -403,7 +406,7 @@ def _share_metadata(references: Iterable[Any]) -> None:
 class GroupSelection:
     """The fields that a query selects in `_additional { group }`. `path` is the path of its `groupBy` argument."""
 
-    def __init__(self, field: Field, class_name: str, path: list[str]) -> None:
+    def __init__(self, field: SelectedField, class_name: str, path: list[str]) -> None:
         self._fields = field.fields
         for item in self._fields:
             if item.name not in _GROUP_FIELDS:
@@ -429,25 +432,25 @@ class GroupSelection:
         }
         return select(self._fields, self._type, lambda field: self._value(field, values[field.name]))
 
-    def _value(self, field: Field, value: Any) -> Any:
+    def _value(self, field: SelectedField, value: Any) -> Any:
         if field.name != "groupedBy" or field.selection is None:
             return value
         return select_from(value, field.selection.fields, f"{self._type}GroupedBy")
 
 
-def _properties_request(properties: Mapping[str, list[Field]]) -> messages.PropertiesRequest:
+def _properties_request(properties: Mapping[str, list[SelectedField]]) -> messages.PropertiesRequest:
     """Return the `PropertiesRequest` for a mapping from property names to their selected subfields."""
     names: list[str] = []
     objects: list[messages.ObjectPropertiesRequest] = []
     for name, fields in properties.items():
-        if all(field.name in _WHOLE for field in fields) or any(map(_has_capital, fields)):
+        if all(field.name in _GEO_AND_PHONE_FIELDS for field in fields) or any(map(_has_capital, fields)):
             names.append(name)
         else:
             objects.append(_object_request(name, fields))
     return {"nonRefProperties": names, "objectProperties": objects}
 
 
-def _has_capital(field: Field) -> bool:
+def _has_capital(field: SelectedField) -> bool:
     """Return True if the name of a field, or of a subfield at any depth, begins with an uppercase letter.
 
     Such a nested field can't be requested by name. The server lowercases the first letter, and then finds no value:
@@ -456,23 +459,23 @@ def _has_capital(field: Field) -> bool:
     return field.name[0].isupper() or (field.selection is not None and any(map(_has_capital, field.selection.fields)))
 
 
-def _without_capitals(fields: Iterable[Field]) -> list[Field]:
+def _without_capitals(fields: Iterable[SelectedField]) -> list[SelectedField]:
     """Return the fields without `__typename` and without names that begin with an uppercase letter, at any depth."""
-    small: list[Field] = []
+    lowercase_fields: list[SelectedField] = []
     for field in fields:
         if field.name[0].isupper() or field.name == "__typename":
             continue
         if field.selection is None:
-            small.append(field)
+            lowercase_fields.append(field)
         elif inner_fields := _without_capitals(field.selection.fields):
-            small.append(replace(field, selection=Selection(tuple(inner_fields))))
-    return small
+            lowercase_fields.append(replace(field, selection=Selection(tuple(inner_fields))))
+    return lowercase_fields
 
 
-def _object_request(name: str, fields: Iterable[Field]) -> messages.ObjectPropertiesRequest:
+def _object_request(name: str, fields: Iterable[SelectedField]) -> messages.ObjectPropertiesRequest:
     """Return the request for the selected `fields` of the nested object property `name`, at any depth."""
     plain: dict[str, None] = {}
-    nested: dict[str, list[Field]] = {}
+    nested: dict[str, list[SelectedField]] = {}
     for field in fields:
         if field.selection is not None:
             nested.setdefault(field.name, []).extend(field.selection.fields)
@@ -482,15 +485,15 @@ def _object_request(name: str, fields: Iterable[Field]) -> messages.ObjectProper
     return {"propName": name, "primitiveProperties": list(plain), "objectProperties": objects}
 
 
-def _united(value: Any, rest: Any) -> Any:
+def _merge_nested(value: Any, rest: Any) -> Any:
     """Merge two partial values of a nested object, at any depth. Lists are merged item by item.
 
     If both have a value for the same field, the value in `rest` wins unless it is None.
     """
     if is_list(value) and is_list(rest):
-        return list(map(_united, value, rest))
+        return list(map(_merge_nested, value, rest))
     if is_object(value) and is_object(rest):
-        return value | {key: _united(value.get(key), item) for key, item in rest.items()}
+        return value | {key: _merge_nested(value.get(key), item) for key, item in rest.items()}
     return value if rest is None else rest
 
 
@@ -503,7 +506,7 @@ def _selected_fields(selection: Selection, value: Any, type_name: str) -> Any:
     if not is_object(value):
         raise QueryValueError(f"a property with the value {value!r:.80} has no subfields: remove its selection")
 
-    def value_of(field: Field) -> Any:
+    def value_of(field: SelectedField) -> Any:
         inner = value.get(field.name)
         if field.selection is None:
             return inner

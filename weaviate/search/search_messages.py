@@ -43,7 +43,8 @@ def vector_message(vector: list[Any]) -> messages.Vectors:
         raise QueryValueError(f"the vector has a value that is no 32-bit float: {error}") from None
     if rows[0] is vector:
         return {"vectorBytes": numbers, "type": "VECTOR_TYPE_SINGLE_FP32"}
-    if len(lengths := set(map(len, rows))) > 1 or len(rows[0]) >= 2**16:
+    lengths = set(map(len, rows))
+    if len(lengths) > 1 or len(rows[0]) >= 2**16:
         raise QueryValueError(f"the rows of a multi-vector need one length below 65536, they have {sorted(lengths)}")
     header = struct.pack("<H", len(rows[0]))
     return {"vectorBytes": header + numbers, "type": "VECTOR_TYPE_MULTI_FP32"}
@@ -91,7 +92,8 @@ def _vectors_of(by_target: dict[str, list[Any]], name: str) -> list[messages.Vec
 def _near_text(near: Content) -> messages.NearTextSearch:
     near.refuse("autocorrect")
     message: messages.NearTextSearch = _near(near)
-    to, away = near.translate("moveTo", _move), near.translate("moveAwayFrom", _move)
+    to = near.translate("moveTo", _move)
+    away = near.translate("moveAwayFrom", _move)
     return {**message, "query": near.take_list("concepts"), "moveTo": to, "moveAway": away}
 
 
@@ -102,7 +104,8 @@ def _move(move: Content) -> messages.NearTextSearchMove:
 
 def _uuid(content: Content) -> Any:
     """Return the uuid of an object that is given by the key `id` or `beacon`. If both are given, `id` wins."""
-    uuid, beacon = content.take("id"), content.take("beacon")
+    uuid = content.take("id")
+    beacon = content.take("beacon")
     return str(beacon).rpartition("/")[2] if beacon and not uuid else uuid
 
 
@@ -155,7 +158,8 @@ def _targets(search: Content) -> Any:
 
 
 def _combination(targets: Content) -> messages.Targets:
-    names, method = targets.take_list("targetVectors"), targets.take_choice("combinationMethod", _COMBINATIONS)
+    names = targets.take_list("targetVectors")
+    method = targets.take_choice("combinationMethod", _COMBINATIONS)
     given: JsonObject = targets.take("weights") or {}
     may_weigh = bool(given and isinstance(cast("object", method), Untranslated))  # a method of a newer server
     if method not in _WEIGHTED and not may_weigh:
@@ -204,7 +208,8 @@ def boost_message(boost: Content) -> messages.Boost:
 
 
 def _condition(condition: Content) -> messages.BoostCondition:
-    where, path = condition.take("filter"), f"{condition.name}.filter"
+    where = condition.take("filter")
+    path = f"{condition.name}.filter"
     if where is not None:
         # The GraphQL tables don't describe `boost`, so `check_query` has not checked this filter.
         check_value(where, "Where", path)
@@ -244,7 +249,8 @@ def sort_message(sort: Content) -> messages.SortBy:
 
 def group_by_message(group_by: Content) -> messages.GroupBy:
     """Translate the `groupBy` argument of a `Get` query to a message."""
-    groups, objects = group_by.take_int("groups") or 0, group_by.take_int("objectsPerGroup") or 0
+    groups = group_by.take_int("groups") or 0
+    objects = group_by.take_int("objectsPerGroup") or 0
     return {"path": group_by.take_list("path"), "numberOfGroups": groups, "objectsPerGroup": objects}
 
 

@@ -35,7 +35,7 @@ if TYPE_CHECKING:
     from graphql.language import DocumentNode
 
     from weaviate.connect.flow import Flow
-    from weaviate.search.fields import Field
+    from weaviate.search.fields import SelectedField
     from weaviate.search.known_names import KnownNames
     from weaviate.types import JsonObject
 
@@ -61,7 +61,7 @@ FIRST_CHOICE = {
 The first trait that applies decides. If no trait applies, the query is sent as gRPC messages.
 """
 
-_IN_STEPS = frozenset({"modules after the search", "several messages", "several or invalid queries"})
+_SENT_IN_SEVERAL_STEPS = frozenset({"modules after the search", "several messages", "several or invalid queries"})
 _ONLY_MESSAGES = frozenset({"boost or mmr", "hybrid search by a multi-vector", "new fields"})
 
 
@@ -104,7 +104,8 @@ def _unknown_names(
     except UnauthorizedException:
         raise
     except WeaviateBaseError as error:
-        if is_needed and not (isinstance(error, UnexpectedStatusCodeException) and error.status_code == 403):
+        is_forbidden = isinstance(error, UnexpectedStatusCodeException) and error.status_code == 403
+        if is_needed and not is_forbidden:
             raise
     except ValueError:
         pass  # no GraphQL schema can be built from the classes
@@ -112,7 +113,12 @@ def _unknown_names(
 
 
 def check_names(
-    document: DocumentNode, roots: Sequence[Field], names: KnownNames | None, data: JsonObject, *, fresh: bool = False
+    document: DocumentNode,
+    roots: Sequence[SelectedField],
+    names: KnownNames | None,
+    data: JsonObject,
+    *,
+    fresh: bool = False,
 ) -> Flow[list[JsonObject]]:
     """Return the GraphQL errors for unknown names in a document, or an empty list.
 
@@ -125,8 +131,11 @@ def check_names(
             if field.selection is not None:
                 found = fields_without_values(field.selection, data[root.key][field.key] if data else [])
                 gaps.update(is_nested and root.name == "Get" for is_nested in found)
-                gaps.update(() if field.name[0].isupper() else (True,))
-    return (yield from _unknown_names(document, names, fresh=fresh, is_needed=True in gaps)) if gaps else []
+                if not field.name[0].isupper():
+                    gaps.add(True)
+    if not gaps:
+        return []
+    return (yield from _unknown_names(document, names, fresh=fresh, is_needed=True in gaps))
 
 
 class Translation:
@@ -183,14 +192,16 @@ class Translation:
         """Return the errors of the invalid queries in the document. `answer` still answers the valid queries."""
         return [each for root in self._queries.values() for each in root.values() if isinstance(each, QueryValueError)]
 
-    def only_query(self) -> tuple[Field, AggregateTranslation | GetTranslation | None]:
+    def only_query(self) -> tuple[SelectedField, AggregateTranslation | GetTranslation | None]:
         """Return the first root field and its query, for use as the template of a prepared query.
 
         The query is None if it is invalid, calls a generative or reranker module, or has a trait of `FIRST_CHOICE`.
         """
         root = self._roots[0]
         query = next(iter(self._queries[root.key].values()), None)
-        return root, None if self._traits or self.is_paid or isinstance(query, QueryValueError) else query
+        if self._traits or self.is_paid or isinstance(query, QueryValueError):
+            return root, None
+        return root, query
 
     def probe(self) -> JsonObject:
         """Return a minimal search message, to test whether the gRPC API works before a paid query is sent.
@@ -211,21 +222,24 @@ class Translation:
         """
         data: JsonObject = {}
         errors: list[JsonObject] = []
-        fresh = self.is_paid and not self._traits.isdisjoint(_IN_STEPS)
-        if self.is_paid and (
-            unknown := (yield from check_names(self._document, self._roots, names, data, fresh=fresh))
-        ):
-            return {"errors": unknown}
+        if self.is_paid:
+            fresh = not self._traits.isdisjoint(_SENT_IN_SEVERAL_STEPS)
+            unknown = yield from check_names(self._document, self._roots, names, data, fresh=fresh)
+            if unknown:
+                return {"errors": unknown}
         for root in self._roots:
             data[root.key] = yield from self._answer(root, errors)
         convert_vectors(data, vector_paths(self._roots), arrays=arrays)
         if errors:
             unknown = yield from _unknown_names(self._document, names, fresh=True)
             return {"errors": unknown} if unknown else {"data": data, "errors": errors}
-        unknown = [] if self.is_paid else (yield from check_names(self._document, self._roots, names, data))
-        return {"errors": unknown} if unknown else {"data": data}
+        if not self.is_paid:
+            unknown = yield from check_names(self._document, self._roots, names, data)
+            if unknown:
+                return {"errors": unknown}
+        return {"data": data}
 
-    def _answer(self, root: Field, errors: list[JsonObject]) -> Flow[Any]:
+    def _answer(self, root: SelectedField, errors: list[JsonObject]) -> Flow[Any]:
         """Send the queries below a root field, and return their results by key.
 
         The result of a rejected query is None, and its error is appended to `errors`.
@@ -242,7 +256,8 @@ class Translation:
                 if isinstance(query, QueryValueError):
                     raise query
                 if target := foreign_object(field):
-                    query = _ROOTS[root.name]((yield from by_vector_of(field, *target)))
+                    by_vector = yield from by_vector_of(field, *target)
+                    query = _ROOTS[root.name](by_vector)
                 answers[field.key] = yield from query.answer()
             except (QueryValueError, RefusedCall) as refused:
                 answers[field.key] = None
@@ -250,7 +265,7 @@ class Translation:
         return answers
 
 
-def _translate(root: Field) -> dict[str, _Query]:
+def _translate(root: SelectedField) -> dict[str, _Query]:
     """Translate the queries below a root field, and return them by key.
 
     A query with an invalid value is returned as its `QueryValueError`, so that the other queries can still be answered.
@@ -279,7 +294,7 @@ def _translate(root: Field) -> dict[str, _Query]:
 # The workaround is to fetch the vector of the object, and to search with `nearVector`.
 
 
-def foreign_object(query: Field) -> tuple[str, str] | None:
+def foreign_object(query: SelectedField) -> tuple[str, str] | None:
     """Return the class name and uuid from the beacon of `nearObject`, if it points to another class than the query's.
 
     Return None for all other queries. Raises `QueryValueError` for a malformed beacon.
@@ -295,7 +310,7 @@ def foreign_object(query: Field) -> tuple[str, str] | None:
     return (class_name, uuid) if class_name and class_name != query.name else None
 
 
-def by_vector_of(query: Field, class_name: str, uuid: str) -> Flow[Field]:
+def by_vector_of(query: SelectedField, class_name: str, uuid: str) -> Flow[SelectedField]:
     """Fetch the vector of an object, and return a copy of the query with `nearVector` in place of `nearObject`."""
     arguments = dict(query.arguments)
     near = {key: value for key, value in arguments.pop("nearObject").items() if key not in {"beacon", "id"}}
