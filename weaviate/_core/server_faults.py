@@ -60,6 +60,12 @@ _WITHOUT_OLD_VERSIONS = ((1, 34, 18), (1, 35, 13), (1, 36, 3))
 GEO_MATCHES = 800
 """The most objects that a geo filter finds in one shard."""
 
+HYBRID_RESULTS = 100
+"""The default of QUERY_HYBRID_MAXIMUM_RESULTS: the results that a hybrid search takes from each of its two searches."""
+
+DEFAULT_GROUPS = 100
+"""The most groups that an aggregate without a limit returns from one shard."""
+
 # Filters and sorts
 
 RANGE_PAGE = Fault(
@@ -162,6 +168,11 @@ BOOST_THRESHOLD = Fault(
     " objects take the places of near ones. Leave the threshold out, and filter the results by their distance.",
     first=((1, 38),),
 )
+HYBRID_PAGE = Fault(
+    f"ranks only the first {HYBRID_RESULTS} results of a hybrid search of {{}} in the same way for all pages. This page"
+    " reaches beyond them, so it may be short, or repeat and skip objects. Give all pages the same depth, as in"
+    " with_hybrid(..., depth=1000)."
+)
 EXPIRED_OBJECTS = Fault(
     "can return expired objects, because the query does not return their date '{}'. Return it too.", first=((1, 35),)
 )
@@ -190,12 +201,21 @@ COUNT_BY_UUIDS = Fault(
 )
 HYBRID_FILTER = Fault(
     "ignores the filter of this aggregate of {} in the keyword part of its hybrid search, so it may count too many"
-    " objects. Use alpha=1, or with_bm25 for keywords alone.",
+    " objects. Give with_hybrid a depth, such as depth=1000.",
     fixed=((1, 38, 10), (1, 39, 1)),
 )
 HYBRID_PROPERTIES = Fault(
     "ignores the properties of the hybrid search in this aggregate of {}, and looks for the keywords in all texts."
-    " Use with_bm25 for keywords alone."
+    " Give with_hybrid a depth, such as depth=1000."
+)
+HYBRID_COUNT = Fault(
+    f"aggregates only the best {HYBRID_RESULTS} results of each part of a hybrid search of {{}} that has no object"
+    " limit, so more objects may match. To aggregate the same objects that the pages of the search show, give"
+    " with_hybrid a depth, such as depth=1000. with_object_limit raises the server's limit."
+)
+GROUP_LIMIT = Fault(
+    f"returns only the {DEFAULT_GROUPS} largest groups of an aggregate of {{}} that has no limit, so groups may be"
+    " missing. Set the number of groups with with_limit."
 )
 GROUP_BY_REFERENCE = Fault(
     "fails to group a filtered or searched aggregate by the reference '{}'. Group by a plain property."

@@ -89,6 +89,14 @@ class ClassRequest:
         """True for a page that can be asked for again without paying for a model."""
         return self.is_page and not calls_models(self.given)
 
+    @property
+    def count_keys(self) -> list[tuple[str, str]]:
+        """The keys of each `meta { count }` that an aggregate selects: the key of `meta`, and the key of `count`."""
+        metas = [each for each in fields_of(self.given) if each.name.value == "meta"]
+        return [
+            (key_of(meta), key_of(each)) for meta in metas for each in fields_of(meta) if each.name.value == "count"
+        ]
+
     def key_of(self, name: str) -> str | None:
         """Return the key under which rows have a property, None if it is not selected."""
         return next((key_of(each) for each in (*fields_of(self.given), *self.hidden) if each.name.value == name), None)

@@ -142,10 +142,25 @@ _ON_ALL = frozenset({"autocut", "group", "groupBy"})
 _ONLY_UUIDS = Selection((Field("_additional", "_additional", {}, Selection((UUID,))),))
 
 
-class _FailedRequestError(Exception):
+class FailedRequestError(Exception):
+    """One of the requests for the query of a class was answered with errors."""
+
     def __init__(self, answer: JsonObject) -> None:
         super().__init__()
         self.answer = answer
+
+    def added_to(self, answer: JsonObject, root: Field, field: Field) -> JsonObject:
+        """Return the answer of the whole document, with these errors and with null for the query that failed."""
+        if not self.answer.get("data"):
+            return self.answer
+        errors = [*(answer.get("errors") or ()), *self.answer["errors"]]
+        return with_rows({**answer, "errors": errors}, root, field, None)
+
+
+def with_rows(answer: JsonObject, root: Field, field: Field, rows: _Rows) -> JsonObject:
+    """Return an answer that has these rows for the query of one class. The keys are sorted, as servers sort them."""
+    by_class = dict(sorted({**section(answer["data"], root.key), field.key: rows}.items()))
+    return {**answer, "data": dict(sorted({**answer["data"], root.key: by_class}.items()))}
 
 
 def with_whole_distance(query: StagedQuery) -> StageFlow[JsonObject] | None:
@@ -180,7 +195,7 @@ def _answer_whole(query: StagedQuery, roots: tuple[Field, ...], searches: list[_
     apart = {(search.root.key, search.field.key) for search in searches if search.is_apart}
     if not apart:
         answer = yield query
-    elif rest := _without(roots, apart):
+    elif rest := without_queries(roots, apart):
         answer = yield query.with_roots([*map(node_of, rest)], _REASON)
     # All searches come before their modules, because an unknown name in one of them discards the whole answer.
     for step in (_Search.find, _Search.run_modules):
@@ -190,7 +205,8 @@ def _answer_whole(query: StagedQuery, roots: tuple[Field, ...], searches: list[_
     return answer
 
 
-def _without(roots: tuple[Field, ...], keys: set[tuple[str, str]]) -> list[Field]:
+def without_queries(roots: Iterable[Field], keys: set[tuple[str, str]]) -> list[Field]:
+    """Return the root fields of a document without some queries. `keys` has the root's key and the query's key."""
     kept = [(root, [field for field in root.fields if (root.key, field.key) not in keys]) for root in roots]
     return [selecting(root, fields) if fields else root for root, fields in kept if fields or root.selection is None]
 
@@ -217,18 +233,14 @@ class _Search:
 
     def update(self, answer: JsonObject, step: Callable[[_Search, _Rows], StageFlow[_Rows]]) -> StageFlow[JsonObject]:
         """Return an answer with the rows of this query after a step, or with the errors of a request that failed."""
-        data = section(answer["data"], self.root.key)
-        rows = data.get(self.field.key)
+        rows = section(answer["data"], self.root.key).get(self.field.key)
         if not self.is_apart and (rows is None or not self._is_open):
             return answer
         try:
             rows = yield from step(self, rows)
-        except _FailedRequestError as failed:
-            if not failed.answer.get("data"):
-                return failed.answer
-            rows, answer = None, {**answer, "errors": [*(answer.get("errors") or ()), *failed.answer["errors"]]}
-        root = dict(sorted({**data, self.field.key: rows}.items()))
-        return {**answer, "data": dict(sorted({**answer["data"], self.root.key: root}.items()))}
+        except FailedRequestError as failed:
+            return failed.added_to(answer, self.root, self.field)
+        return with_rows(answer, self.root, self.field, rows)
 
     def run_modules(self, rows: _Rows) -> StageFlow[_Rows]:
         """Return the rows with the results of the modules that the search left out."""
@@ -256,7 +268,7 @@ class _Search:
         while total > len(rows) + offset:
             try:
                 rows = yield from self._rows(field, limit=total - offset)
-            except _FailedRequestError as failed:
+            except FailedRequestError as failed:
                 lower = lower_limit(total, failed.answer["errors"])
                 if lower is None or (lower <= offset and first is None):
                     raise
@@ -273,5 +285,5 @@ class _Search:
         root = selecting(self.root, [replace(field, arguments={**field.arguments, **changes})])
         answer = yield self._query.with_roots([node_of(root)], _REASON)
         if answer.get("errors"):
-            raise _FailedRequestError(answer)
+            raise FailedRequestError(answer)
         return list(section(answer.get("data"), root.key).get(field.key) or ())

@@ -12,8 +12,10 @@ from weaviate._query.conditions import by_uuids, combined, with_enum_names
 from weaviate._query.default_vector import with_default_vectors
 from weaviate._query.distance_searches import with_whole_distance
 from weaviate._query.graphql_stages import post, with_classes_for_aliases, with_modules_last
+from weaviate._query.hybrid_depth import with_hybrid_depth
 from weaviate._query.look_ups import uuids_of
 from weaviate._query.staged_query import QueryContext, StagedQuery, answered_by, run_stages
+from weaviate._query.workarounds.cut_counts import HybridCount, ManyGroups
 from weaviate._query.workarounds.geo_filters import GeoFilter
 from weaviate._query.workarounds.keyword_aggregates import KeywordAggregate
 from weaviate._query.workarounds.negations import CountByUuids, NegatedCount, OldVersions
@@ -44,6 +46,8 @@ FOR_EACH_CLASS = ForEachClass(
     # These only warn, so they read the request as the user wrote it.
     BoostThreshold,
     HybridAggregate,
+    HybridCount,
+    ManyGroups,
     CountByUuids,
     OldWords,
     # These decide which objects match.
@@ -66,6 +70,7 @@ FOR_EACH_CLASS = ForEachClass(
 )
 
 STAGES: tuple[Stage, ...] = (
+    with_hybrid_depth,
     FOR_EACH_CLASS,
     with_default_vectors,
     choose_api,  # answers by search messages, or passes the query on to GraphQL
@@ -75,7 +80,7 @@ STAGES: tuple[Stage, ...] = (
     post,
 )
 
-STAGES_WITHOUT_REPAIRS: tuple[Stage, ...] = (FOR_EACH_CLASS, choose_api, post)
+STAGES_WITHOUT_REPAIRS: tuple[Stage, ...] = (with_hybrid_depth, FOR_EACH_CLASS, choose_api, post)
 """`FOR_EACH_CLASS` then runs only what is not optional."""
 
 
@@ -112,6 +117,10 @@ class QueryApi:
     def _stages(self) -> tuple[Stage, ...]:
         return STAGES if self._connection.repairs else STAGES_WITHOUT_REPAIRS
 
+    @property
+    def _stages_after_workarounds(self) -> tuple[Stage, ...]:
+        return self._stages[self._stages.index(FOR_EACH_CLASS) + 1 :]
+
     def __getstate__(self) -> dict[str, object]:
         return {"_connection": self._connection}
 
@@ -139,7 +148,7 @@ class QueryApi:
             return RightFilter(request.where)
         no_query = StagedQuery(QueryText(""), None, self._context)  # look-ups take their context from a query
         flow = FOR_EACH_CLASS.right_filter(no_query, request.changed(where=with_enum_names(request.where)))
-        right, warning = yield from answered_by(self._stages[1:], flow)
+        right, warning = yield from answered_by(self._stages_after_workarounds, flow)
         return RightFilter(right.where if right.reasons else request.where, right.is_provisional, warning)
 
     # The queries of jobs. They raise `WeaviateGraphQLError` if a query fails. With `as_written`, the caller knows that
@@ -181,7 +190,7 @@ class QueryApi:
 
     def _rows(self, query: ClassQuery[Any], tenant: str | None, *, as_written: bool) -> Flow[list[JsonObject]]:
         staged = StagedQuery(query if tenant is None else query.with_tenant(tenant), None, self._context)
-        answer = yield from run_stages(self._stages[1:] if as_written else self._stages, staged)
+        answer = yield from run_stages(self._stages_after_workarounds if as_written else self._stages, staged)
         if answer.get("errors") or not answer.get("data"):
             raise WeaviateGraphQLError(answer.get("errors") or [{"message": "no data"}], answer.get("data"))
         return [row for root in answer["data"].values() for rows in root.values() for row in rows]

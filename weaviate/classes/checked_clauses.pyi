@@ -734,6 +734,8 @@ class AggregateClauses(
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[str | _Searched] | None = None,
+        *,
+        fusion_type: HybridFusion | str | None = None,
         **options: Unpack[HybridOptions[_VectorName]],
     ) -> _Lenient: ...
     @overload
@@ -747,6 +749,8 @@ class AggregateClauses(
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[_Keywords | _Searched] | None = None,
+        *,
+        fusion_type: HybridFusion | _Fusion | Rough | None = None,
         **options: Unpack[dicts.HybridOptions[_Vector, _Targets, _Search, _Operator]],
     ) -> _Self: ...
     @overload
@@ -761,6 +765,7 @@ class AggregateClauses(
         vector: Vector | None = None,
         properties: Sequence[_Keywords | _Searched] | None = None,
         *,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,
@@ -785,6 +790,7 @@ class AggregateClauses(
         vector: Vector | None = None,
         properties: BuiltNamesOr[Computed, _Searched] | None = None,
         *,
+        fusion_type: HybridFusion | _Fusion | Computed | None = None,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,

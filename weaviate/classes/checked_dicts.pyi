@@ -131,6 +131,7 @@ class HybridOptions(TypedDict, Generic[_Name, _Targets, _Search, _Operator], tot
     searches: Sequence[_Search]
     max_vector_distance: float
     bm25_search_operator: _Operator
+    depth: int | None
 
 # Values
 

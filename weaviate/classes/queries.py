@@ -188,6 +188,10 @@ class TypedGetQuery(
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
 
         `properties` are the texts to search in: `[Article.title.boost(2), Article.body]`. `target` names the vector.
+        `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
+
+        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
+        depth, pages beyond the first 100 results are short or overlap.
         """
         return super().with_hybrid(query, alpha, vector, _names(properties, "hybrid"), fusion_type, **options)
 
@@ -445,10 +449,20 @@ class TypedAggregateQuery(
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[str | Filterable[A]] | None = None,
+        *,
+        fusion_type: HybridFusion | str | None = None,
         **options: Unpack[HybridOptions[VectorName]],
     ) -> Self:
-        """Aggregate the hits of a hybrid search. Needs `with_object_limit`."""
-        return super().with_hybrid(query, alpha, vector, _names(properties, "hybrid"), **options)
+        """Aggregate the results of a hybrid search, for its total and its facets.
+
+        With `depth`, these are exactly the objects that the pages of the same search show. A vector search matches
+        every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer objects.
+
+        Without `depth`, the server aggregates the best `with_object_limit` results of the keyword search together with
+        those of the vector search. The default is 100 of each.
+        """
+        names = _names(properties, "hybrid")
+        return super().with_hybrid(query, alpha, vector, names, fusion_type=fusion_type, **options)
 
     def _fitted(self) -> Flow[Self]:
         query = yield from super()._fitted()

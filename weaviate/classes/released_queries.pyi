@@ -50,6 +50,7 @@ class _HybridNames(TypedDict, Generic[_Name], total=False):
     searches: Sequence[graphql.HybridSearch]
     max_vector_distance: float
     bm25_search_operator: graphql.SearchOperator
+    depth: int | None
 
 class _HybridOptions(_HybridNames[_Name], total=False):
     targets: Targets[_Name]
@@ -334,6 +335,8 @@ class _AggregateClauses(
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[_Keywords] | None = None,
+        *,
+        fusion_type: HybridFusion | graphql.FusionType | Rough | None = None,
         **options: Unpack[_HybridOptions[_Vector]],
     ) -> Self: ...
     @overload
@@ -344,6 +347,7 @@ class _AggregateClauses(
         vector: Vector | None = None,
         properties: Sequence[_Keywords] | BuiltNames[Computed] | None = None,
         *,
+        fusion_type: HybridFusion | graphql.FusionType | Computed | None = None,
         _: Computed = COMPUTED,
         __: Computed = COMPUTED,
         ___: Computed = COMPUTED,

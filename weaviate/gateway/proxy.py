@@ -10,13 +10,15 @@ import threading
 import time
 from collections import OrderedDict
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 from urllib.parse import quote, unquote
 
 import orjson
 from graphql import GraphQLError
 
 from weaviate._query.api_choice import answer_by_messages
+from weaviate._query.hybrid_depth import answer_with_depth
+from weaviate._query.staged_query import INVALID_QUERY
 from weaviate._server.error_texts import graphql_refusal
 from weaviate.connect.authentication import cluster_headers
 from weaviate.connect.connection import BaseConnection
@@ -40,11 +42,12 @@ from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.execute import QueryDocument, QueryText
 from weaviate.gql.variables import inline_variables
 from weaviate.local.http_server import BodyLimit
+from weaviate.search.fields import Field, document_of, selected_fields
 from weaviate.search.known_names import KnownNames
 from weaviate.types import is_list, is_object
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Mapping
+    from collections.abc import Callable, Mapping, Sequence
 
     from weaviate.connect.flow import Flow, Steps
     from weaviate.connect.transport import AsyncTransport, Transport
@@ -112,7 +115,25 @@ class _Query:
                 pass  # the answer has the error
             except (QueryTypeError, QueryValueError) as error:
                 return {"errors": [{"locations": [], "message": str(error), "path": None}]}
+        try:
+            with_depth = self._with_depth(query, names) if "hybrid" in self.text else None
+        except (QueryTypeError, QueryValueError) as error:
+            return {"errors": [{"locations": [], "message": str(error), "path": None}]}
+        if with_depth is not None:
+            return (yield from with_depth)
         return (yield from answer_by_messages(query, names, self.variables, self.operation_name))
+
+    def _with_depth(self, query: QueryLike, names: KnownNames) -> Flow[JsonObject] | None:
+        """Return the flow for a query that has a hybrid search with a depth, and None for other queries."""
+
+        def ask(roots: Sequence[Field]) -> Flow[JsonObject]:
+            return answer_by_messages(QueryDocument(document_of(roots)), names)
+
+        try:
+            roots = selected_fields(query.ast(), self.variables, self.operation_name).of_any().fields
+        except INVALID_QUERY:
+            return None  # the answer has the error
+        return cast("Flow[JsonObject] | None", answer_with_depth(roots, ask))
 
 
 class Gateway:

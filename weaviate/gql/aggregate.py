@@ -19,7 +19,7 @@ if TYPE_CHECKING:
 
     from weaviate.gql.argument_checker import SearchOperator
     from weaviate.gql.execute import QuerySettings
-    from weaviate.gql.searches import HybridOptions
+    from weaviate.gql.searches import HybridFusion, HybridOptions
     from weaviate.types import AnyDict, Vector
 
 
@@ -54,7 +54,7 @@ class AggregateQuery(ClassQuery[Answer, VectorName]):
         return self._set("groupBy", properties)
 
     def with_limit(self, limit: int) -> Self:
-        """Return at most `limit` groups."""
+        """Return at most `limit` groups. The server's default is 100."""
         return self._set_count("limit", limit, 1)
 
     def with_object_limit(self, limit: int) -> Self:
@@ -81,11 +81,22 @@ class AggregateQuery(ClassQuery[Answer, VectorName]):
         alpha: float | None = None,
         vector: Vector | None = None,
         properties: Sequence[str] | None = None,
+        *,
+        fusion_type: HybridFusion | str | None = None,
         **options: Unpack[HybridOptions[VectorName]],
     ) -> Self:
-        """Aggregate the results of a hybrid search. Needs `with_object_limit`. See `GetBuilder.with_hybrid`."""
+        """Aggregate the results of a hybrid search, for its total and its facets. See `GetBuilder.with_hybrid`.
+
+        With `depth`, these are exactly the objects that the pages of the same search show. A vector search matches
+        every object, so the total is `depth` unless a filter or `max_vector_distance` leaves fewer objects.
+
+        Without `depth`, the server aggregates the best `with_object_limit` results of the keyword search together with
+        those of the vector search. The default is 100 of each.
+        """
         given = self._search_options(options)
-        return self._set("hybrid", searches.hybrid_content(query, alpha, vector, properties, None, **given))
+        # Without a depth, the server aggregates all results of both searches, and takes no fusion type.
+        fusion = None if given.get("depth") is None else fusion_type
+        return self._set_hybrid(searches.hybrid_content(query, alpha, vector, properties, fusion, **given))
 
     def ast(self) -> DocumentNode:
         """Return the query as a graphql-core document."""

@@ -22,6 +22,7 @@ from weaviate.gql.document import (
     VectorValueNode,
     argument_node,
     checked_name,
+    int_node,
     list_node,
     object_node,
     print_node,
@@ -30,7 +31,7 @@ from weaviate.gql.document import (
 from weaviate.gql.execute import default_settings, run_query, with_renewed_settings
 from weaviate.gql.selection import AdditionalSelection
 from weaviate.gql.where import both_filters, where_node
-from weaviate.types import is_list, is_list_or_tuple
+from weaviate.types import is_list, is_list_or_tuple, is_mapping
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
@@ -60,6 +61,7 @@ else:
 _OWN_CHECKS = {
     **{name: f"with_{name}" for name in ("after", "ask", "boost", "limit", "offset", "sort", "tenant", "where")},
     **{f"near{kind}": f"with_near_{kind.lower()}" for kind in ("Object", "Text", "Vector")},
+    "hybrid": "_set_hybrid",
     "mmr": "_set_mmr",
     "objectLimit": "with_object_limit",
 }
@@ -306,6 +308,20 @@ class ClassQuery(QueryBuilder[Answer], Generic[Answer, VectorName]):
         if present:
             raise QueryAttributeError(f"the query already has {', '.join(present)}: it can't have {name} too")
         return self._set(name, content)
+
+    def _set_hybrid(self, content: Any) -> Self:
+        if not is_mapping(content) or "depth" not in content:
+            return self._set("hybrid", content)
+        search = {key: value for key, value in content.items() if key != "depth"}
+        if content["depth"] is None:
+            return self._set("hybrid", search)
+        depth = searches.checked_depth(content["depth"])
+        # With a depth, the search is sent as a query for objects, also for an aggregate.
+        checker = self._settings.checker
+        node = cast("ObjectValueNode", checker.argument(checker.tables.GET_ARGUMENTS, "hybrid", search))
+        entries = [(field.name.value, field.value) for field in node.fields]
+        self._arguments["hybrid"] = object_node([*entries, ("depth", int_node(depth))])
+        return self
 
     def _set_media(self, name: str, content: object, encode: bool, options: Mapping[str, Any]) -> Self:
         given = searches.with_keywords(name, content, self._search_options(options))

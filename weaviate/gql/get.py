@@ -110,11 +110,15 @@ class GetQuery(ClassQuery[Answer, VectorName]):
     ) -> Self:
         """Search by keywords and by vector together. `alpha` is the weight of the vector search, from 0 to 1.
 
-        `target` names the vector to search in, or several, as `target_vectors` does. Newer servers also take
-        `targets`, `searches`, `max_vector_distance` and `bm25_search_operator`.
+        `depth` is the number of results to rank. Give all pages of a search the same depth, such as 1000. Without a
+        depth, pages beyond the first 100 results are short or overlap.
+
+        `max_vector_distance` leaves out the objects that are farther from the vector, even if they have the keywords.
+        `target` names the vector to search in, or several, as `target_vectors` does. Weaviate 1.24 does not have
+        `max_vector_distance`, `targets`, `searches` and `bm25_search_operator`.
         """
         given = self._search_options(options)
-        return self._set("hybrid", searches.hybrid_content(query, alpha, vector, properties, fusion_type, **given))
+        return self._set_hybrid(searches.hybrid_content(query, alpha, vector, properties, fusion_type, **given))
 
     def with_group_by(self, properties: Sequence[str], groups: int, objects_per_group: int) -> Self:
         """Group the results of a search by a property."""

@@ -37,6 +37,7 @@ from weaviate.gql.argument_checker import (
     checked_mapping,
     default_checker,
     from_text,
+    int_value,
     json_value,
     string_value,
     wrong_type,
@@ -211,6 +212,7 @@ class HybridOptions(TypedDict, Generic[Name, OtherName], total=False):
     searches: Sequence[HybridSearch | AnyDict]
     max_vector_distance: float
     bm25_search_operator: SearchOperator | AnyDict
+    depth: int | None
 
 
 _HYBRID_OPTIONS = {
@@ -220,6 +222,7 @@ _HYBRID_OPTIONS = {
     "searches": "searches",
     "max_vector_distance": "maxVectorDistance",
     "bm25_search_operator": "bm25SearchOperator",
+    "depth": "depth",
 }
 
 
@@ -252,6 +255,14 @@ def hybrid_content(
     if query is None and vector is None and not content.get("searches"):  # pyright: ignore[reportUnnecessaryComparison]
         raise QueryTypeError("hybrid.query must be str, None was given: only a search with a vector needs no query")
     return content
+
+
+def checked_depth(depth: Any) -> int:
+    """Return the `depth` of a hybrid search, which must be a positive integer. Only this client knows that key."""
+    number = int(print_node(int_value(depth, "hybrid.depth")))
+    if not 1 <= number < 2**31:
+        raise QueryValueError(f"hybrid.depth is {number}: it must be between 1 and the server's QUERY_MAXIMUM_RESULTS")
+    return number
 
 
 def group_by_content(properties: Sequence[str], groups: int, objects_per_group: int) -> dict[str, Any]:

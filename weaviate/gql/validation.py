@@ -11,7 +11,7 @@ from datetime import date
 from functools import cached_property
 from typing import TYPE_CHECKING, Any
 
-from graphql import GraphQLError, GraphQLSchema, validate, value_from_ast_untyped
+from graphql import GraphQLError, GraphQLSchema, Visitor, validate, value_from_ast_untyped, visit
 from graphql.language import (
     ArgumentNode,
     DocumentNode,
@@ -40,7 +40,7 @@ from weaviate._core.definitions import has_tenants, properties_by_name, referenc
 from weaviate._core.hints import did_you_mean
 from weaviate._server.catalog import Catalog, read_aliases, read_classes, read_meta
 from weaviate.connect.message_tables import INSTALLED, MessageTables
-from weaviate.gql.document import VectorValueNode, fields_of
+from weaviate.gql.document import VectorValueNode, argument_node, fields_of, object_node
 from weaviate.gql.searches import MESSAGE_ARGUMENTS
 
 if TYPE_CHECKING:
@@ -101,7 +101,8 @@ class ServerClasses:
             return ["the server has no classes: create a class first"]
         shape, errors = document_shape(document), list[str]()
         if shape not in self._valid:
-            found = [error.message for error in validate(self.schema, document, _RULES) if not _is_for_messages(error)]
+            invalid = validate(self.schema, visit(document, _WithoutDepth()), _RULES)
+            found = [error.message for error in invalid if not _is_for_messages(error)]
             errors = [error for error in found if not is_about_addition(error, tables)]
         if not errors and len(self._valid) < _CACHE_SIZE:
             self._valid.add(shape)
@@ -155,6 +156,20 @@ def _is_for_messages(error: GraphQLError) -> bool:
         node.name.value in names if isinstance(node, ArgumentNode) else isinstance(node, ListValueNode)
         for node in error.nodes or ()
     )
+
+
+class _WithoutDepth(Visitor):
+    """Removes the `depth` of hybrid searches, which only this client knows.
+
+    An aggregate with a depth sends its search as a query for objects. So the keys that only those have are removed too.
+    """
+
+    def enter_argument(self, node: ArgumentNode, *_: object) -> object:
+        entries = _entries(node.value) if node.name.value == "hybrid" else {}
+        if "depth" not in entries:
+            return self.SKIP
+        kept = [(key, value) for key, value in entries.items() if key not in {"depth", "fusionType", "targets"}]
+        return argument_node("hybrid", object_node(kept))
 
 
 def document_shape(node: Any) -> tuple[Any, ...]:
@@ -234,9 +249,10 @@ def _named_properties(arguments: Mapping[str, ValueNode]) -> Iterator[tuple[str,
             yield "groupBy", name
     for search in ("bm25", "hybrid"):
         entries = _entries(arguments.get(search))
-        # Servers don't read the properties of a hybrid search without keywords, or in an aggregate.
+        # Servers don't read the properties of a hybrid search without keywords, or in an aggregate without a depth.
         is_by_vector = "alpha" in entries and value_from_ast_untyped(entries["alpha"]) == 1
-        is_read = search == "bm25" or not (is_by_vector or "objectLimit" in arguments)
+        is_plain_aggregate = "objectLimit" in arguments and "depth" not in entries
+        is_read = search == "bm25" or not (is_by_vector or is_plain_aggregate)
         if is_read and any(_steps(entries.get("query"))):
             for name in _steps(entries.get("properties")):
                 yield f"{search}.properties", property_name_of(name.partition("^")[0])

@@ -23,7 +23,6 @@ from weaviate._query.conditions import (
     sort_key,
 )
 from weaviate._query.look_ups import UUID, uuids_of
-from weaviate.gql.document import fields_of, key_of
 from weaviate.search.thresholds import MOST_RESULTS
 from weaviate.types import is_object
 
@@ -159,8 +158,7 @@ def _count_keys(request: ClassRequest) -> list[tuple[str, str]]:
     """Return the keys of each `meta { count }`. Groups and searches look for the objects, and count rightly."""
     if request.searches or "groupBy" in request.arguments:
         return []
-    metas = [each for each in fields_of(request.given) if each.name.value == "meta"]
-    return [(key_of(meta), key_of(each)) for meta in metas for each in fields_of(meta) if each.name.value == "count"]
+    return request.count_keys
 
 
 def _may_be_negative(where: Any) -> bool:

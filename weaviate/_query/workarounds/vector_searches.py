@@ -52,7 +52,7 @@ class HybridAggregate(Workaround):
     """Warn of a hybrid aggregate with a filter or with properties.
 
     Symptom: the keyword part of the search ignores both.
-    Remedy: none.
+    Remedy: none without changing the request. The warning advises a depth, which `hybrid_depth.py` answers.
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/filtered.go#L149
     https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/aggregator/hybrid.go#L39-L43
     """

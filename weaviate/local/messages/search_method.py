@@ -110,6 +110,8 @@ class SearchCall:
             if is_moved or (len(candidates) > 1 and self.metadata.get("score")):
                 self.server.store.faults += map(server_faults.BOOST_PROPERTY.about, self.hidden_properties(boosting))
             self.note_late_threshold(boosting, candidates, rows)
+        elif self.mmr is not None and self.kind == "hybrid":  # with MMR, the server ranks up to the end of the page
+            rows = [each for each in self.search(0, end) if isinstance(each, Row)][self.offset :]
         else:
             rows = [each for each in self.search(self.offset, self.limit) if isinstance(each, Row)]
         if self.mmr is None:

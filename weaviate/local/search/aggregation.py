@@ -13,7 +13,7 @@ from weaviate.local.json_values import value_text
 from weaviate.local.objects.property_values import date_text, nanoseconds
 from weaviate.local.search import bm25
 from weaviate.local.search.filters import Evaluation, parse_filter, parse_path
-from weaviate.local.search.hybrid import DEPTH, hybrid_argument
+from weaviate.local.search.hybrid import hybrid_argument
 from weaviate.local.search.near import Near, check_targets, near_argument, vector_search
 from weaviate.types import is_list
 
@@ -25,7 +25,6 @@ if TYPE_CHECKING:
     from weaviate.local.storage.collection import Collection
     from weaviate.local.storage.partition import StoredObject
 
-DEFAULT_GROUPS = 100
 DEFAULT_OCCURRENCES = 5
 
 
@@ -120,7 +119,7 @@ def _hybrid_documents(
     by_text = hybrid.near is not None and hybrid.near.kind == "nearText" and not argument.get("searches")
     if limit is None and (hybrid.alpha == 1 or not (argument.get("vector") or by_text)):
         raise Refusal("aggregates with hybrid need objectLimit")
-    most = DEPTH if limit is None else limit
+    most = server_faults.HYBRID_RESULTS if limit is None else limit
     near: list[tuple[int, float]] = []
     if hybrid.near is not None:
         near = _nearest(server, collection, tenant, hybrid.near, allowed, most)
@@ -156,7 +155,7 @@ def _grouped(
         items = [each["beacon"] for each in value] if is_reference(definition) else value
         for text in dict.fromkeys(map(value_text, items if is_list(items) else [items])):
             groups.setdefault(text, []).append(stored)
-    most = DEFAULT_GROUPS if limit is None else max(limit, 1)
+    most = server_faults.DEFAULT_GROUPS if limit is None else max(limit, 1)
     return sorted(groups.items(), key=lambda pair: (-len(pair[1]), pair[0]))[:most]
 
 

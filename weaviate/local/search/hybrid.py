@@ -17,10 +17,6 @@ if TYPE_CHECKING:
 
 
 DEFAULT_ALPHA = 0.75
-# The server has this as a setting. Fused scores depend on it:
-# https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer_hybrid.go#L90-L91
-DEPTH = 100
-"""The least number of results of each search that are fused."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,7 +13,7 @@ from weaviate.local.json_values import objects, sequence
 from weaviate.local.objects.property_values import nanoseconds
 from weaviate.local.search import bm25, grouping
 from weaviate.local.search.filters import Evaluation, overflowed, parse_filter
-from weaviate.local.search.hybrid import DEPTH, autocut, explained, hybrid_argument
+from weaviate.local.search.hybrid import autocut, explained, hybrid_argument
 from weaviate.local.search.near import check_certainty, check_targets, near_argument, vector_search
 from weaviate.local.search.result_rows import (
     DISTANCES,
@@ -203,7 +203,7 @@ class ObjectSearch:
         hybrid = hybrid_argument(argument)
         limit, offset = self.hybrid_limit(), max(self.offset, 0)
         check_targets(self.collection, argument.get("targetVectors") or argument.get("targets") or ())
-        depth = max(DEPTH, offset + limit)
+        depth = max(server_faults.HYBRID_RESULTS, limit)  # as on the server, the offset does not count: see HYBRID_PAGE
         furthest: float | None = argument.get("maxVectorDistance")
         every: Found = []
         near: Found = []

@@ -1,0 +1,101 @@
+"""With a depth, the pages, the total and the facets of a hybrid search come from one ranking."""
+
+import random
+from collections import Counter
+
+import pytest
+
+from tests.local.conftest import prop, uid
+
+pytestmark = pytest.mark.not_for("file", "reopened", "http", reason="the same as other forms")
+OBJECTS = 260
+OPEN = {"path": ["status"], "operator": "Equal", "valueText": "open"}
+SEARCH = {"query": "printer", "vector": [1.0, 0.5, 0.0, 0.0], "alpha": 0.5}
+
+
+@pytest.fixture
+def name(client, make_class):
+    """Tickets of one tenant. Many have equal keyword scores, and 60 have the keyword only in their note."""
+    properties = prop("subject", "text"), prop("note", "text"), prop("status", "text"), prop("team", "int")
+    name = make_class(*properties, multiTenancyConfig={"enabled": True}, vectorIndexType="flat")
+    client.schema.add_class_tenants(name, ["anna"])
+    draw = random.Random(1)
+    with client.batch(raise_on_error=True) as batch:
+        for n in range(OBJECTS):
+            texts = {"subject": "printer" + " word" * (n % 9)} if n < 200 else {"subject": "desk", "note": "printer"}
+            values = texts | {"status": "closed" if n % 4 == 0 else "open", "team": n % 3}
+            batch.add_data_object(values, name, uid(n * 97 % OBJECTS), [draw.gauss(0, 1) for _ in range(4)], "anna")
+    return name
+
+
+def rows(query):
+    answer = query.with_tenant("anna").do()
+    assert "errors" not in answer
+    (root,) = answer["data"].values()
+    (found,) = root.values()
+    return found
+
+
+def pages(query, size, end):
+    return [rows(query.copy().with_limit(size).with_offset(offset)) for offset in range(0, end, size)]
+
+
+def by_score(row):
+    return -float(row["_additional"]["score"]), row["_additional"]["id"]
+
+
+def test_pages_are_the_parts_of_one_ranking_and_the_facets_count_them(client, name):
+    tickets = client.query.get(name, ["team", "status"]).with_additional(["id", "score", "explainScore"])
+    count = client.query.aggregate(name).with_meta_count()
+    searches = [
+        (SEARCH, OPEN, 150, 150),
+        (SEARCH | {"fusion_type": "rankedFusion"}, None, 1000, OBJECTS),
+        (SEARCH | {"alpha": 0, "properties": ["subject"]}, OPEN, 1000, 150),
+    ]
+
+    for search, where, depth, expected in searches:
+        whole = rows(tickets.copy().with_where(where).with_hybrid(**search).with_limit(depth))
+        paged = pages(tickets.copy().with_where(where).with_hybrid(**search, depth=depth), 70, expected + 70)
+        total = count.copy().with_where(where).with_hybrid(**search, depth=depth)
+        facets = rows(total.copy().with_group_by_filter(["team"]).with_fields("groupedBy { value }"))
+
+        assert [row for page in paged for row in page] == sorted(whole, key=by_score)
+        assert rows(total) == [{"meta": {"count": expected}}]
+        assert len(whole) == expected
+        counts = {int(group["groupedBy"]["value"]): group["meta"]["count"] for group in facets}
+        assert counts == Counter(row["team"] for row in whole)
+
+
+def test_without_a_depth_deep_pages_and_the_total_are_cut_with_a_warning(client, name, back_end):
+    keywords = SEARCH | {"alpha": 0}
+    tickets = client.query.get(name, ["team"]).with_hybrid(**keywords).with_limit(20)
+    count = client.query.aggregate(name).with_hybrid(**keywords).with_meta_count()
+
+    assert len(rows(tickets.copy().with_offset(80))) == 20
+    with pytest.warns(UserWarning, match=rf"hybrid search of {name} .* with_hybrid\(\.\.\., depth=1000\)"):
+        beyond = rows(tickets.with_offset(90))
+    with pytest.warns(UserWarning, match="only the best 100 results .* depth=1000"):
+        total = rows(count)
+
+    assert len(beyond) == (20 if back_end.version == "1.24" else 10)
+    assert total == [{"meta": {"count": 100}}]
+
+
+@pytest.mark.since("1.39")
+def test_a_distance_autocut_and_a_boost_apply_to_the_whole_ranking(client, name):
+    tickets = client.query.get(name, ["team"]).with_additional(["id", "score"])
+    near = SEARCH | {"max_vector_distance": 1.0}
+    boost = {"conditions": [{"filter": OPEN}], "weight": 0.7}
+
+    for query, search in (
+        (tickets, near),
+        (tickets.copy().with_autocut(9), SEARCH),
+        (tickets.copy().with_boost(boost), SEARCH),
+    ):
+        whole = rows(query.copy().with_hybrid(**search).with_limit(200))
+        paged = pages(query.copy().with_hybrid(**search, depth=200), 70, 210)
+        assert [row for page in paged for row in page] == sorted(whole, key=by_score) != []
+
+    within = rows(tickets.with_hybrid(**near, depth=1000).with_limit(1000))
+    total = rows(client.query.aggregate(name).with_hybrid(**near, depth=1000).with_meta_count())
+    assert 100 < len(within) == total[0]["meta"]["count"] < OBJECTS

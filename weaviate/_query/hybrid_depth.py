@@ -1,0 +1,322 @@
+"""`with_hybrid(..., depth=N)`: the pages, the total and the facets of one ranking.
+
+A server fuses only the best `max(100, limit)` results of the keyword search and of the vector search. It ignores the
+offset for that number, and the scores depend on it. So its pages end early, and pages with other limits overlap:
+https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer_hybrid.go#L240-L253
+
+Servers don't know the key `depth`. The client answers a query that has it with two requests. The first one is the
+search with `limit=depth`, and returns only uuids and scores. The second one reads or aggregates objects by their uuids.
+"""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import TYPE_CHECKING, Any, TypeAlias
+
+from graphql import ObjectValueNode
+
+from weaviate._core import server_faults
+from weaviate._core.definitions import section
+from weaviate._query.conditions import by_uuids, narrowed
+from weaviate._query.distance_searches import UUID, FailedRequestError, selecting, with_rows, without_queries
+from weaviate._query.staged_query import INVALID_QUERY, answer_to
+from weaviate.exceptions import QueryValueError
+from weaviate.gql.searches import SEARCHES, checked_depth
+from weaviate.search.argument_types import check_query
+from weaviate.search.fields import Field, Selection, entries, node_of, selected_fields
+from weaviate.types import is_object
+
+if TYPE_CHECKING:
+    from collections.abc import Callable, Iterable, Sequence
+
+    from graphql import FieldNode
+
+    from weaviate._query.staged_query import StagedQuery, StageFlow
+    from weaviate.types import JsonObject
+
+Ask: TypeAlias = "Callable[[Sequence[Field]], StageFlow[JsonObject]]"
+"""A function that sends the document with the given root fields, and returns its answer."""
+
+_REASON = "a hybrid search with a depth"
+
+_DEFAULT_LIMIT = 100
+"""The size of a page without a limit. It is the same as in other queries."""
+
+_ADDITIONAL = "_additional"
+_ID = Field("id", "id", {}, None)
+_SCORE = Field("score", "score", {}, None)
+_RERANK_SCORE = Field("score", "_score", {}, None)
+
+_SEARCH_VALUES = frozenset({"certainty", "distance", "explainScore", "id", "queryProfile", "score"})
+"""The fields of `_additional` that the first request returns."""
+
+_CONFLICTS = {
+    "after": "a cursor can't be combined with a search. Use with_offset",
+    "bm25": "a query can have only one search",
+    "group": "the server can't merge the objects of a given ranking",
+    "groupBy": "the server can't group a given ranking. Leave depth out, and set with_limit to the objects to group",
+    "mmr": "MMR chooses among the results of one request. Leave depth out, and set with_limit to the candidates",
+    "sort": "the results are in the order of their scores",
+    **dict.fromkeys(SEARCHES, "a query can have only one search"),
+}
+"""The arguments of `Get` that can't be combined with a depth, each with the reason."""
+
+
+def with_hybrid_depth(query: StagedQuery) -> StageFlow[JsonObject] | None:
+    """Answer a query that has a hybrid search with a depth, and warn about a deep page without one.
+
+    This stage comes first, so the workarounds for filters apply to both of its requests.
+    """
+    text = query.written_text
+    if text is not None and not ("hybrid" in text and ("depth" in text or "offset" in text)):
+        return None
+    try:
+        has_depth = False
+        for _, node in query.classes():
+            keys = _hybrid_keys(node)
+            if "depth" in keys:
+                has_depth = True
+            elif keys:
+                _warn_of_deep_page(node)
+        if not has_depth:
+            return None
+        roots = selected_fields(query.ast(), {}, query.operation_name).of_any().fields
+    except INVALID_QUERY:
+        return None
+
+    def ask(changed: Sequence[Field]) -> StageFlow[JsonObject]:
+        return answer_to(query.with_roots([node_of(root) for root in changed], _REASON))
+
+    return answer_with_depth(roots, ask)
+
+
+def _hybrid_keys(node: FieldNode) -> list[str]:
+    """Return the keys of the argument `hybrid` in the query for a class."""
+    for argument in node.arguments or ():
+        if argument.name.value == "hybrid" and isinstance(argument.value, ObjectValueNode):
+            return [each.name.value for each in argument.value.fields]
+    return []
+
+
+def _warn_of_deep_page(node: FieldNode) -> None:
+    """Warn if the page of a hybrid search ends after the results that the server ranks for it."""
+    page = entries([each for each in node.arguments or () if each.name.value in {"limit", "offset"}], {})
+    offset, limit = page.get("offset"), page.get("limit", 1)
+    if type(offset) is int and type(limit) is int and offset > 0 and offset + limit > server_faults.HYBRID_RESULTS:
+        server_faults.HYBRID_PAGE.warn(node.name.value)
+
+
+def answer_with_depth(roots: Sequence[Field], ask: Ask) -> StageFlow[JsonObject] | None:
+    """Return the flow that answers a document, or None if no hybrid search in the document has a depth.
+
+    Raises `QueryValueError` or `QueryTypeError` for a wrong depth, or for an argument that can't be combined with one.
+    """
+    queries = [(root, field) for root in roots if root.name in {"Aggregate", "Get"} for field in root.fields]
+    searches = [_Search(root, field, ask) for root, field in queries if _has_depth(field)]
+    return _answer(roots, searches, ask) if searches else None
+
+
+def _has_depth(query: Field) -> bool:
+    hybrid = query.arguments.get("hybrid")
+    return is_object(hybrid) and hybrid.get("depth") is not None
+
+
+def _answer(roots: Sequence[Field], searches: Sequence[_Search], ask: Ask) -> StageFlow[JsonObject]:
+    """Send the other queries of a document together, and then the requests of each search."""
+    answer: JsonObject = {"data": {}}
+    if others := without_queries(roots, {(search.root.key, search.field.key) for search in searches}):
+        answer = yield from ask(others)
+    for search in searches:
+        if is_object(answer.get("data")):
+            try:
+                answer = with_rows(answer, search.root, search.field, (yield from search.rows()))
+            except FailedRequestError as failed:
+                answer = failed.added_to(answer, search.root, search.field)
+    return answer
+
+
+class _Search:
+    """The query for one class, in `Get` or `Aggregate`, whose hybrid search has a depth."""
+
+    def __init__(self, root: Field, field: Field, ask: Ask) -> None:
+        self.root = root
+        self.field = field
+        self._ask = ask
+        self._hybrid = dict(field.arguments["hybrid"])
+        self._depth = checked_depth(self._hybrid.pop("depth"))
+        self._arguments = {name: value for name, value in field.arguments.items() if value is not None}
+        check_query(root.name, field)
+        self._check_arguments()
+
+    def _check_arguments(self) -> None:
+        conflicts = self._arguments.keys() & _CONFLICTS.keys()
+        if self.root.name == "Aggregate":
+            conflicts.discard("groupBy")
+        if conflicts:
+            name = min(conflicts)
+            raise QueryValueError(f"a hybrid search with depth can't be combined with {name}: {_CONFLICTS[name]}")
+        for name, minimum in ("limit", 1), ("objectLimit", 1), ("offset", 0):
+            if self._arguments.get(name, minimum) < minimum:
+                raise QueryValueError(f"{name} is {self._arguments[name]}: it must be at least {minimum}")
+
+    def rows(self) -> StageFlow[list[JsonObject]]:
+        """Return the objects of the page, or the results of the aggregate. Raises `FailedRequestError`."""
+        return self._page() if self.root.name == "Get" else self._aggregate()
+
+    def _page(self) -> StageFlow[list[JsonObject]]:
+        selection = _PageSelection(self.field)
+        arguments = {name: value for name, value in self._arguments.items() if name != "offset"}
+        ranking = yield from self._ranking(arguments, selection.search_values)
+        offset = self._arguments.get("offset", 0)
+        hits = ranking[offset : offset + self._arguments.get("limit", _DEFAULT_LIMIT)]
+        if not hits or not selection.needs_objects:
+            return selection.rows_of_hits(hits)
+        # The user's filter is sent again. An object that has changed since the search may no longer match it.
+        where = narrowed(self._arguments.get("where"), by_uuids(hit["id"] for hit in hits))
+        arguments = {**self._only("consistencyLevel", "tenant"), "where": where, "limit": len(hits)}
+        objects = yield from self._send("Get", replace(selection.objects_query, arguments=arguments))
+        return selection.joined(hits, objects)
+
+    def _aggregate(self) -> StageFlow[list[JsonObject]]:
+        ranking = yield from self._ranking(self._only("tenant", "where"), ())
+        uuids = [hit["id"] for hit in ranking[: self._arguments.get("objectLimit")]]
+        arguments = {name: value for name, value in self._arguments.items() if name not in {"hybrid", "objectLimit"}}
+        query = replace(self.field, arguments={**arguments, "where": by_uuids(uuids)})
+        rows = yield from self._send("Aggregate", query)
+        _cap_counts(rows, query, len(uuids))
+        return rows
+
+    def _ranking(self, arguments: JsonObject, values: Iterable[Field]) -> StageFlow[list[JsonObject]]:
+        """Run the search. Return the `_additional` of each result, with its id, its score and `values`, best first."""
+        selected = {each.name: each for each in (_ID, _SCORE, *values)}
+        additional = Field(_ADDITIONAL, _ADDITIONAL, {}, Selection(tuple(selected.values())))
+        search = replace(self.field, arguments={**arguments, "hybrid": self._hybrid, "limit": self._depth})
+        rows = yield from self._send("Get", selecting(search, [additional]))
+        # Servers order equal scores differently from version to version, and 1.24 from request to request:
+        # https://github.com/weaviate/weaviate/blob/v1.24.26/usecases/traverser/hybrid/hybrid_fusion.go#L149-L155
+        ranking = sorted((row[_ADDITIONAL] for row in rows), key=lambda hit: (-float(hit["score"]), hit["id"]))
+        if rows and "queryProfile" in selected:  # only the first row has the profile, and any row can begin a page
+            profile = rows[0][_ADDITIONAL]["queryProfile"]
+            return [hit | {"queryProfile": profile} for hit in ranking]
+        return ranking
+
+    def _only(self, *names: str) -> JsonObject:
+        return {name: self._arguments[name] for name in names if name in self._arguments}
+
+    def _send(self, root_name: str, field: Field) -> StageFlow[list[JsonObject]]:
+        """Return the rows of a query. The query has the user's keys, so the paths in its errors are the user's too."""
+        answer = yield from self._ask([selecting(replace(self.root, name=root_name), [field])])
+        if answer.get("errors"):
+            raise FailedRequestError(answer)
+        return list(section(answer.get("data"), self.root.key).get(field.key) or ())
+
+
+def _cap_counts(rows: Sequence[JsonObject], query: Field, most: int) -> None:
+    """Lower each `meta { count }` to the number of uuids in the filter. See `server_faults.COUNT_BY_UUIDS`."""
+    metas = [field for field in query.fields if field.name == "meta"]
+    places = [(meta.key, field.key) for meta in metas for field in meta.fields if field.name == "count"]
+    for row in rows:
+        for meta, count in places:
+            if (section(row, meta).get(count) or 0) > most:
+                row[meta][count] = most
+
+
+class _PageSelection:
+    """The selection of a query for objects, divided between the two requests.
+
+    `search_values` are the fields of `_additional` that the search returns. `objects_query` selects all other fields.
+    A hit is the `_additional` of one result of the search.
+    """
+
+    def __init__(self, query: Field) -> None:
+        self._additional = [field for field in query.fields if field.name == _ADDITIONAL]
+        properties = [field for field in query.fields if field.name != _ADDITIONAL]
+        inner = [item for field in self._additional for item in field.fields]
+        self.search_values = [replace(item, key=item.name) for item in inner if item.name in _SEARCH_VALUES]
+        self.needs_objects = bool(properties) or len(self.search_values) < len(inner)
+        # Each `_additional` gets the uuid, because GraphQL servers read only one of them if there are several.
+        with_uuids = [_for_objects(field) for field in self._additional or [Field(_ADDITIONAL, _ADDITIONAL, {}, None)]]
+        self._uuid_keys = [field.key for field in with_uuids]
+        self.objects_query = selecting(query, [*properties, *with_uuids])
+
+    def rows_of_hits(self, hits: Sequence[JsonObject]) -> list[JsonObject]:
+        """Return the rows of a query that selects only values of the search."""
+        return self._completed([({field.key: {} for field in self._additional}, hit) for hit in hits])
+
+    def joined(self, hits: Sequence[JsonObject], objects: Sequence[JsonObject]) -> list[JsonObject]:
+        """Return the objects in the order of the hits or of the reranker. A hit without an object is left out."""
+        by_uuid = {row[self._uuid_keys[0]][UUID.key]: row for row in objects}
+        pairs = [(by_uuid[hit["id"]], hit) for hit in hits if hit["id"] in by_uuid]
+        for key, rerank in self._selected("rerank"):
+            _sort_by_reranker(pairs, key, rerank)
+        for key, generate in self._selected("generate"):
+            if pairs and generate.arguments.get("groupedResult") is not None:
+                _move_grouped_result([row[key] for row in objects], pairs[0][0][key], generate)
+        if not self._additional:
+            return [{key: value for key, value in row.items() if key != _ADDITIONAL} for row, _ in pairs]
+        return self._completed(pairs)
+
+    def _selected(self, name: str) -> list[tuple[str, Field]]:
+        """Return the fields of `_additional` that have this name, each after the key of its `_additional`."""
+        return [(field.key, item) for field in self._additional for item in field.fields if item.name == name]
+
+    def _completed(self, pairs: Sequence[tuple[JsonObject, JsonObject]]) -> list[JsonObject]:
+        """Give each row the `_additional` that the user has selected, with the values of its hit."""
+        for position, (row, hit) in enumerate(pairs):
+            found = {**hit, "queryProfile": None} if position else hit
+            for field in self._additional:
+                values = {
+                    item.key: found.get(item.name) if item.name in _SEARCH_VALUES else row[field.key].get(item.key)
+                    for item in field.fields
+                }
+                # Like a server, return null for an `_additional` without any value.
+                row[field.key] = values if any(value is not None for value in values.values()) else None
+        return [row for row, _ in pairs]
+
+
+def _for_objects(additional: Field) -> Field:
+    """Return an `_additional` for the second request: without the search's values, with the uuid and rerank score."""
+    kept = [item for item in additional.fields if item.name not in _SEARCH_VALUES]
+    scored = [selecting(item, [*item.fields, _RERANK_SCORE]) if item.name == "rerank" else item for item in kept]
+    return selecting(additional, [UUID, *scored])
+
+
+def _sort_by_reranker(pairs: list[tuple[JsonObject, JsonObject]], key: str, rerank: Field) -> None:
+    """Sort rows by the reranker's score, and remove the client's copy of it. Equal scores keep the ranking's order."""
+    scores: dict[str, float] = {}
+    for row, hit in pairs:
+        results: list[JsonObject] = row[key].get(rerank.key) or [{}]
+        scores[hit["id"]] = results[0].pop(_RERANK_SCORE.key, None) or 0
+    pairs.sort(key=lambda pair: -scores[pair[1]["id"]])
+
+
+def _move_grouped_result(additionals: Sequence[JsonObject], first: JsonObject, generate: Field) -> None:
+    """Move the text or the error of a grouped task to `first`, which is the `_additional` of the page's first row.
+
+    The server has put them into the first row of its own order.
+    """
+    if generate.arguments.get("singleResult") is None:
+        source = next((each for each in additionals if each.get(generate.key) is not None), first)
+        source[generate.key], first[generate.key] = first.get(generate.key), source.get(generate.key)
+        return
+
+    def keys_of(name: str) -> list[str]:
+        return [item.key for item in generate.fields if item.name == name]
+
+    def has(result: JsonObject, name: str) -> bool:
+        return any(result.get(key) is not None for key in keys_of(name))
+
+    results = [section(each, generate.key) for each in additionals]
+    source = next((result for result in results if has(result, "groupedResult")), results[0])
+    target: Any = first.get(generate.key)
+    if not source or target is None or source is target:
+        return
+    if has(source, "groupedResult"):
+        for key in keys_of("groupedResult"):
+            source[key], target[key] = None, source[key]
+    elif not has(target, "error"):
+        # One field has the errors of both prompts. A row without its single result keeps the error too.
+        for key in keys_of("error"):
+            target[key] = source[key]
+            if has(source, "singleResult"):
+                source[key] = None
