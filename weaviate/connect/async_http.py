@@ -52,7 +52,10 @@ class AsyncHttpTransport(HttpTranslation):
             raise httpcore2.PoolTimeout(f"all {self._max_connections} connections are busy") from None
 
     async def close(self) -> None:
-        """Close idle connections now, and the others after their exchange. Other event loops close their own."""
+        """Close idle connections now, and busy connections when their request ends.
+
+        The pools of other event loops are closed in those loops.
+        """
         for loop, pool in list(self._pools.items()):
             if loop is asyncio.get_running_loop():
                 await pool.lifetime.aclose()
@@ -68,7 +71,10 @@ class AsyncHttpTransport(HttpTranslation):
         return pool
 
     async def _lifetime(self, pool: _AsyncPool) -> AsyncGenerator[None]:
-        """Close the idle connections of an event loop before it ends: `asyncio.run` closes all generators then."""
+        """Close the pool's idle connections when this generator is closed.
+
+        `asyncio.run` closes all async generators before its event loop ends, so the sockets don't leak.
+        """
         try:
             yield
         finally:
@@ -132,4 +138,4 @@ def _close_soon(lifetime: AsyncGenerator[None]) -> None:
             await lifetime.aclose()
 
     task = asyncio.create_task(close())
-    task.add_done_callback(lambda _: task)  # refers to it until it is done
+    task.add_done_callback(lambda _: task)  # keeps a reference to the task until it is done

@@ -18,21 +18,21 @@ if TYPE_CHECKING:
     from weaviate.connect.pool import Exchange
 
 _READ_SIZE = 64 * 1024
-"""Bytes."""
+"""The size of a stream's read buffer, in bytes."""
 
 _MAX_UNREAD = 100
-"""Pieces of data that are received before reading is paused."""
+"""The number of received chunks that may be unread before the stream pauses reading."""
 
 
 class AsyncBackend(httpcore2.AsyncNetworkBackend):
-    """Opens the stream of one connection."""
+    """A network backend for httpcore2 that opens the asyncio stream of one connection."""
 
     def __init__(self, exchange: Exchange) -> None:
         self.exchange = exchange
         self.stream: _AsyncStream | None = None
 
     async def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> _AsyncStream:
-        """Connect before the deadline."""
+        """Open a TCP connection, and return its stream. Raises `httpcore2.ConnectTimeout` on a timeout."""
         stream = _AsyncStream(self.exchange)
         async with _connecting(self.exchange):
             await asyncio.get_running_loop().create_connection(lambda: stream, host, port)
@@ -46,9 +46,10 @@ class AsyncBackend(httpcore2.AsyncNetworkBackend):
 
 
 class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
-    """The bytes of an asyncio transport. The streams of httpcore2, which use anyio, need twice the CPU time.
+    """A network stream for httpcore2 that uses an asyncio transport directly.
 
-    Without a buffer of its own, asyncio allocates 256 KiB for each read, which the system has to map and to clear.
+    httpcore2's own streams use anyio, and need twice the CPU time. This stream also reuses one read buffer. Otherwise
+    asyncio allocates 256 KiB for each read, which the operating system has to map and clear.
     """
 
     _transport: asyncio.Transport
@@ -65,7 +66,7 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
         self._received: list[bytes] = []
 
     async def write(self, buffer: bytes, *_: Any, **__: Any) -> None:
-        if buffer:  # Python 3.12 and 3.13 would try to send an empty one forever
+        if buffer:  # Python 3.12 and 3.13 would try to send an empty buffer forever
             self._exchange.unsent.append(buffer)
 
     async def read(self, *_: Any, **__: Any) -> bytes:
@@ -88,11 +89,14 @@ class _AsyncStream(httpcore2.AsyncNetworkStream, asyncio.BufferedProtocol):
 
     @property
     def _has_news(self) -> bool:
-        """True if `read` does not have to wait."""
+        """True if data has arrived or the connection is lost, so that `read` does not have to wait."""
         return bool(self._received) or self._is_lost
 
     def _wait(self, seconds: float | None) -> asyncio.Future[None]:
-        """Wait for news. Waits share one timer, because setting and canceling one takes as long as parsing a head."""
+        """Return a future that completes when data arrives, the connection is lost, or `seconds` have passed.
+
+        All waits share one timer, because setting and canceling a timer takes as long as parsing the response headers.
+        """
         self._waiter = self._loop.create_future()
         self._waits_until = inf if seconds is None else self._loop.time() + seconds
         if self._waits_until < self._timer_at:

@@ -1,4 +1,4 @@
-"""Credentials and headers of a client, validated."""
+"""Validation of a client's credentials and headers."""
 
 from __future__ import annotations
 
@@ -19,10 +19,11 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class ClientAuth:
-    """The headers of a client, and credentials that need a login.
+    """The headers that a client sends with every request, and its credentials for an OpenID Connect login.
 
-    `headers` include the authorization, if it is known without a login. Credentials take precedence over an
-    authorization header, and a header over the user in the URL.
+    `headers` include the authorization header if no login is needed to get it, as with an API key. `auth_client_secret`
+    takes precedence over an authorization header in `additional_headers`, and that header takes precedence over a user
+    and password in the URL.
     """
 
     headers: tuple[tuple[str, str], ...] = field(repr=False)
@@ -30,7 +31,10 @@ class ClientAuth:
 
     @classmethod
     def check(cls, additional: Any, credentials: Any, url: ServerUrl) -> ClientAuth:
-        """Validate the arguments of a client. Error messages never contain a secret."""
+        """Validate a client's `additional_headers` and `auth_client_secret`, and combine them.
+
+        Error messages never contain a secret.
+        """
         if additional is not None and not isinstance(additional, Mapping):
             raise TypeError(f"additional_headers must be a dict, {type_name(additional)} was given")
         if credentials is not None and not isinstance(credentials, AuthCredentials):
@@ -59,7 +63,10 @@ class ClientAuth:
 
     @property
     def may_need_login(self) -> bool:
-        """True if the server may need a login. An API key or an authorization header replaces it."""
+        """True if the client has OpenID Connect credentials, or has no authorization header.
+
+        The client then asks the server at startup whether it needs a login.
+        """
         return self.login is not None or not any(name == "authorization" for name, _ in self.headers)
 
 
@@ -71,7 +78,11 @@ def cluster_headers(url: ServerUrl) -> tuple[tuple[str, str], ...]:
 
 
 def bearer(token: Any, name: str) -> str:
-    """Return the authorization header for a token. Raises without showing it if it is not valid in a header."""
+    """Return the header value "Bearer <token>".
+
+    Raises `ValueError` if the token has characters that a header can't contain. The error shows `name`, never the
+    token.
+    """
     try:
         ((_, value),) = check_headers([("authorization", f"Bearer {check_type(token, str, name)}")])
     except ValueError:

@@ -54,7 +54,7 @@ T = TypeVar("T")
 
 _LOG = logging.getLogger("weaviate")
 _QUIET_SECONDS = 10.0
-"""The least time between two log lines for the same kind of failure."""
+"""The minimum time between two log lines for the same kind of failure."""
 
 _MAX_REDIRECTS = 5
 _REDIRECTS = frozenset({307, 308})
@@ -72,9 +72,12 @@ def _with_defaults(stored: State) -> State:
 
 @upgrade_pickles(_with_defaults)
 class BaseConnection:
-    """The rules for requests to one server, as steps without I/O. Blocking and asyncio connections share them."""
+    """The base of `Connection` and `AsyncConnection`: encoding, authorization, redirects, retries and logging.
 
-    validation = "static"  # that of `Config`
+    This class does no I/O. Its methods return generators of steps (see `flow.py`), which the subclasses run.
+    """
+
+    validation = "static"  # the value of `Config.validation`
 
     def __init__(
         self,
@@ -105,7 +108,7 @@ class BaseConnection:
         self.is_in_process = False  # True for local mode inside this process, which no other program can reach
         self.has_user_transport = True
         self.apis = ServerApis(clock)
-        self._logged: dict[str, tuple[float, int]] = {}  # by kind of failure: its last line, and the number since
+        self._logged: dict[str, tuple[float, int]] = {}  # by kind of failure: last log time, failures since
         self._owns_transport = True
         self._origin: Self | None = None
         self._has_own_authorization = False
@@ -126,7 +129,10 @@ class BaseConnection:
 
     @property
     def origin(self) -> Self:
-        """The connection to open: this one, or the asyncio connection that `with_options` made it from."""
+        """The connection that is opened and closed.
+
+        For an asyncio connection made by `with_options`, this is the original connection. Otherwise it is `self`.
+        """
         return self._origin or self
 
     @property
@@ -141,11 +147,17 @@ class BaseConnection:
 
     @property
     def has_message_api(self) -> bool:
-        """True if servers of this version accept messages. An operator may have turned that off."""
+        """True if the server's version has the message API (gRPC messages over HTTP).
+
+        An operator may have disabled it.
+        """
         return self.apis.release >= FIRST_WITH_MESSAGES
 
     def with_messages(self, use_messages: bool | None) -> Self:
-        """Return a connection that prefers messages or avoids them. None leaves the choice to this one."""
+        """Return a copy of this connection that prefers the message API (True) or never uses it (False).
+
+        If `use_messages` is None, return this connection unchanged.
+        """
         if use_messages is None:
             return self
         fork = self.with_options()
@@ -155,11 +167,11 @@ class BaseConnection:
 
     @property
     def message_tables(self) -> MessageTables:
-        """The descriptions of the server's messages."""
+        """The generated tables that describe the server's protobuf messages."""
         return self.apis.message_tables
 
     def use_login(self, login: Login) -> None:
-        """Send the tokens of a login instead of a fixed authorization header."""
+        """Authorize later requests with the login's access token, instead of a fixed authorization header."""
         self.headers = tuple(header for header in self.headers if header[0] != "authorization")
         self.login = login
 
@@ -170,7 +182,10 @@ class BaseConnection:
         headers: tuple[tuple[str, str], ...] = (),
         retry: RetryPolicy | None = None,
     ) -> Self:
-        """Return a connection with other settings that shares transport and login. Closing it does nothing."""
+        """Return a copy with other settings that shares this connection's transport and login.
+
+        Closing the copy does nothing. If `headers` has an authorization header, the copy uses it instead of the login.
+        """
         fork = copy(self)
         fork._owns_transport = False
         fork.timeouts = timeouts or self.timeouts
@@ -182,7 +197,10 @@ class BaseConnection:
         return fork
 
     def trace_context(self) -> Context:
-        """Return a context for another thread. It has the current span of OpenTelemetry, and nothing else."""
+        """Return a `contextvars` context for a worker thread that contains only the current OpenTelemetry span.
+
+        The context is empty if tracing is off.
+        """
         if not self.tracing or "opentelemetry.trace" not in sys.modules:
             return Context()
         from weaviate.connect.tracing import span_context
@@ -190,7 +208,10 @@ class BaseConnection:
         return span_context()
 
     def steps(self, flow: Flow[T], *, batch_size: int | None = None) -> Steps[T]:
-        """Turn a flow into steps. If the program uses OpenTelemetry, they are a span."""
+        """Turn a flow into the steps that `drive` runs, which add authorization, redirects, retries and logging.
+
+        If the program uses OpenTelemetry, the flow runs in one span. `batch_size` is an attribute of that span.
+        """
         if self.tracing and "opentelemetry.trace" in sys.modules:
             from weaviate.connect.tracing import traced
 
@@ -208,7 +229,7 @@ class BaseConnection:
                         deadline = deadline or self.timeouts.deadline(self.clock)
                     elif isinstance(step, (Pause, Blocking)):
                         response = yield step
-                    elif isinstance(step, Concurrent):  # any number of them, so their time does not count
+                    elif isinstance(step, Concurrent):  # many flows may run, so the deadline restarts after them
                         response = yield Together([self.steps(each) for each in step.flows], step.limit)
                         deadline = deadline and self.timeouts.deadline(self.clock)
                     else:
@@ -228,7 +249,11 @@ class BaseConnection:
             flow.close()
 
     def request(self, request: Request | Operation[Any], deadline: Deadline | None = None) -> Steps[Response]:
-        """Return the steps of `Connection.send`."""
+        """Return the steps that send a request, and retry it after transient errors if that is safe.
+
+        The result is the last response, whatever its status. Raises `WeaviateConnectionError` if there is no response.
+        A query that calls a paid model raises after a timeout, and is not retried.
+        """
         send, is_paid_query = self._attempt, False
         if isinstance(request, Request):
             request = replace(request, headers=(*self.headers, *request.headers))
@@ -266,7 +291,10 @@ class BaseConnection:
     def _next_wait(
         self, request: Request, failure: Outcome, deadline: Deadline, attempt: int
     ) -> tuple[float | None, str]:
-        """Return the seconds until the next attempt. If there is none, return None and a sentence for the error."""
+        """Return the seconds to wait before a retry, or None for no retry, and a note for the error message.
+
+        The note is empty unless the retry budget is used up.
+        """
         policy = self.retry_policy
         if isinstance(failure, WeaviateConnectionError) and failure.is_lasting:
             return None, ""
@@ -276,7 +304,10 @@ class BaseConnection:
         return wait, policy.budget_note() if policy.allows(attempt, request) and not deadline.is_over else ""
 
     def ask_over_tls(self, request: Request) -> Steps[Response | None]:
-        """Send a request without headers to the same port by https. Return None if the server does not speak it."""
+        """Send a request to the same host and port over https, to find out whether the server expects TLS.
+
+        The client's headers are not added. Return None if no response arrives, or if the transport can't do this.
+        """
         over_tls = getattr(self._transport, "over_tls", None)
         if over_tls is None:
             return None
@@ -312,7 +343,10 @@ class BaseConnection:
             raise QueryValueError(str(error)) from error
 
     def _attempt_message(self, request: Request, deadline: Deadline, attempt: int) -> Steps[Outcome]:
-        """Send a message in the framing that worked last, and in the other one if a proxy refuses that."""
+        """Send a message with the protocol that worked last, Connect or gRPC-Web.
+
+        If a proxy seems to reject that protocol, send the message again with the other protocol.
+        """
         by_grpc_web = self.apis.uses_grpc_web
         outcome = yield from self._attempt(framed(request) if by_grpc_web else request, deadline, attempt)
         if self.apis.needs_other_framing(outcome, repeatable=request.repeatable):
@@ -369,7 +403,7 @@ class BaseConnection:
         _LOG.debug("%s %s %s %.1f ms attempt %d", request.method, request.template, result, milliseconds, attempt)
 
     def _log_failure(self, request: Request, failure: Outcome, wait: float | None) -> None:
-        """Log a failure that may pass. Others of its kind are only counted for a while."""
+        """Log a transient failure. For the next 10 seconds, failures of the same kind are only counted."""
         if not _LOG.isEnabledFor(logging.INFO):
             return
         kind = (
@@ -389,7 +423,10 @@ class BaseConnection:
 def _final_error(
     error: WeaviateConnectionError, deadline: Deadline, attempts: int, note: str
 ) -> WeaviateConnectionError:
-    """Add to an error how long its call took, if that is more than the one wait that it names."""
+    """Complete the error of a request that is not retried again, and return the error.
+
+    The message gets `note`, and after several attempts also their number and the total time.
+    """
     error.attempts = attempts
     if isinstance(error, WeaviateTimeoutError):
         error.is_total = deadline.is_over
@@ -401,7 +438,7 @@ def _final_error(
 
 
 def _is_unknown_endpoint(response: HasStatusAndBody) -> bool:
-    """Return True for the server's answer to a path or a method that it does not know."""
+    """Return True if the response says that the server does not have the requested path or method."""
     return response.status_code in {404, 405} and bool(_UNKNOWN_ENDPOINT.search(response.text))
 
 

@@ -35,7 +35,8 @@ T = TypeVar("T")
 class Connection(BaseConnection):
     """Sends the requests of a blocking client.
 
-    Resources use `run`. `get`, `post` and the other methods of the v3 client are for programs that call them.
+    Resources such as `client.schema` call `run`. The methods `get`, `post` and so on exist for v3 programs that call
+    them directly.
     """
 
     _transport: Transport
@@ -78,7 +79,7 @@ class Connection(BaseConnection):
             self._transport.close()
 
     def get(self, path: str, params: Mapping[str, Any] | None = None, external_url: bool = False) -> Response:
-        """Send a GET request. `path` is relative to /v1; with `external_url` it is a URL of another server."""
+        """Send a GET request. `path` is relative to /v1, or is a full URL if `external_url` is True."""
         if external_url:
             from weaviate.connect.json_source import fetch
 
@@ -131,7 +132,7 @@ class Connection(BaseConnection):
 
     @property
     def embedded_db(self) -> EmbeddedDB | None:
-        """The server process of `embedded_options`."""
+        """The embedded server, or None if the client has no `embedded_options`."""
         return getattr(self._transport, "database", None)
 
 
@@ -152,7 +153,11 @@ class AsyncConnection(BaseConnection):
         return fork
 
     def request(self, request: Request | Operation[Any], deadline: Deadline | None = None) -> Steps[Response]:
-        """Return the steps of `send`. A connection of `with_options` follows its origin, which may connect later."""
+        """Return the steps that send and retry a request.
+
+        A copy made by `with_options` first takes the current transport, server version and login from the original
+        connection, which may have connected after the copy was made.
+        """
         if (origin := self._origin) is not None:
             self._transport, self._server_version = origin._transport, origin._server_version
             if origin.login is not None and origin.login is not self.login and not self._has_own_authorization:
@@ -165,7 +170,7 @@ class AsyncConnection(BaseConnection):
         return not isinstance(self.origin._transport, _NotConnected)
 
     def open(self, transport: AsyncTransport) -> None:
-        """Use a transport, and close it with this connection."""
+        """Start to send requests over `transport`. `close` closes the transport."""
         self._transport = transport
 
     async def run(self, flow: Flow[T]) -> T:
@@ -192,7 +197,7 @@ class AsyncConnection(BaseConnection):
 
 
 class _NotConnected:
-    """The transport of an asyncio client that is not connected."""
+    """A placeholder transport for an asyncio client that is not connected. Every request raises an error."""
 
     async def send(self, request: Request, deadline: Deadline) -> Response:  # noqa: ARG002 - nothing is sent
         raise WeaviateBaseError(
@@ -219,7 +224,7 @@ class RestTransport:
         self._connection = connection
 
     def execute(self, operation: Operation[T]) -> T:
-        """Send an operation and return its typed result. Raises for every status other than its successes."""
+        """Send an operation and return its typed result. Raises if the status is not one of `operation.success`."""
         return self._connection.run(typed_result(operation))
 
 
@@ -230,5 +235,5 @@ class AsyncRestTransport:
         self._connection = connection
 
     async def execute(self, operation: Operation[T]) -> T:
-        """Send an operation and return its typed result. Raises for every status other than its successes."""
+        """Send an operation and return its typed result. Raises if the status is not one of `operation.success`."""
         return await self._connection.run(typed_result(operation))

@@ -1,6 +1,6 @@
 """Encoding of requests: server URLs, paths, queries, headers and JSON bodies.
 
-Every value arrives as it was given, or is refused with an error. No value can change the structure of a request.
+Every value reaches the server as it was given, or raises an error. No value can change the structure of a request.
 """
 
 from __future__ import annotations
@@ -44,14 +44,14 @@ _PATH_VALUES = {
 }
 _ANY_PATH_VALUE = (re.compile(r"(?!\.{1,2}$)[^\x00-\x1f\x7f]+", re.DOTALL), "a text without control characters")
 _FREE_IDS = "/authz/"
-"""Below this path, an {id} is a user, a group or a role of an identity provider."""
+"""Under this path, {id} is the name of a user, group or role, so the usual pattern for ids does not apply."""
 
 HEADER_NAME = re.compile(r"[!#$%&'*+.^_`|~0-9A-Za-z-]+")
 _HEADER_VALUE = re.compile(r"[\t\x20-\x7e]*")
 _TRANSPORT_HEADERS = frozenset({"content-length", "transfer-encoding"})
 _ROUNDED: set[str] = set()
 _WARNINGS = 100
-"""The properties with a warning about rounded integers, and the most of them."""
+"""The maximum number of properties that get a warning about rounded integers. `_ROUNDED` holds their names."""
 _OPTIONS = orjson.OPT_PASSTHROUGH_DATETIME | orjson.OPT_PASSTHROUGH_DATACLASS
 
 
@@ -67,7 +67,10 @@ class ServerUrl:
 
     @classmethod
     def parse(cls, url: str, name: str = "the server") -> ServerUrl:
-        """Parse an http or https URL. Errors contain neither the password nor the query, which may have a key."""
+        """Parse an http or https URL, or raise `ValueError`.
+
+        `name` says in the error whose URL it is. Errors omit the password and the query, which may contain a key.
+        """
         head, slashes, rest = url.partition("://")
         shown = f"{head}{slashes}{rest.rpartition('@')[2]}" if slashes else url.rpartition("@")[2]
         shown = re.sub(r"(?s)([?#]).+", r"\1...", shown)
@@ -127,7 +130,10 @@ def render_path(template: str, values: Mapping[str, str]) -> str:
 
 
 def check_call_path(path: str) -> str:
-    """Check the path of a direct call such as `connection.get(path)`. It may contain encoded values."""
+    """Validate the path of a direct call such as `connection.get(path)`, and return it percent-encoded.
+
+    Percent escapes that the path already has are kept.
+    """
     check_type(path, str, "path")
     if not path.startswith("/") or any(part in {".", ".."} for part in re.split("/|%2f", path, flags=re.IGNORECASE)):
         raise ValueError(f"invalid path {path!r}: it must start with / and must not contain . or .. as a part")
@@ -179,7 +185,10 @@ def _quote(text: str, safe: str, name: str) -> str:
 
 
 def check_headers(headers: Iterable[tuple[Any, Any]]) -> tuple[tuple[str, str], ...]:
-    """Return headers with lower-case names. Raises `ValueError` for invalid characters, without the value."""
+    """Validate headers, and return them with lowercase names.
+
+    Raises `ValueError` for invalid characters. The error never shows a header's value, which may be a secret.
+    """
     return tuple(_check_header(name, value) for name, value in headers)
 
 
@@ -203,7 +212,7 @@ def encode_json(value: Any, name: str) -> bytes:
     """
     try:
         body = orjson.dumps(value, _plain, _OPTIONS)
-    except TypeError:  # it also refuses valid JSON: integers of more than 64 bits, and keys of subclasses of str
+    except TypeError:  # orjson also rejects valid JSON: integers over 64 bits, and keys of subclasses of str
         return _encode_slowly(value, name)
     if b"null" in body:
         _refuse_non_finite(value, name)
@@ -211,10 +220,13 @@ def encode_json(value: Any, name: str) -> bytes:
 
 
 def encode_properties(properties: Any, name: str) -> bytes:
-    """Encode the properties of an object as JSON, like `encode_json`, and warn about large integers and far dates."""
+    """Encode the properties of an object as JSON, like `encode_json`.
+
+    Warns about integers that the server would round, and about dates outside the range that it can compare.
+    """
     try:
         body = orjson.dumps(properties, _plain, _OPTIONS | orjson.OPT_STRICT_INTEGER)
-    except TypeError:  # an integer of more than 53 bits, or a value that `encode_json` refuses
+    except TypeError:  # an integer of more than 53 bits, or a value that `encode_json` rejects
         body = encode_json(properties, name)
         _warn_of_rounding(json.loads(body), "")  # orjson reads more than 64 bits as a float
     else:
@@ -225,7 +237,7 @@ def encode_properties(properties: Any, name: str) -> bytes:
 
 
 def warn_of_rounded_integers(properties: Any) -> None:
-    """Warn about integers in the properties of an object that servers round, and about far dates."""
+    """Warn about integers in an object's properties that the server would round, and about out-of-range dates."""
     with contextlib.suppress(TypeError, ValueError):  # sending them raises the error
         encode_properties(properties, "properties")
 
@@ -276,7 +288,7 @@ def _encode_slowly(value: Any, name: str) -> bytes:
 
 
 def _checked(value: Any, name: str) -> Any:
-    """Return a copy that consists of JSON types."""
+    """Return a copy of a value that has only JSON types. Errors show the path of the invalid value, from `name`."""
     if value is None or isinstance(value, bool):
         return value
     if isinstance(value, str):

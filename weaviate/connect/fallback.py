@@ -1,4 +1,4 @@
-"""Try a message, and fall back to the other API: GraphQL for queries, REST for batches, deletes and exports."""
+"""Fallback from the message API to the other API: GraphQL for queries, REST for batches, deletes and exports."""
 
 from __future__ import annotations
 
@@ -20,9 +20,10 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True)
 class Fallback:
-    """The turn of the other API after a message. `failure` is the outcome of that message, None if none has failed.
+    """The record of a fallback from the message API to GraphQL or REST.
 
-    Messages pause only if the other API works where they did not. So the caller reports that:
+    `failure` is the response or error of the failed message, or None if no message has failed. The client stops using
+    messages for a while only if the other API then succeeds, so the caller has to report that success:
 
         fallback, result = yield from Fallback.attempt(apis, by_message())
         if result is None:
@@ -36,10 +37,11 @@ class Fallback:
     def attempt(
         cls, apis: ServerApis, messages: Flow[T], falls_back: Callable[[Outcome], bool] | None = None
     ) -> Flow[tuple[Fallback, T | None]]:
-        """Run a flow of messages. The result is None if the other API has to answer.
+        """Run a flow that sends messages. Return a `Fallback` and the flow's result, which is None to fall back.
 
-        `falls_back` decides that for a failure. By default, it does after a response that is no reply, and after a
-        connection error if messages don't seem to arrive. Other failures are raised.
+        `falls_back` gets a failed response or a connection error, and returns True to fall back. By default, the caller
+        falls back after `MessagesUnavailableError`, and after a connection error if messages don't seem to reach the
+        server. Other failures are raised.
         """
         try:
             return cls(), (yield from messages)
@@ -54,10 +56,13 @@ class Fallback:
             return cls(error.with_traceback(None)), None
 
     def after(self, apis: ServerApis, outcome: Outcome) -> Fallback:
-        """`attempt` for a caller that sends and retries its message itself. Return the fallback after one outcome."""
+        """Return a `Fallback` that records `outcome` if that failure calls for the other API, else return `self`.
+
+        This replaces `attempt` for a caller that sends and retries its own messages.
+        """
         return Fallback(outcome) if apis.needs_fallback(outcome) else self
 
     def report_success(self, apis: ServerApis) -> None:
-        """Report that the other API has answered."""
+        """Report that GraphQL or REST succeeded. If a message failed before, `apis` may pause the use of messages."""
         if self.failure is not None:
             apis.saw_fallback_work(self.failure)

@@ -1,4 +1,4 @@
-"""The 32-bit floats of vectors in messages, and numbers as JSON has them."""
+"""Conversions between packed 32-bit floats, as in protobuf messages, and the numbers that JSON responses contain."""
 
 from __future__ import annotations
 
@@ -36,10 +36,11 @@ _ORDER = "" if sys.byteorder == "little" else "<"  # the native format takes les
 
 
 def pack_floats(numbers: Sequence[Any]) -> bytes | None:
-    """Return the numbers of a vector as 32-bit floats, or None if it is empty or has values that are no such numbers.
+    """Pack a vector into bytes, as little-endian 32-bit floats.
 
-    `struct` also takes bools, and arrays of one number. Looking at the type of each value would take five times as long
-    as packing them, so that is only done if a result is 0 or 1.
+    Return None if the vector is empty or a multi-vector, or has a bool, a non-number, NaN, or a number beyond 1.7e38.
+    `struct` accepts bools, but checking the type of each value would take five times as long as packing. So the types
+    are only checked if a packed value is 0 or 1.
     """
     if not numbers or getattr(numbers[0], "shape", None):  # the second is a multi-vector
         return None
@@ -55,7 +56,7 @@ def pack_floats(numbers: Sequence[Any]) -> bytes | None:
 
 
 class PackedVector(list[Any]):
-    """A copy of a vector, with the result of `pack_floats` for it. Never change one."""
+    """A copy of a vector that caches the result of `pack_floats` in `packed`. The list must not be changed."""
 
     packed: bytes
 
@@ -77,7 +78,10 @@ def _format(size: int) -> struct.Struct:
 
 
 def json_number(value: float) -> float:
-    """Return a number as JSON has it, where servers write 1.0 as 1: int if it is whole and fits into 64 bits."""
+    """Return a float as it would be parsed from the server's JSON, which has 1 for 1.0.
+
+    The result is an int if the number is whole and fits into 64 bits.
+    """
     if not value.is_integer():
         return value
     if -(2.0**53) < value < 2.0**53:
@@ -87,7 +91,7 @@ def json_number(value: float) -> float:
 
 
 def shortest_float(value: float) -> float:
-    """Return the shortest decimal number that rounds to a 32-bit float, as JSON has it: 0.1, not 0.10000000149."""
+    """Return the shortest decimal that rounds to the same 32-bit float as `value`: 0.1 for 0.10000000149."""
     if abs(value) < 2**24 and value.is_integer():
         return int(value)
     exact = _FLOAT.pack(value)
@@ -99,7 +103,7 @@ def shortest_float(value: float) -> float:
 
 
 def read_floats(data: bytes) -> list[Any]:
-    """Return the numbers of a vector of 32-bit floats.
+    """Unpack bytes of 32-bit floats into a list of numbers.
 
     With numpy they are the shortest decimals, as in GraphQL and REST (0.1). Without numpy they are the exact values
     (0.10000000149011612), because finding the shortest ones would take 20 times as long.
@@ -124,7 +128,10 @@ def _vectors_reader() -> Callable[[Sequence[bytes]], list[list[Any]]]:
     scales = np.array([_scale(exponent) for exponent in range(256)] * 2)  # for both signs
 
     def shortest_floats(vectors: Sequence[bytes]) -> list[list[Any]]:
-        """Round to as many decimals as may be enough for floats of this size, and to one more where they are not."""
+        """Unpack vectors, and round each 32-bit float to the shortest decimal that identifies it.
+
+        The number of decimal places depends on the float's exponent. If that number is too small, one more is used.
+        """
         floats = from_buffer(b"".join(vectors), "<f4")
         exact, scale = floats.astype(float), scales.take(floats.view("<u4") >> 23)
         needs_more = (rint(exact * scale) / scale).astype("<f4") != floats
@@ -136,7 +143,10 @@ def _vectors_reader() -> Callable[[Sequence[bytes]], list[list[Any]]]:
         return [numbers[start:end].tolist() for start, end in pairwise(bounds)]
 
     def through_text(floats: NDArray[np.float32]) -> list[Any]:
-        """Read numbers of any size. Whole ones have no point in the answers of servers."""
+        """Find the shortest decimals by writing and parsing JSON, which is slower but works for floats of any size.
+
+        Whole numbers become ints, as in the server's JSON.
+        """
         text = orjson.dumps(floats, option=orjson.OPT_SERIALIZE_NUMPY)
         numbers: list[Any] = orjson.loads(text.replace(b".0,", b",").replace(b".0]", b"]"))
         return numbers
@@ -145,9 +155,9 @@ def _vectors_reader() -> Callable[[Sequence[bytes]], list[list[Any]]]:
 
 
 def _scale(exponent: int) -> float:
-    """Return 10 to the power of the decimals that some floats with this exponent need. One more is enough for all.
+    """Return 10**n, where n or n + 1 decimal places identify every 32-bit float with this biased exponent.
 
-    It is NaN for floats that have to be read another way: large ones are whole, and small ones need inexact powers.
+    Return NaN if rounding can't be used: large floats are whole numbers, and for tiny floats 10**n is not exact.
     """
     decimals = int((150 - exponent) * math.log10(2))
     return float(10**decimals) if 0 < decimals < 22 else math.nan

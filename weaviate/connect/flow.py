@@ -1,4 +1,4 @@
-"""Flows and steps: what to send and what responses mean, without I/O.
+"""Flows and steps: generators that describe requests and interpret responses, without doing I/O.
 
 A resource writes a flow. It yields operations of the REST API, receives their responses, and returns a result:
 
@@ -42,25 +42,25 @@ PassedT = TypeVar("PassedT")
 
 @dataclass(frozen=True, slots=True)
 class Pause:
-    """Wait before the next request."""
+    """A step that sleeps for `seconds`."""
 
     seconds: float
 
 
 class OneDeadline:
-    """Let the following requests of the flow share the total timeout, which each has for itself otherwise."""
+    """A step after which all requests of the flow share one total timeout. By default, each request has its own."""
 
 
 @dataclass(frozen=True, slots=True)
 class Blocking:
-    """Call a function that reads or writes files, and continue with its result. With asyncio, a thread calls it."""
+    """A step that calls a blocking function, such as one that reads a file. With asyncio, it runs in a thread."""
 
     function: Callable[[], object]
 
 
 @dataclass(slots=True)  # a frozen one takes three times as long to create
 class Send:
-    """Send a request, and continue with its response."""
+    """A step that sends one request over a transport. The generator receives the response."""
 
     transport: Transport | AsyncTransport
     request: Request
@@ -69,13 +69,19 @@ class Send:
 
 @dataclass(frozen=True, slots=True)
 class Together:
-    """Run several steps at the same time, at most `limit`, and continue with the list of their results."""
+    """A step that runs several step generators concurrently, at most `limit` at a time.
+
+    The generator that yields this step receives the list of their results, in order.
+    """
 
     steps: Sequence[Steps[Any]]
     limit: int
 
     def schedule(self, start: Callable[[int, Steps[Any]], None]) -> Generator[None]:
-        """Start the steps with their numbers. Yields whenever the caller has to wait for one of them to finish."""
+        """Call `start(index, steps)` for each step generator, with at most `limit` running at a time.
+
+        Yields each time that the caller has to wait for one running generator to finish.
+        """
         for number, steps in enumerate(self.steps):
             if number >= self.limit:
                 yield
@@ -85,7 +91,10 @@ class Together:
 
 @dataclass(frozen=True, slots=True)
 class Detached:
-    """Run steps in a thread or task of their own, and wait at most `seconds`. They finish if the caller is canceled."""
+    """A step that runs `steps` in a separate thread or task, and waits at most `seconds` for them.
+
+    The steps keep running after that time, and also if the caller is canceled.
+    """
 
     steps: Steps[None]
     seconds: float | None
@@ -93,7 +102,7 @@ class Detached:
 
 @dataclass(frozen=True, slots=True)
 class Concurrent:
-    """`Together` for flows. See `concurrently`."""
+    """A step that runs several flows concurrently, at most `limit` at a time. Use `concurrently` to yield it."""
 
     flows: Sequence[Flow[Any]]
     limit: int
@@ -133,14 +142,14 @@ def intercept(
 
 
 def concurrently(flows: Sequence[Flow[T]], limit: int) -> Flow[list[T]]:
-    """Run flows at the same time, at most `limit`, and return their results."""
+    """Run flows concurrently, at most `limit` at a time, and return their results in order."""
     if len(flows) == 1:
         return [(yield from flows[0])]
     return cast("list[T]", (yield Concurrent(flows, limit)))
 
 
 def blocking(function: Callable[..., T], *arguments: object) -> Flow[T]:
-    """Call a function outside of the event loop, and return its result."""
+    """Call a blocking function from a flow, and return its result. With asyncio, the function runs in a thread."""
     return cast("T", (yield Blocking(partial(function, *arguments))))
 
 
@@ -203,7 +212,11 @@ async def drive_async(steps: Steps[T], sleep: Callable[[float], Awaitable[object
 
 
 async def finish_in_thread(function: Callable[[], T]) -> T:
-    """Call a function in a thread. A canceled task waits for it, so that it cleans up no file that is in use."""
+    """Call a function in a thread, and return its result.
+
+    If the task is canceled, it still waits for the function to end. Otherwise its cleanup could remove a file that the
+    function is using.
+    """
     import asyncio
 
     call = asyncio.get_running_loop().run_in_executor(None, function)
@@ -246,12 +259,12 @@ K = TypeVar("K")
 
 if TYPE_CHECKING:
     Work: TypeAlias = Generator[Any, Any, Any]
-    """A flow, if `run` is that of a connection, or steps, if it is a driver."""
+    """A generator to run in the background: a flow for `Connection.run`, or steps for `drive`."""
     Outcome: TypeAlias = tuple[K, Any, BaseException | None]
 
 
 def take_from(queue: Queue[T] | SimpleQueue[T], seconds: float | None = None) -> T:
-    """Return the next item of a queue, and notice Ctrl-C while there is none. Raises `Empty` after `seconds`."""
+    """Return the next item of a queue, in a wait that Ctrl-C can interrupt. Raises `Empty` after `seconds`."""
     for timeout in short_waits(seconds):
         with suppress(Empty):
             return queue.get(timeout=timeout)
@@ -273,7 +286,7 @@ class BackgroundThreads(Generic[K]):
         self._process = os.getpid()
 
     def start(self, key: K, flow: Work) -> None:
-        """Start a flow."""
+        """Start a flow in a new thread. `wait` returns its outcome with this `key`."""
         drive, finished = self._run, self._finished
         self._running.add(key)
 
@@ -295,7 +308,10 @@ class BackgroundThreads(Generic[K]):
         return outcome
 
     def take_lost(self) -> set[K]:
-        """Return the keys of flows that ran when this process was forked. Their threads are in the parent process."""
+        """Return and forget the keys of the flows that were running when this process was forked.
+
+        Their threads exist only in the parent process, so their results never arrive here.
+        """
         if self._process == os.getpid():
             return set()
         self._process = os.getpid()
@@ -304,7 +320,7 @@ class BackgroundThreads(Generic[K]):
         return lost
 
     def cancel(self) -> None:
-        """Forget the flows that run. Their threads end with the response."""
+        """Discard the results of all started flows. Their threads are not stopped, and end when the flows do."""
         self._finished = _new_queue()
         self._running.clear()
 
@@ -317,7 +333,7 @@ class BackgroundTasks(Generic[K]):
         self._tasks: dict[asyncio.Task[Any], K] = {}
 
     def start(self, key: K, flow: Work) -> None:
-        """Start a flow."""
+        """Start a flow in a new task. `wait` returns its outcome with this `key`."""
         import asyncio
 
         task = asyncio.create_task(self._run(flow))
@@ -334,18 +350,21 @@ class BackgroundTasks(Generic[K]):
         return self._tasks.pop(task), None if error else task.result(), error
 
     def take_lost(self) -> set[K]:
-        """Return nothing: event loops do not go on in a forked process."""
+        """Return an empty set. This matches `BackgroundThreads.take_lost`, but event loops don't survive a fork."""
         return set()
 
     def cancel(self) -> None:
-        """Cancel the flows that run."""
+        """Cancel the tasks of all running flows."""
         for task in self._tasks:
             task.cancel()
         self._tasks.clear()
 
 
 def run_in_thread(run: Callable[[Work], object], flow: Work, seconds: float | None) -> object:
-    """Return the result of a flow, or None after `seconds`. The flow goes on then, and after an interruption."""
+    """Run a flow in a background thread, and return its result, or None if it takes more than `seconds`.
+
+    The flow keeps running after the timeout, and after a `KeyboardInterrupt`.
+    """
     threads = BackgroundThreads[None](run)
     threads.start(None, flow)
     try:
@@ -358,7 +377,10 @@ def run_in_thread(run: Callable[[Work], object], flow: Work, seconds: float | No
 
 
 async def run_in_task(run: Callable[[Work], Coroutine[Any, Any, object]], flow: Work, seconds: float | None) -> object:
-    """`run_in_thread` for asyncio. The flow goes on if the caller is canceled."""
+    """Run a flow in a background task, and return its result, or None if it takes more than `seconds`.
+
+    The flow keeps running after the timeout, and also if the caller is canceled.
+    """
     import asyncio
 
     task = asyncio.create_task(run(flow))

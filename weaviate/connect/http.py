@@ -1,8 +1,8 @@
-"""The HTTP transport, on httpcore2, the engine of httpx2. `async_http.py` has the one for asyncio.
+"""The blocking HTTP transport, built on httpcore2, the engine of httpx2. `async_http.py` has the asyncio version.
 
 httpcore2 implements HTTP/1.1, TLS and proxies. This module adds a total deadline for each exchange, a limit for the
 size of responses, and connections that are not shared with forked processes or other event loops. If httptools is
-installed, direct connections are those of `speedups.py`.
+installed, connections without a proxy use the faster classes in `speedups.py`.
 """
 
 from __future__ import annotations
@@ -49,9 +49,10 @@ ERRORS = (*_TIMEOUTS, *_NOT_SENT, httpcore2.NetworkError, httpcore2.ProtocolErro
 
 
 class HttpTranslation:
-    """Translates between this package and httpcore2.
+    """The base of both HTTP transports. It converts requests, responses and errors to and from httpcore2.
 
-    An idle connection is used again for `keep_alive` seconds, and longer by reads. 0 closes it after each exchange.
+    An idle connection is reused for `keep_alive` seconds, and for longer by idempotent reads. With `keep_alive=0`, each
+    connection is closed after one request.
     """
 
     _new_pools: ClassVar[type]
@@ -110,7 +111,10 @@ class HttpTranslation:
         return self._network.ssl_context() if self._is_secure else None
 
     def _new_connection(self, pool: Any, backend: object) -> Any:
-        """Create a connection. Only the pools of httpcore2 know how to create one through a proxy."""
+        """Create an httpcore2 connection to the server.
+
+        `pool` is a pool class of httpcore2. It is needed because only pools can create a connection through a proxy.
+        """
         url, proxy, through = self._url, self._proxy, None
         context = self._ssl_context()
         if proxy is not None:
@@ -123,7 +127,7 @@ class HttpTranslation:
         return pool(ssl_context=context, proxy=through, network_backend=backend).create_connection(origin)
 
     def _encode(self, request: Request) -> tuple[Head, bytes | None]:
-        """Return the head and the body. A request has a Content-Length unless the body is None."""
+        """Return the request line with the headers, and the body. A body of None is sent without Content-Length."""
         headers, content = self._headers.copy(), request.content
         headers.update(request.headers)
         headers.pop("content-length", None)
@@ -154,7 +158,10 @@ class HttpTranslation:
 
 
 def _joined(pairs: list[tuple[bytes, bytes]]) -> dict[str, str]:
-    """Join the values of repeated headers by commas. Cookies contain commas, and get a line each."""
+    """Return headers as a dict, with the values of a repeated header joined by commas.
+
+    Set-Cookie values are joined by newlines, because they can contain commas.
+    """
     values: dict[str, list[str]] = {}
     for name, value in pairs:
         values.setdefault(name.decode("latin-1").lower(), []).append(value.decode("latin-1"))
@@ -162,7 +169,10 @@ def _joined(pairs: list[tuple[bytes, bytes]]) -> dict[str, str]:
 
 
 def _decompress(content: bytes, limit: int) -> bytes:
-    """Decompress a body, up to one byte more than `limit`. A gzip body can have several members."""
+    """Decompress a gzip or deflate body, which may be several concatenated gzip streams.
+
+    Stops after `limit` + 1 bytes, so that the caller can detect a body that is too large.
+    """
     parts: list[bytes] = []
     while limit >= 0 and (not parts or content.startswith(b"\x1f\x8b")):
         decoder = zlib.decompressobj(wbits=47)
@@ -194,7 +204,7 @@ class HttpTransport(HttpTranslation):
             raise self._error(request, deadline, error) from error
 
     def close(self) -> None:
-        """Close idle connections now, and the others after their exchange."""
+        """Close idle connections now, and busy connections when their request ends."""
         pools, self._pools = self._pools, {}
         for pool in pools.values():
             pool.idle.close()
@@ -237,14 +247,14 @@ class HttpTransport(HttpTranslation):
 
 
 class _Pool:
-    """Places for connections, and those that are idle."""
+    """A connection pool: a semaphore that limits the requests in flight, and the idle connections."""
 
     def __init__(self, size: int, keep_alive: float) -> None:
         self.places = threading.Semaphore(size)
         self.idle: IdleConnections[_Connection] = IdleConnections(keep_alive)
 
     def take_place(self, seconds: float | None) -> bool:
-        """Wait for a place. Return False after `seconds`."""
+        """Acquire a connection slot. Return False if no slot becomes free within `seconds`."""
         if self.places.acquire(blocking=False):
             return True
         return any(self.places.acquire(timeout=timeout) for timeout in short_waits(seconds))

@@ -1,4 +1,4 @@
-"""Requests to an identity provider of OpenID Connect, which keep secrets safe. No I/O of its own."""
+"""Requests to an OpenID Connect identity provider, written as steps without I/O. Errors and logs show no secrets."""
 
 from __future__ import annotations
 
@@ -56,7 +56,11 @@ class Endpoint:
 
     @classmethod
     def parse(cls, url: Any, name: str, server: ServerUrl) -> Self:
-        """Check a URL that `server` or its provider names. Raises if a secret would not be safe there."""
+        """Parse a URL that the Weaviate `server` or its identity provider has sent. `name` describes it in errors.
+
+        Raises `AuthenticationFailedException` if the URL is invalid or is not safe for credentials: it uses http
+        although the server uses https, or it is a local address although the server is remote.
+        """
         try:
             endpoint = cls._split(url, name)
         except ValueError as error:
@@ -93,7 +97,10 @@ class Endpoint:
 
 
 def _is_local(host: str) -> bool:
-    """Return True for loopback, link-local and unspecified addresses, which mean another machine to everyone."""
+    """Return True for localhost, and for loopback, link-local and unspecified addresses.
+
+    These hosts mean a different machine depending on who connects to them.
+    """
     name = host.rstrip(".").lower()
     if name == "localhost" or name.endswith(".localhost"):
         return True
@@ -120,7 +127,7 @@ class IdentityProvider:
     def post(self, endpoint: Endpoint, form: Form, *, basic: bool = False) -> Steps[dict[str, Any]]:
         """Post a form and return the JSON object of the response. Raises `GrantRefusedError` if it is rejected.
 
-        `basic` moves the client's id and secret from the form to a header.
+        With `basic`, the client id and secret are sent in an HTTP Basic authorization header instead of the form.
         """
         login: Form = ()
         sent = form
@@ -158,7 +165,7 @@ def _encode_form(form: Form) -> bytes:
 
 
 def _basic_authorization(fields: Mapping[str, str]) -> str:
-    """Return the header for a client's id and secret, which are encoded as in a form (RFC 6749, 2.3.1)."""
+    """Return the HTTP Basic header value for a client id and secret, both form-encoded (RFC 6749, 2.3.1)."""
     login = b":".join(_encode_form((("", fields[name]),))[1:] for name in ("client_id", "client_secret"))
     return f"Basic {base64.b64encode(login).decode()}"
 
@@ -180,7 +187,7 @@ def _error_code(response: Response) -> object:
 
 
 def _reason(response: Response, form: Form) -> str:
-    """Return the provider's error text, unless it repeats a secret."""
+    """Return the provider's error text as a suffix for a message, or "" if the text contains a secret from `form`."""
     fields = object_or_none(response) or {}
     text = ": ".join(str(fields[name]) for name in ("error", "error_description") if name in fields)
     secrets = [value for name, value in form if value and name not in _PUBLIC_FIELDS]

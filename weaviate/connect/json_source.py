@@ -25,7 +25,8 @@ _REDIRECTS = frozenset({301, 302, 303, 307, 308})
 def json_object(value: Any, argument: str, *, clock: Callable[[], float] = time.monotonic) -> Mapping[str, Any]:
     """Return `value` if it is a dict, else the JSON object in the file or at the URL that it names.
 
-    A URL is requested without the headers of the client. Raises `ValueError` if there is no JSON object.
+    A URL is requested without the headers of the client. Raises `ValueError` if the file or URL has no JSON object.
+    `argument` is the name of the argument, for errors.
     """
     if is_mapping(value):
         return value
@@ -62,7 +63,8 @@ async def json_object_async(value: Any, argument: str) -> Mapping[str, Any]:
 def fetch(url: str, deadline: Deadline) -> Response:
     """Send a GET request to any URL, through the proxy of the environment, and follow redirects.
 
-    `network.open_url` can't do it: `httpx2.Client` has no total deadline, so a slow server could block forever.
+    This does not use `network.open_url`, because `httpx2.Client` has no total deadline, so a slow server could block
+    forever.
     """
     from weaviate.connect.http import HttpTransport
     from weaviate.connect.network import Network

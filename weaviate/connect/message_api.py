@@ -46,15 +46,15 @@ ERROR_STATUSES = {
     "data_loss": 500,
     "unauthenticated": 401,
 }
-"""The error codes of messages with their statuses, in the order of their numbers in gRPC."""
+"""The HTTP status for each error code of the message API. The order is that of gRPC's numeric codes, from 1."""
 
 _REST_STATUSES = {
     429: ((b'"max buffer size ', 413), (b" larger than max", 413)),
-    # Refused credentials are a plain error of Go, without the code for them:
+    # The server reports invalid credentials as a plain Go error, without the code "unauthenticated":
     # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/grpc/v1/service.go#L290
     500: ((b'"extract auth: ', 401),),
 }
-"""For the statuses of the message API: texts of errors for which the REST API has another status."""
+"""For a status of the message API: pairs of an error text and the status that the REST API uses for that error."""
 
 
 class RefusedCall(Exception):
@@ -62,7 +62,10 @@ class RefusedCall(Exception):
 
 
 class MessagesUnavailableError(Exception):
-    """The response is neither a reply nor the server's reason to reject the call."""
+    """The message API did not handle the call, for example because it is disabled or a proxy answered instead.
+
+    `response` is neither a protobuf reply nor the server's rejection of the call.
+    """
 
     def __init__(self, response: Response) -> None:
         super().__init__(response.status_code)
@@ -76,7 +79,9 @@ class ReplyTooLargeError(MessagesUnavailableError):
 def call(
     method: str, message: Mapping[str, Any], shortcuts: Shortcuts = (), tables: MessageTables = INSTALLED
 ) -> Flow[JsonObject]:
-    """Send a message to a method such as `Search`, and return the reply. `weaviate.connect.protobuf` has their form.
+    """Call a method of the message API, such as `Search`, and return the decoded reply.
+
+    `message` and the reply are dicts, as described in `weaviate.connect.protobuf`.
 
     Raises `RefusedCall`, `ReplyTooLargeError`, `MessagesUnavailableError` or `ResponseCannotBeDecodedException`.
     """
@@ -94,9 +99,10 @@ def _is_reply(response: Response) -> bool:
 
 
 def with_rest_status(response: Response) -> Response:
-    """Give an error of the message API the status that the REST API has for it.
+    """Return an error response of the message API with the status that the REST API uses for the same error.
 
-    Messages get 500 for refused credentials, and 429 if they or their replies are too large.
+    The status for invalid credentials changes from 500 to 401. The status for a message or reply that is too large
+    changes from 429 to 413. Other responses are returned unchanged.
     """
     for text, status in _REST_STATUSES.get(response.status_code, ()):
         if text in response.content:
@@ -105,7 +111,10 @@ def with_rest_status(response: Response) -> Response:
 
 
 def error_of(response: Response) -> Exception:
-    """Return the error for a response without a reply. Servers have status 500 for most mistakes of the caller."""
+    """Return the exception to raise for a response of the message API that is not a successful reply.
+
+    Status 500 with the code "unknown" gives `RefusedCall`, because servers report most invalid calls that way.
+    """
     content = object_or_none(response) or {}
     if response.status_code == 500 and content.get("code") == "unknown":
         return RefusedCall(str(content.get("message")))
@@ -115,7 +124,7 @@ def error_of(response: Response) -> Exception:
 
 
 def batch_errors(response: Response) -> list[JsonObject] | None:
-    """Return the errors in a reply to objects or references, None if the response is no reply."""
+    """Return the errors of the items in a batch reply, or None if the response is not a valid protobuf reply."""
     if not _is_reply(response):
         return None
     try:
@@ -126,9 +135,10 @@ def batch_errors(response: Response) -> list[JsonObject] | None:
 
 
 def needs_rest(response: Response, count: int) -> bool:
-    """Return True if the REST API has to answer a batch of `count` items, because the message API did not.
+    """Return True if a batch of `count` items, sent as a message, should be sent again over REST.
 
-    REST has a result for each item where messages are refused as a whole, and a status for missing permissions.
+    Where the message API rejects a whole batch, REST returns a result for each item. REST also reports missing
+    permissions with a status code.
     """
     if response.status_code == 413:  # a proxy may allow larger requests for /v1/batch only
         return not is_from_message_api(response)
@@ -139,21 +149,25 @@ def needs_rest(response: Response, count: int) -> bool:
 
 
 def is_from_message_api(outcome: Outcome) -> bool:
-    """Return False if nothing or something else answered, because the message API is off or behind a proxy."""
+    """Return True if the outcome is a reply or an error from the server's message API.
+
+    Return False for a connection error, for a proxy's own response, and if the message API is disabled.
+    """
     if isinstance(outcome, WeaviateConnectionError):
         return False
     if outcome.status_code == 200:
         return _is_reply(outcome)
-    # Proxies have errors with a code too. The server's name the forbidden action, and it has no status 404.
+    # Errors of proxies can have a code too. The message API never returns 404, and its 403 names the forbidden action.
     if outcome.status_code == 404 or (outcome.status_code == 403 and b"forbidden action" not in outcome.content):
         return False
     return str((object_or_none(outcome) or {}).get("code")) in ERROR_STATUSES
 
 
 def may_have_stored(response: Response) -> bool:
-    """Return True if items may be stored although the message API did not say so. It checks requests as a whole before.
+    """Return True if a batch message may have stored items although the response does not confirm it.
 
-    The exceptions are a panic, a reply that can't be read, and errors of something between client and server.
+    The server validates a request as a whole before it writes, so a normal error means that nothing was stored. The
+    outcome is unknown after a server panic, an unreadable reply, or a 5xx error from a proxy.
     """
     if is_from_message_api(response) and (response.status_code != 200 or batch_errors(response) is not None):
         return b"panic" in response.content
@@ -166,7 +180,7 @@ if not TYPE_CHECKING:
 
 # Messages in the framing of gRPC-Web, for proxies that don't pass the Connect protocol.
 #
-# Responses are converted to those of Connect, so that nothing else has to know both.
+# Responses are converted to the Connect protocol, so that other modules handle only one protocol.
 # See https://github.com/grpc/grpc/blob/master/doc/PROTOCOL-WEB.md
 
 
@@ -177,21 +191,24 @@ _CODES = {str(number): code for number, code in enumerate(ERROR_STATUSES, 1)}
 
 
 def is_framing_refused(outcome: Outcome) -> bool:
-    """Return True if a proxy may have refused a message for its headers. JSON with status 404 is about the path."""
+    """Return True if a proxy may have rejected a message because of its protocol, Connect or gRPC-Web.
+
+    Status 404 with a JSON body does not count, because it means that the path is unknown.
+    """
     if isinstance(outcome, WeaviateConnectionError):
         return False
     return outcome.status_code in _REFUSALS and (outcome.status_code != 404 or object_or_none(outcome) is None)
 
 
 def framed(request: Request) -> Request:
-    """Return a request of Connect as one of gRPC-Web."""
+    """Convert a request from the Connect protocol to gRPC-Web: other headers, and a length prefix before the body."""
     content = request.content or b""
     headers = (*(header for header in request.headers if header not in MESSAGE_HEADERS), *_HEADERS)
     return replace(request, headers=headers, content=bytes([_MESSAGE]) + len(content).to_bytes(4) + content)
 
 
 def unframed(response: Response) -> Response:
-    """Return a response of gRPC-Web as one of Connect. Other responses, and incomplete ones, stay as they are."""
+    """Convert a gRPC-Web response to the Connect protocol. Other and incomplete responses are returned unchanged."""
     if not response.headers.get("content-type", "").startswith("application/grpc-web"):
         return response
     frames = dict(_frames(response.content))
@@ -209,7 +226,7 @@ def unframed(response: Response) -> Response:
 
 
 def _frames(content: bytes) -> Iterator[tuple[int, bytes]]:
-    """Return the flag and the content of each complete frame."""
+    """Yield the flag byte and the payload of each complete gRPC-Web frame."""
     start = 0
     while (end := start + 5 + int.from_bytes(content[start + 1 : start + 5])) <= len(content):
         yield content[start], content[start + 5 : end]

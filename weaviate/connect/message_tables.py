@@ -1,4 +1,4 @@
-"""The generated descriptions of messages: the installed ones, or those of `Client(api=...)`."""
+"""Generated tables that describe the server's protobuf messages: built in, or passed as `Client(api=...)`."""
 
 from __future__ import annotations
 
@@ -13,11 +13,14 @@ if TYPE_CHECKING:
     from weaviate.connect.generated_api import PicklableModule
 
 _TRANSLATED = (1, 39, 0)
-"""The server version whose messages `weaviate.search` translates by hand. Later fields go by their generated names."""
+"""The server version whose fields `weaviate.search` translates by hand. Newer fields are matched by name."""
 
 
 class MessageTables:
-    """The tables of one generated package, loaded at their first use. Compared and hashed by identity."""
+    """The descriptions of the protobuf messages in one generated package. Each table is loaded at its first use.
+
+    Instances are compared and hashed by identity.
+    """
 
     def __init__(self, package: PicklableModule | None) -> None:
         self._package = package
@@ -42,17 +45,20 @@ class MessageTables:
 
     @cached_property
     def groups(self) -> Mapping[str, Mapping[str, str]]:
-        """The group of each field that excludes the other fields of its group."""
+        """For each message, the name of the protobuf `oneof` group that each of its fields belongs to, if any."""
         return dict(self._modules().tables.ONE_OF)
 
     @cached_property
     def since(self) -> Mapping[str, str]:
-        """The first server version that has a field or value, such as "BM25.searchOperator", unless all have it."""
+        """The first server version that has a field or enum value, such as "BM25.searchOperator".
+
+        Fields and values that every version has are not listed.
+        """
         return dict(self._modules().tables.SINCE)
 
     @cached_property
     def additions(self) -> Mapping[str, frozenset[str]]:
-        """The fields and values that are newer than the translation of queries, by their message or enum."""
+        """For each message or enum, the fields or values that are newer than the hand-written query translation."""
         later = {place for place, since in INSTALLED.since.items() if release_numbers(since) > _TRANSLATED}
         if self is INSTALLED and not later:
             return {}
@@ -64,11 +70,14 @@ class MessageTables:
         }
 
     def is_addition(self, word: str) -> bool:
-        """Return True if a word of a query stands for any of the `additions`."""
+        """Return True if a name in a GraphQL query matches a field or enum value in `additions`."""
         return any(spells(word, name) for names in self.additions.values() for name in names)
 
     def is_known(self, place: str, version: str) -> bool:
-        """Return True if a server of this version knows a field or value. All do if the version is unknown."""
+        """Return True if a server of this version has a field or enum value, such as "BM25.searchOperator".
+
+        Also return True if the version is unknown ("").
+        """
         since = self.since.get(place)
         return since is None or not version or release_numbers(version) >= release_numbers(since)
 
@@ -79,7 +88,10 @@ class MessageTables:
 
 
 def spells(word: object, name: str) -> bool:
-    """Return True if a word of a query stands for a field or value: "NotLike" for OPERATOR_NOT_LIKE."""
+    """Return True if a GraphQL name matches the protobuf name of a field or enum value.
+
+    Case, underscores and leading words of `name` are ignored, so "NotLike" matches OPERATOR_NOT_LIKE.
+    """
     parts = name.lower().split("_")
     return str(word).lower().replace("_", "") in ("".join(parts[start:]) for start in range(len(parts)))
 

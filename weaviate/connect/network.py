@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 _CA_VARIABLES = ("SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE")
 
 _NO_TLS = frozenset({"HTTP_REQUEST", "PACKET_LENGTH_TOO_LONG", "UNKNOWN_PROTOCOL", "WRONG_VERSION_NUMBER"})
-"""What OpenSSL calls an answer that is not TLS."""
+"""The reasons that OpenSSL reports when the other side answers without TLS."""
 
 _UNKNOWN_AUTHORITY = 'Pass the file of its certificate authority as verify="ca.pem", or name it in SSL_CERT_FILE'
 _OTHER_HOST = "Use the host that the certificate is for"
@@ -35,7 +35,7 @@ _CERTIFICATE_FIXES = {
     62: _OTHER_HOST,
     64: _OTHER_HOST,
 }
-"""By the codes of OpenSSL, X509_V_ERR_*."""
+"""Advice for each certificate error, by its OpenSSL code (X509_V_ERR_*)."""
 
 
 class Network:
@@ -104,7 +104,7 @@ class Network:
         return self._context
 
     def without_verification(self) -> Network:
-        """Return these settings without the client certificate, and with trust in every server."""
+        """Return a copy of these settings that has no client certificate and does not verify server certificates."""
         return Network(self._proxies, trust_env=self._trust_env, verify=False)
 
     def __getstate__(self) -> dict[str, object]:
@@ -134,7 +134,7 @@ def is_loopback(server: ServerUrl) -> bool:
 
 
 def needs_no_proxy(server: ServerUrl) -> bool:
-    """Return True if the environment variable NO_PROXY has the server: its name, domain, address or network."""
+    """Return True if the environment variable NO_PROXY lists the server by name, domain, address or network."""
     from urllib.request import getproxies, proxy_bypass
 
     host = server.host.rstrip(".")
@@ -156,9 +156,10 @@ def _networks(no_proxy: str, port: int) -> Generator[ipaddress.IPv4Network | ipa
 
 
 def explain_tls_error(error: BaseException | None, server: str, proxy: str | None = None) -> str | None:
-    """Return why there is no TLS connection to a server, with the fix. None if the cause is another one.
+    """Return a message that explains a failed TLS handshake and its fix, or None for other errors.
 
-    `proxy` is a proxy that is reached by https, and a likelier cause.
+    This covers an untrusted certificate, and a peer that speaks plain http. `proxy` is the URL of an https proxy, if
+    one is used. The message then names the proxy, which is the more likely cause.
     """
     while error is not None and not isinstance(error, ssl.SSLError):
         error = error.__cause__ or error.__context__
@@ -176,7 +177,7 @@ def explain_tls_error(error: BaseException | None, server: str, proxy: str | Non
 def open_url(url: str) -> Generator[httpx2.Response]:
     """Send a GET request to any URL, and follow redirects. The response is a stream: its body is not read yet.
 
-    Raises `WeaviateConnectionError` for error statuses too, and while the body is read.
+    Raises `WeaviateConnectionError` if the request fails, if the status is 4xx or 5xx, or if reading the body fails.
     """
     import httpx2
 

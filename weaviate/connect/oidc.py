@@ -37,7 +37,7 @@ if TYPE_CHECKING:
 _REFRESH_MARGIN = 30.0
 _LONGEST_WAIT = 60.0
 _FREE_REFUSALS = 3
-"""Tokens that the server may refuse before there are pauses between requests for new ones."""
+"""The number of tokens that the server may reject before the client backs off between token requests."""
 
 _AZURE = "login.microsoftonline.com"
 
@@ -50,7 +50,7 @@ def log_in(
     *,
     clock: Callable[[], float] = time.monotonic,
 ) -> Steps[Login]:
-    """Get a token for `credentials`.
+    """Log in at the server's identity provider, and return a `Login` that holds and refreshes the access token.
 
     `configuration` is the server's answer to `/.well-known/openid-configuration`. Raises
     `AuthenticationFailedException` or `MissingScopeException` if the login fails.
@@ -86,9 +86,10 @@ def log_in(
 
 
 def _log_in_client(issuer: TokenIssuer, methods: Any) -> Steps[tuple[TokenIssuer, Token]]:
-    """Get a token by a client secret, which goes into the form or, by HTTP Basic, into a header.
+    """Log in with a client secret. Return the token, and an issuer that sends the secret in the way that worked.
 
-    `methods` are those that the provider names. If it accepts both or names none, the form is first.
+    The secret is sent in the form or in an HTTP Basic header. `methods` lists the ways that the provider advertises. If
+    it advertises both or neither, the form is tried first.
     """
     named = methods if is_list(methods) else []
     in_form, in_header = "client_secret_post" in named, "client_secret_basic" in named
@@ -116,7 +117,10 @@ def _scopes(value: Any) -> list[str]:
 def _credentials_form(
     credentials: AuthClientPassword | AuthClientCredentials, client_id: str, scopes: list[str], endpoint: Endpoint
 ) -> tuple[Form, Form | None]:
-    """Return the form for a new token, and the fields of a refresh, None if refresh tokens are not used (RFC 6749)."""
+    """Return the form that requests a token with these credentials, and the extra fields of a refresh request.
+
+    The second value is None for client credentials, which don't use refresh tokens (RFC 6749).
+    """
     scopes = [*scopes, *credentials.scope_list]
     azure = endpoint.origin.host == _AZURE
     client = ("client_id", client_id)
@@ -143,11 +147,13 @@ def _credentials_form(
 
 
 class Login:
-    """The access token of a login. It is refreshed on demand, by one thread or task at a time.
+    """The access token of an OpenID Connect login, which is refreshed on demand by one thread or task at a time.
 
-    Others use the current token until it expires. A refresh outlives the request that starts it, because the provider
-    may have replaced the refresh token already. After a failed one there is a pause of 1 to 60 seconds before the next,
-    and the first failure gives the warning Con001. A pickled login keeps its token until the server refuses it.
+    Other threads and tasks keep using the current token until it expires. A refresh continues even if the request that
+    started it is canceled, because the provider may already have replaced the refresh token.
+
+    After a failed refresh, the login backs off for 1 to 60 seconds. The first failure emits the warning Con001. An
+    unpickled login uses its token until the server rejects it.
     """
 
     def __init__(
@@ -173,7 +179,10 @@ class Login:
         raise WeaviateTimeoutError("the access token has expired, and its refresh timed out")
 
     def renew(self, refused: str, deadline: Deadline) -> Steps[bool]:
-        """Get a new token after status 401. Return False if there is no other than `refused`."""
+        """Refresh the token after the server answered the authorization header `refused` with status 401.
+
+        Return True if a different token is available now, so that the request is worth sending again.
+        """
         token = self._token
         if token.header == refused:
             if self._clock() - token.issued_at > 2 * _LONGEST_WAIT:
@@ -194,10 +203,14 @@ class Login:
         self._failure: AuthenticationFailedException | WeaviateConnectionError | None = None
         self._refusals = _Backoff(free=_FREE_REFUSALS)
         self._unreported: list[Exception] = []
-        self._turns: dict[int, object] = {}  # by process: a forked child lacks the thread that has the turn
+        self._turns: dict[int, object] = {}  # a refresh lock per pid: a forked child lacks the holding thread
 
     def _refresh(self, token: Token, deadline: Deadline, *, wait: bool, is_refused: bool = False) -> Steps[None]:
-        """Have `token` replaced. With `wait`, also wait for the refresh of another request, until the deadline."""
+        """Refresh `token` in the background, and wait for that refresh until the deadline.
+
+        If another request is already refreshing the token, wait for it only if `wait` is True. `is_refused` means that
+        the server rejected the token.
+        """
         while self._issuer is not None and self._may_replace(token, is_refused=is_refused):
             if os.getpid() not in self._turns:
                 yield Detached(self._replace(self._issuer, token, is_refused=is_refused), deadline.remaining())
@@ -205,16 +218,16 @@ class Login:
                 yield Pause(0.01)
             if not wait or deadline.remaining() == 0:
                 break
-        with suppress(IndexError):  # here, the warning gets the line of the program
+        with suppress(IndexError):  # warn in the caller's thread, so that the warning shows the user's line
             Warnings.token_refresh_failed(self._unreported.pop())
 
     def _may_replace(self, token: Token, *, is_refused: bool) -> bool:
-        """Return False if `token` was replaced, or during a pause."""
+        """Return True if `token` is still the current token, and the login is not backing off."""
         now = self._clock()
         return self._token is token and self._failures.allows(now) and (not is_refused or self._refusals.allows(now))
 
     def _replace(self, issuer: TokenIssuer, token: Token, *, is_refused: bool) -> Steps[None]:
-        """Ask for a new token, unless another thread or task of this process does."""
+        """Request and store a new token, unless another thread or task of this process is already doing so."""
         me, now = object(), self._clock()
         if self._turns.setdefault(os.getpid(), me) is not me:
             return
@@ -235,7 +248,7 @@ class Login:
 
 
 class _Backoff:
-    """Pauses of 1, 2, 4 ... 60 seconds between attempts. The first `free` attempts have none."""
+    """Exponential backoff of 1, 2, 4 and up to 60 seconds. The first `free` attempts cause no wait."""
 
     def __init__(self, free: int = 0) -> None:
         self.count = 0
@@ -265,7 +278,10 @@ class Token:
 
     @classmethod
     def issue(cls, header: str, refresh_token: str | None, lifetime: float | None, now: float) -> Self:
-        """Return a token that is valid for `lifetime` seconds. It is due 30 seconds before its end, or at half-time."""
+        """Create a token that is valid for `lifetime` seconds from `now`.
+
+        The token is due for a refresh 30 seconds before it expires, or after half its lifetime if that is later.
+        """
         if lifetime is None:
             return cls(header, refresh_token, now)
         margin = min(_REFRESH_MARGIN, max(0.0, lifetime) / 2)
@@ -313,8 +329,8 @@ def _lifetime(expires_in: Any) -> float | None:
 class TokenIssuer:
     """Requests tokens for one login from a token endpoint.
 
-    `login_form` gets a token by credentials; an `AuthBearerToken` has none. `refresh_fields` are sent with a refresh
-    token; None if refresh tokens are not used. `uses_basic` sends the client secret by HTTP Basic.
+    `login_form` is the form with the credentials, or None for an `AuthBearerToken`. `refresh_fields` are sent with a
+    refresh token, and are None if refresh tokens are not used. `uses_basic` sends the client secret by HTTP Basic.
     """
 
     provider: IdentityProvider
@@ -324,13 +340,13 @@ class TokenIssuer:
     uses_basic: bool = False
 
     def log_in(self) -> Steps[Token]:
-        """Get a token by the credentials."""
+        """Request a token with the credentials."""
         if self.login_form is None:
             raise AuthenticationFailedException("the access token has expired: pass a new AuthBearerToken")
         return (yield from self._request(self.login_form, None))
 
     def renew(self, token: Token) -> Steps[Token]:
-        """Get a token by the refresh token, or by the credentials if there is none or it is refused."""
+        """Request a new token with the refresh token. If that is missing or rejected, log in with the credentials."""
         if self.refresh_fields is None or token.refresh_token is None:
             return (yield from self.log_in())
         form = (("grant_type", "refresh_token"), ("refresh_token", token.refresh_token), *self.refresh_fields)

@@ -52,13 +52,16 @@ def typed_result(operation: Operation[T], context: str = "") -> Flow[T]:
 
 
 def typed_or_none(operation: Operation[T], context: str) -> Flow[T | None]:
-    """`typed_result`, but None if the server does not have what the operation names."""
+    """Send an operation and parse its response, like `typed_result`. Return None if the resource is not found."""
     response = yield operation
     return None if is_not_found(response) else _parsed(operation, response, context)
 
 
 def is_not_found(response: Response) -> bool:
-    """Return True for status 404, unless it is about the endpoint or is the page of a proxy."""
+    """Return True if the server answered 404 because a resource does not exist.
+
+    Return False for a 404 about an unknown endpoint, and for the 404 page of a proxy.
+    """
     if response.status_code != 404:
         return False
     return not response.content.strip() or (
@@ -69,7 +72,8 @@ def is_not_found(response: Response) -> bool:
 def require_server(minimum: str, feature: str, version: str) -> None:
     """Raise `ServerTooOldError` if a server's version is below `minimum`. An unknown version counts as new.
 
-    A feature that came in patches of several minor versions lists them in order: "1.30.9, 1.31.2" excludes 1.31.0.
+    For a feature that was backported, `minimum` lists the first patch of each minor version, in order. For example,
+    "1.30.9, 1.31.2" accepts 1.30.9 and 1.32.0, but not 1.31.0.
     """
     release, firsts = release_numbers(version), minimum.split(", ")
     needed = next((first for first in firsts if release[:2] <= release_numbers(first)[:2]), firsts[-1])
@@ -87,14 +91,14 @@ def _parsed(operation: Operation[T], response: Response, context: str) -> T:
 
 
 def encoded(body: bytes) -> Any:
-    """Mark a body as encoded JSON, which is sent as it is."""
+    """Return already encoded JSON unchanged, typed as `Any` so that generated operations accept it as a body."""
     return body
 
 
 def message_call(method: str, message: Mapping[str, Any] | bytes) -> Operation[Any]:
-    """Return a call of the server's message API: a message of its gRPC API, sent over HTTP.
+    """Build the operation that calls a method of the message API, which is the gRPC API sent over HTTP.
 
-    Messages and replies are binary. `message` may be encoded already.
+    `message` is a dict, or bytes that are already encoded as protobuf.
     """
     return _operation_class()(
         operation_id=method,
@@ -111,7 +115,10 @@ def message_call(method: str, message: Mapping[str, Any] | bytes) -> Operation[A
 
 @cache
 def _operation_class() -> type[Operation[Any]]:
-    """Import the class at its first use, and only then: an import statement takes as long as creating an operation."""
+    """Return the class `Operation`, which is imported at its first use.
+
+    The result is cached, because an import statement takes as long as creating an operation.
+    """
     from weaviate_rest.operation import Operation
 
     return Operation
@@ -120,7 +127,7 @@ def _operation_class() -> type[Operation[Any]]:
 def amended(
     operation: Operation[T], *, path: str | None = None, query: dict[str, QueryValue | None] | None = None
 ) -> Operation[T]:
-    """Return the operation with another path, or with more query parameters, than the OpenAPI document has."""
+    """Return a copy of a generated operation with another path, or with additional query parameters."""
     from weaviate_rest.operation import Operation
 
     more = {name: value for name, value in (query or {}).items() if value is not None}
@@ -140,14 +147,17 @@ def amended(
 
 
 def expect(response: Response, context: str, *statuses: int) -> Response:
-    """Return `response` if its status is one of `statuses`. Errors start with `context`, the name of the call."""
+    """Return `response` if its status is one of `statuses`, else raise `UnexpectedStatusCodeException`.
+
+    The error message starts with `context`, the name of the call.
+    """
     if response.status_code in statuses:
         return response
     raise unexpected_status(response, context)
 
 
 def expect_success(response: Response, context: str) -> Response:
-    """Return `response` if its status is 2xx."""
+    """Return `response` if its status is 2xx, else raise `UnexpectedStatusCodeException`."""
     if 200 <= response.status_code < 300:
         return response
     raise unexpected_status(response, context)
@@ -160,7 +170,7 @@ def unexpected_status(response: Response, context: str) -> UnexpectedStatusCodeE
 
 
 def _in_rest_form(response: Response) -> Response:
-    """Give an error of the message API the body that the REST API has for it."""
+    """Rewrite an error body of the message API in the REST API's format. Other responses are returned unchanged."""
     content = object_or_none(response) or {}
     if not isinstance(content.get("code"), str):
         return response
@@ -205,5 +215,5 @@ def decode_list(response: Response, context: str) -> list[Any]:
 
 
 def moment_of(text: str | None) -> datetime | None:
-    """Return a time of a response, or None for a missing one, which Go writes as the year 1."""
+    """Parse a timestamp from a response. Return None if it is missing or is Go's zero time, in the year 1."""
     return datetime.fromisoformat(text) if text and not text.startswith("0001-") else None

@@ -1,4 +1,4 @@
-"""The connection pool: the state of an exchange, and the rules for reusing idle connections."""
+"""The connection pool: the state of an exchange (a request and its response), and the reuse of idle connections."""
 
 from __future__ import annotations
 
@@ -19,19 +19,34 @@ if TYPE_CHECKING:
     from weaviate.connect.transport import Request
 
 KEEP_ALIVE = 8.0
-"""Seconds. Weaviate closes connections that are idle for 10 s, and a request may already be on its way then."""
+"""The seconds for which any request may reuse an idle connection.
+
+Weaviate closes a connection after 10 idle seconds. The margin avoids that a request is in flight at that moment.
+"""
 
 _KEEP_ALIVE_FOR_READS = 120.0
-"""Seconds. Load balancers keep idle connections for minutes. NAT gateways forget them later, and tell nobody."""
+"""The seconds for which an idempotent read may reuse an idle connection.
+
+Load balancers keep idle connections for minutes. After a longer time, NAT gateways drop them silently.
+"""
 
 _ACKNOWLEDGMENT_TIMEOUT = 2.0
-"""Seconds. The other end of a connection acknowledges data after one round trip, however long the query takes."""
+"""The seconds to wait for the TCP acknowledgment of a request on an old connection.
+
+A live peer acknowledges data after one round trip, however long the query takes.
+"""
 
 _DEAD_WITHIN = 10.0
-"""Seconds. A connection that ends later was alive: the server gave up on the request, as with its write timeout."""
+"""A reused connection that fails within this many seconds counts as dead before the request was sent.
+
+A later failure means that the server gave up on the request, for example at its write timeout.
+"""
 
 _ACKNOWLEDGMENT_OPTIONS = {"linux": (18, 1000), "darwin": (0x80, 1), "win32": (5, 1)}
-"""TCP_USER_TIMEOUT, TCP_RXT_CONNDROPTIME and TCP_MAXRT, with their units per second. `socket` names only the first."""
+"""For each platform, the number of the socket option for the acknowledgment timeout, and its units per second.
+
+The options are TCP_USER_TIMEOUT, TCP_RXT_CONNDROPTIME and TCP_MAXRT. `socket` has a constant only for the first.
+"""
 
 
 class Head(NamedTuple):
@@ -47,10 +62,11 @@ RawResponse: TypeAlias = tuple[int, list[tuple[bytes, bytes]], bytes]
 
 
 class Exchange:
-    """The current exchange of a connection: its deadline, what is not sent yet, and the size of the body so far.
+    """The state of the current request on a connection: its deadline, unsent data, and the body bytes received.
 
-    httpcore2 takes one fixed timeout for each phase. Our streams ask for the time that is left before each wait.
-    `idle_since` is the end of the exchange before, None on a new connection.
+    httpcore2 takes one fixed timeout for each phase. To enforce a total deadline, our streams ask this object for the
+    remaining time before each wait. `idle_since` is the time when the previous request ended, or None on a new
+    connection.
     """
 
     def __init__(self, max_response_bytes: int) -> None:
@@ -64,7 +80,11 @@ class Exchange:
         self._idle_before = 0.0
 
     def begin(self, deadline: Deadline) -> None:
-        """Start an exchange. If the connection is old, the system ends it unless the request is soon acknowledged."""
+        """Reset the state for a new request.
+
+        If the connection was idle for longer than `KEEP_ALIVE`, set a short TCP acknowledgment timeout, so that a
+        silently dropped connection fails fast.
+        """
         self.deadline, self.received, self.is_answered = deadline, 0, False
         was_old, self._idle_before = self._idle_before > KEEP_ALIVE, self.idle_seconds()
         if self._idle_before > KEEP_ALIVE:
@@ -73,18 +93,21 @@ class Exchange:
             self._expect_acknowledgment(0)
 
     def _expect_acknowledgment(self, seconds: float) -> None:
-        """Set the time after which the system ends a connection that loses data. 0 is the system's default."""
+        """Make the operating system close the connection if sent data is not acknowledged within `seconds`.
+
+        0 restores the system's default.
+        """
         if self.socket is not None and sys.platform in _ACKNOWLEDGMENT_OPTIONS:
             option, units = _ACKNOWLEDGMENT_OPTIONS[sys.platform]
             with suppress(OSError):  # the socket is closed, or a sandbox lacks the option
                 self.socket.setsockopt(socket.IPPROTO_TCP, option, math.ceil(seconds * units))
 
     def idle_seconds(self) -> float:
-        """Return the time since the exchange before."""
+        """Return the seconds since the previous request on this connection ended, or 0 for a new connection."""
         return 0 if self.idle_since is None else time.monotonic() - self.idle_since
 
     def count(self, size: int) -> bool:
-        """Count bytes of the response's body. Return False if it is too large to read on."""
+        """Add `size` to the body bytes received. Return False if the total exceeds `max_response_bytes`."""
         self.received += size
         if self.received > LARGE_BODY:
             keep_freed_memory()
@@ -102,10 +125,10 @@ class Exchange:
         return self.deadline.within(self.deadline.read)
 
     def found_dead(self, error: BaseException) -> bool:
-        """Return True if a connection that was idle ended at once, before any byte of a response."""
+        """Return True if `error` shows that a reused connection was already dead: it failed early, with no response."""
         if self.idle_since is None or self.is_answered or self.idle_seconds() - self._idle_before > _DEAD_WITHIN:
             return False
-        if isinstance(error, httpcore2.TimeoutException):  # only a timeout of the system has a number
+        if isinstance(error, httpcore2.TimeoutException):  # only a timeout of the operating system has an errno
             return getattr(error.__cause__, "errno", None) == errno.ETIMEDOUT
         return isinstance(error, (httpcore2.NetworkError, httpcore2.RemoteProtocolError))
 
@@ -128,10 +151,10 @@ C = TypeVar("C", bound=Pooled)
 
 
 class IdleConnections(Generic[C]):
-    """Connections that wait for a request. The one that was used last is taken first. Safe for several threads.
+    """A thread-safe stack of idle connections. The most recently used connection is reused first.
 
-    Any request takes a connection that was idle for up to `keep_alive` seconds. An older one may end just when the
-    request is on its way, so that only free reads take it, which can be sent again.
+    Any request may reuse a connection that was idle for up to `keep_alive` seconds. The server may close an older
+    connection while a request is in flight, so only idempotent reads reuse one, because they can be sent again.
     """
 
     def __init__(self, keep_alive: float) -> None:
@@ -139,7 +162,7 @@ class IdleConnections(Generic[C]):
         self._connections: deque[C] = deque()
 
     def take(self, request: Request) -> C | None:
-        """Return a connection for a request, or None if it needs a new one."""
+        """Remove and return an idle connection that the request may reuse, or None if it needs a new connection."""
         self._close_older(_KEEP_ALIVE_FOR_READS)
         try:
             connection = self._connections.pop()
@@ -151,7 +174,7 @@ class IdleConnections(Generic[C]):
         return None
 
     def put(self, connection: C) -> None:
-        """Keep a connection after an exchange, or close it if it can't be used again."""
+        """Return a connection to the pool after a request, or close it if it can't be reused."""
         if not connection.is_idle():
             connection.close()
             return
@@ -161,16 +184,16 @@ class IdleConnections(Generic[C]):
             self.close()
 
     def discard(self, connection: C, request: Request, error: BaseException) -> bool:
-        """Close a connection whose exchange failed. Return True if the request goes to a new one at once."""
+        """Close a connection whose request failed. Return True if the request should be resent on a new connection."""
         connection.close()
         if isinstance(error, Exception) and not connection.exchange.is_answered:
-            self._close_older(self._keep_alive)  # what ended this one has probably ended those
+            self._close_older(self._keep_alive)  # the other old connections are probably dead too
         if isinstance(error, httpcore2.ConnectionNotAvailable):  # it was seen to be closed, and nothing was sent
             return True
         return request.is_free_read and connection.exchange.found_dead(error)
 
     def close(self) -> None:
-        """Close all connections, also those that are put here later."""
+        """Close all idle connections. Connections that are returned to the pool later are closed too."""
         self._keep_alive = 0
         self._close_older(-math.inf)
 

@@ -1,8 +1,8 @@
 """Encode and decode the binary messages of the server's message API (protobuf), by generated tables.
 
 A message is a dict with the names of the JSON form, such as `{"collection": "Article", "limit": 5}`. Integers are int,
-bytes are bytes, and values of enums are their names. Decoded messages have a value for each field, except for groups of
-fields of which a message has one.
+bytes are bytes, and values of enums are their names. Decoded messages have a value for each field, except for the unset
+fields of a `oneof` group.
 """
 
 from __future__ import annotations
@@ -46,11 +46,11 @@ if TYPE_CHECKING:
 
     Add: TypeAlias = Callable[[Any, Any], None] | None
     ReadField: TypeAlias = Callable[..., Any]
-    """A `ReadMessage` for fields that begin with their size, else a `Read`."""
+    """The function that reads a field: a `ReadMessage` for a length-delimited field, else a `Read`."""
     Shortcuts: TypeAlias = tuple[tuple[str, ReadMessage | None], ...]
-    """Types of messages, each with a function that reads one between two positions in place of the general way.
+    """Pairs of a message type and a specialized function that decodes it in place of the generic reader.
 
-    A field with None, as in `("SearchReply.took", None)`, is not read.
+    A field name paired with None, as in `("SearchReply.took", None)`, is skipped.
     """
 
 __all__ = [
@@ -88,12 +88,12 @@ _DEFAULTS: dict[str, Any] = {
 
 
 class Constant(dict[str, Any]):
-    """A message inside of others that never changes, and is encoded only once."""
+    """A nested message that never changes, so its encoded bytes are cached."""
 
     _encoded: tuple[tuple[str, str, MessageTables], bytes] | None = None
 
     def encode(self, name: str, version: str, tables: MessageTables) -> bytes:
-        """Return what the function `encode` does."""
+        """Encode this message as the type `name`. The bytes are cached for the last arguments."""
         encoded = self._encoded
         if encoded is None or encoded[0] != (name, version, tables):
             encoded = self._encoded = (name, version, tables), encode(name, self, version, tables)
@@ -101,9 +101,10 @@ class Constant(dict[str, Any]):
 
 
 def encode(name: str, message: Mapping[str, Any], version: str = "", tables: MessageTables = INSTALLED) -> bytes:
-    """Encode a message of this type. Raises `ValueError` for fields that it does not have, and wrong values.
+    """Encode `message` as the protobuf type `name`. Raises `ValueError` for unknown fields and invalid values.
 
-    `version` is that of the server. Servers ignore fields and values that they don't know, so newer ones are refused.
+    `version` is the server's version. Fields and enum values that are newer also raise `ValueError`, because the server
+    would silently ignore them.
     """
     writers = _writers(name, version, tables)
     try:
@@ -119,7 +120,7 @@ def encode(name: str, message: Mapping[str, Any], version: str = "", tables: Mes
 
 
 def decode(name: str, data: bytes, shortcuts: Shortcuts = (), tables: MessageTables = INSTALLED) -> JsonObject:
-    """Decode a message of this type. Unknown fields are left out. Raises `ValueError` if the data are damaged."""
+    """Decode `data` as the protobuf type `name`, and skip unknown fields. Raises `ValueError` for corrupt data."""
     try:
         return message_reader(name, shortcuts, tables)(data, 0, len(data))
     except (IndexError, RecursionError, UnicodeDecodeError, struct.error) as error:
@@ -127,18 +128,18 @@ def decode(name: str, data: bytes, shortcuts: Shortcuts = (), tables: MessageTab
 
 
 def field_key(name: str, field: str) -> int:
-    """Return the number that stands before a field of a message: its own, and the wire type."""
+    """Return the protobuf tag of a field in the message type `name`: the field number combined with the wire type."""
     return INSTALLED.numbers[name][field] << 3 | _wire_type(INSTALLED.fields[name][field].removesuffix("?"), INSTALLED)
 
 
 def encode_field(name: str, field: str, content: bytes) -> bytes:
-    """Return an encoded text or message as a field of a message."""
+    """Return a length-delimited field of the message type `name`: its tag, the length of `content`, and `content`."""
     return b"".join((encoded_key(name, field), varint(len(content)), content))
 
 
 @cache
 def encoded_key(name: str, field: str) -> bytes:
-    """Return what stands before the length and the content of a field."""
+    """Return the protobuf tag of a field in the message type `name`, encoded as a varint."""
     return varint(field_key(name, field))
 
 
@@ -147,7 +148,10 @@ def encoded_key(name: str, field: str) -> bytes:
 
 @cache
 def _writers(name: str, version: str, tables: MessageTables) -> dict[str, Write]:
-    """Return the function for each field of a message, which returns the field with its key."""
+    """Return an encoder for each field of the message type `name` that this server version has.
+
+    Each encoder takes a value, and returns its bytes with the field's tag in front.
+    """
     return {
         field: _writer(tables.numbers[name][field], kind, version, tables)
         for field, kind in tables.fields[name].items()
@@ -236,16 +240,16 @@ def _wire_type(kind: str, tables: MessageTables) -> int:
 # Decoding
 
 _REPEATED = {"MetadataResult.vector"}
-"""Fields that servers send beside a shorter form of the same, here `vectorBytes`. They are not read."""
+"""Fields that the decoder skips, because servers send the same data in a compact field too (`vectorBytes`)."""
 
 
 @cache
 def message_reader(
     name: str, shortcuts: Shortcuts = (), tables: MessageTables = INSTALLED, *, sparse: bool = False
 ) -> Callable[[bytes, int, int], JsonObject]:
-    """Return the function that decodes a message of this type between two positions.
+    """Return a function `read(data, start, end)` that decodes `data[start:end]` as the message type `name`.
 
-    `sparse` leaves out fields that were not sent, except lists and dicts.
+    Fields that were not sent get their default values. With `sparse`, only lists and maps get them.
     """
     groups = tables.groups.get(name, {})
     unread = _REPEATED | {place for place, reader in shortcuts if reader is None}
@@ -305,7 +309,10 @@ def _default(kind: str, tables: MessageTables) -> Any:
 def _field_readers(
     number: int, kind: str, shortcuts: Shortcuts, tables: MessageTables
 ) -> list[tuple[int, Add, ReadField]]:
-    """Return the keys that a field may have, the method that adds to its list or dict, and how it is read."""
+    """Return a tuple (tag, add, read) for each encoding of a field. A list of numbers can be packed or unpacked.
+
+    `read` decodes a value. `add` adds the value to the field's list or dict, and is None for a single value.
+    """
     inner = kind.strip("[]{}")
     read, wire_type = _value_reader(inner, shortcuts, tables), _wire_type(inner, tables)
     if kind.startswith("{"):

@@ -1,6 +1,7 @@
 """Rules for requests that are safe to retry.
 
-Paid queries run a language model or a reranker. They are sent again only if they surely did not run.
+"Repeatable" means idempotent. A "paid" query calls a language model or a reranker, and is retried only if it certainly
+did not run.
 """
 
 from __future__ import annotations
@@ -43,11 +44,13 @@ _CLAUSE = r"\b(?:(?:generate|rerank|summary|tokens)[\s,]*\(|ask[\s,]*:)"
 
 
 def is_repeatable(operation: Operation[Any]) -> bool:
-    """Return True if sending an operation twice has the same result as sending it once.
+    """Return True if an operation is idempotent, and so is safe to retry.
 
-    That is true for reads and dry runs, for writes of a whole object by uuid, for objects with a uuid, and for the
-    batches of this package, whose objects always have one. It is not for PATCH, references, schema, backups and
-    classifications, nor for queries that generate or rerank.
+    These operations are: reads, dry runs, replacing or deleting an object by uuid, creating an object with a given
+    uuid, and this package's object batches, in which every object has a uuid.
+
+    These operations are not: PATCH, changes of references or the schema, backups, classifications, and queries that
+    generate or rerank.
     """
     if operation.method in {"GET", "HEAD"}:
         return True
@@ -62,7 +65,7 @@ def is_repeatable(operation: Operation[Any]) -> bool:
 
 
 def is_paid(operation: Operation[Any]) -> bool:
-    """Return True for a search message or a GraphQL query that runs a model for its results."""
+    """Return True for a query that calls a model on its results (generate, rerank, ask), which may cost money."""
     body = operation.body
     if operation.operation_id == "Search":
         return is_object(body) and bool(body.get("generative") or body.get("rerank"))
@@ -73,7 +76,7 @@ def is_paid(operation: Operation[Any]) -> bool:
 
 
 def may_have_run(outcome: Outcome) -> bool:
-    """Return False if an outcome proves that the server did not begin to answer a query."""
+    """Return True if the server may have started to run a query, False if the outcome proves that it did not."""
     if isinstance(outcome, WeaviateConnectionError):
         return outcome.sent
     status, content = outcome.status_code, outcome.content
@@ -96,7 +99,7 @@ def may_be_timeout(outcome: Outcome) -> bool:
 
 
 def timeout_error(outcome: Outcome) -> WeaviateBaseError:
-    """Return the error for a paid query that got no answer in time, with the settings to raise."""
+    """Return the error for a generative or reranking query that timed out, with advice on which timeouts to raise."""
     error = outcome if isinstance(outcome, WeaviateConnectionError) else unexpected_status(outcome, "Query")
     extend_message(error, _TIMEOUT_ADVICE)
     return error

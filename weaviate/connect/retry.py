@@ -20,7 +20,7 @@ Outcome: TypeAlias = "Response | WeaviateConnectionError"
 TRANSIENT_STATUSES = frozenset({408, 425, 429, 502, 503, 504})
 
 _LASTING = (b"USAGE_LIMIT_EXCEEDED", b"mode is enabled")
-"""Texts of statuses 429 and 503 that last until an operator acts: the cluster is full, or it is read-only."""
+"""Texts that mark a 429 or 503 response as permanent until an operator acts: the cluster is full or read-only."""
 
 _OVERLOAD = b"429 Too many requests"
 """The error of a server that has too many queries to answer. Its status is 500, or 200 from GraphQL."""
@@ -28,13 +28,13 @@ _OVERLOAD = b"429 Too many requests"
 _MAX_ERROR_SIZE = 10_000
 
 LONGEST_RETRY_AFTER = 120.0
-"""Seconds. If the server asks for a longer wait, the request is not retried."""
+"""The longest wait before a retry, in seconds. If the server asks for more, the request is not retried."""
 
 
 class RetryPolicy:
     """Decides after each attempt whether to retry, and after how many seconds.
 
-    Only repeatable requests are retried, only after transient outcomes, never past the deadline of the call, and never
+    Only idempotent requests are retried, only after transient errors, never past the deadline of the call, and never
     beyond the budget that all threads of a client share.
     """
 
@@ -62,7 +62,7 @@ class RetryPolicy:
         return self.settings is not None and request.repeatable and attempt <= self.settings.attempts
 
     def budget_note(self) -> str:
-        """Return a sentence for the error of a request whose retry was allowed. Empty unless the budget is used up."""
+        """Return a sentence for an error message that says that the retry budget is used up, or "" if it is not."""
         if self.settings is None or not self._budget.is_used_up:
             return ""
         return (
@@ -71,7 +71,11 @@ class RetryPolicy:
         )
 
     def wait_before(self, number: int, outcome: Outcome, left: float | None = None) -> float | None:
-        """Return the seconds until retry `number`, or None if that is too long or the budget is used up."""
+        """Return the seconds to wait before retry `number`, and take one retry from the budget.
+
+        Return None if retries are off, if the budget is used up, or if the wait would exceed `LONGEST_RETRY_AFTER` or
+        the `left` seconds until the deadline.
+        """
         if self.settings is None:
             return None
         wait = retry_after(outcome, self._now())
@@ -86,12 +90,12 @@ class RetryPolicy:
         return RetryPolicy(settings, now=self._now, jitter=self._jitter)
 
     def refund(self, retries: float = 0.1) -> None:
-        """Count a success, which gives back a part of the budget."""
+        """Record a success, which adds `retries` back to the retry budget."""
         self._budget.refund(retries)
 
 
 class RetryBudget:
-    """Limits the retries of all threads together. Each retry takes one, each success gives back a part of one."""
+    """A token bucket that limits the retries of all threads. A retry takes one token, and a success adds a fraction."""
 
     def __init__(self, size: int) -> None:
         self._size = float(size)
@@ -112,7 +116,7 @@ class RetryBudget:
             return True
 
     def refund(self, retries: float = 0.1) -> None:
-        """Give back retries."""
+        """Add `retries` back to the budget, up to its initial size."""
         if self._left < self._size:
             with self._lock:
                 self._left = min(self._size, self._left + retries)
@@ -131,9 +135,10 @@ def backoff(number: int, base: float, cap: float) -> float:
 
 
 def will_pass(response: Response, statuses: Container[int] = TRANSIENT_STATUSES) -> bool:
-    """Return True if a response reports a problem that soon passes, such as overload or a restart.
+    """Return True if a response reports a transient error, such as overload or a restart.
 
-    `statuses` are those that can mean such a problem.
+    `statuses` are the status codes that count as transient. The server's "too many requests" error counts with status
+    200 or 500 too.
     """
     status, content = response.status_code, response.content
     if status in statuses:

@@ -1,4 +1,4 @@
-"""Detects a server's APIs from the responses that callers report."""
+"""Tracks which APIs of a server work, from the responses that callers report: the message API, and GraphQL."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 MEMORY_SECONDS = 60.0
-"""How long a client relies on what it learned about a server's settings and classes."""
+"""The seconds for which a client caches a server's settings and class definitions."""
 
 _FIRST_PAUSE, _LONGEST_PAUSE = 30.0, 600.0
 _MOST_CREDENTIALS = 1000
@@ -29,7 +29,7 @@ _OF_ONE_REQUEST = frozenset(
     {"b3", "cf-ray", "content-length", "sentry-trace", "traceparent", "tracestate", "x-amzn-trace-id"}
     | {"x-b3-parentspanid", "x-b3-spanid", "x-b3-traceid", "x-cloud-trace-context", "x-request-id"}
 )
-"""Any other header may be a credential, for Weaviate or for a proxy in front of it."""
+"""Headers that differ for each request. Any other header may be a credential, for Weaviate or for a proxy."""
 
 _LOG = logging.getLogger("weaviate")
 
@@ -40,10 +40,11 @@ def _with_defaults(stored: State) -> State:
 
 @upgrade_pickles(_with_defaults)
 class ServerApis:
-    """The APIs of a server that a client uses. All its connections, queries, batches and exports share what one learns.
+    """A client's knowledge of which server APIs work. Its connections, queries, batches and exports share it.
 
-    `choice` is `Config.query_api`, `release` the numbers of the server's version. Without `prefers_messages`, messages
-    are sent only where GraphQL can't answer. "The fallback" is GraphQL for queries, and REST for batches and exports.
+    "Messages" are gRPC messages sent over HTTP. "The fallback" is GraphQL for queries, and REST for batches and
+    exports. `choice` is `Config.query_api`, and `release` is the server's version as numbers. If `prefers_messages` is
+    False, messages are sent only for queries that GraphQL can't answer.
     """
 
     def __init__(self, clock: Callable[[], float] = time.monotonic) -> None:
@@ -64,17 +65,17 @@ class ServerApis:
 
     @property
     def has_graphql(self) -> bool:
-        """False for a while after the GraphQL API refused to answer."""
+        """False for `MEMORY_SECONDS` after the GraphQL API was reported as unavailable, else True."""
         return self._clock() >= self._graphql_off_until
 
     @property
     def allows_messages(self) -> bool:
-        """True if a query that GraphQL can't answer is to try messages, whatever became of earlier ones."""
+        """True if the settings and the server's version allow messages, even if earlier messages failed."""
         return self.choice != "graphql" and self.release >= FIRST_WITH_MESSAGES
 
     @property
     def has_messages(self) -> bool:
-        """True if messages are the first choice. Set it only to what is known before the first request."""
+        """True if requests should try the message API first. Set this only before the first request."""
         if not self.allows_messages or self._clock() < self._paused_until:
             return False
         return self.prefers_messages or self.choice == "search" or (self.messages_arrive and not self.has_graphql)
@@ -85,7 +86,7 @@ class ServerApis:
 
     @property
     def pauses_messages(self) -> bool:
-        """True while the fallback answers what a new client would send as messages."""
+        """True while the client prefers messages but uses the fallback for a time, because messages failed."""
         return self.prefers_messages and self._clock() < self._paused_until
 
     @property
@@ -94,7 +95,11 @@ class ServerApis:
         return not self._lost_messages
 
     def needs_fallback(self, failure: Outcome) -> bool:
-        """Return True if a message that failed is not worth a retry: none has arrived yet, or two in a row did not."""
+        """Return True if the caller should fall back to GraphQL or REST instead of retrying a failed message.
+
+        That is the case if the message API did not answer this message, and either has never answered or did not answer
+        the previous message.
+        """
         return self._lost_messages > 1 and _is_lost(failure)
 
     def leaves_time_to_fallback(self, failure: Outcome) -> bool:
@@ -103,14 +108,17 @@ class ServerApis:
         return has_fallback and isinstance(failure, WeaviateTimeoutError) and self.needs_fallback(failure)
 
     def needs_other_framing(self, outcome: Outcome, *, repeatable: bool) -> bool:
-        """Return True if a message is worth sending by gRPC-Web in place of Connect, or the other way around."""
+        """Return True if a failed message should be sent again with the other protocol, gRPC-Web or Connect."""
         if not _is_lost(outcome) or isinstance(outcome, WeaviateTimeoutError):
             return False
         is_last_chance = self.choice == "search" or not self.has_graphql
         return is_framing_refused(outcome) or (repeatable and is_last_chance)
 
     def saw_message(self, outcome: Outcome, *, by_grpc_web: bool) -> None:
-        """Report the outcome of a message."""
+        """Record whether the message API answered a message.
+
+        An answer ends any pause, and selects the protocol used.
+        """
         if is_from_message_api(outcome):
             self._lost_messages, self._pauses, self._paused_until, self.uses_grpc_web = 0, 0, -inf, by_grpc_web
             self._excuses_a_failure = True
@@ -118,10 +126,13 @@ class ServerApis:
             self._lost_messages += 1
 
     def saw_fallback_work(self, failure: Outcome) -> None:
-        """Report that the fallback answered after a message failed. Messages pause, each time for twice as long."""
+        """Record that GraphQL or REST succeeded after the message API did not answer, and pause the use of messages.
+
+        The first pause lasts 30 seconds. Each further pause is twice as long, up to 10 minutes.
+        """
         if not _is_lost(failure) or self.messages_arrive or self._clock() < self._paused_until:
             return
-        # Where messages have worked, one failure is taken for an accident, unless it says that the path is gone.
+        # If messages have worked before, a single failure causes no pause, unless it is a 404.
         is_excused, self._excuses_a_failure = self._excuses_a_failure, False
         if is_excused and getattr(failure, "status_code", None) != 404:
             return
@@ -136,11 +147,14 @@ class ServerApis:
         )
 
     def saw_graphql(self, *, is_on: bool) -> None:
-        """Report whether the GraphQL API takes queries."""
+        """Record whether the GraphQL API accepts queries. If not, it counts as unavailable for `MEMORY_SECONDS`."""
         self._graphql_off_until = -inf if is_on else self._clock() + MEMORY_SECONDS
 
     def for_credential(self, headers: Iterable[tuple[str, str]], create: Callable[[ServerApis], T]) -> T:
-        """Return the object that `create` made for the connections with these headers, and for no others."""
+        """Return the result of `create(self)`, cached separately for each set of credentials in `headers`.
+
+        This keeps cached data of one user, such as class definitions, from being shown to another user.
+        """
         key = create, credential_in(headers)
         if (known := self._by_credential.get(key)) is None:
             if len(self._by_credential) >= _MOST_CREDENTIALS:
@@ -149,27 +163,30 @@ class ServerApis:
         return known
 
     def saw_schema_change(self) -> None:
-        """Report a request that may have changed classes or aliases."""
+        """Record a request that may have changed classes or aliases, which makes cached class definitions stale."""
         self._schema_changes += 1
 
     def stamp(self) -> tuple[int, float]:
-        """Return the stamp for class definitions that are fetched now."""
+        """Return a stamp to store with class definitions that are fetched now. `is_current` checks it later."""
         return self._schema_changes, self._clock()
 
     def is_current(self, stamp: tuple[int, float]) -> bool:
-        """Return False if definitions with this stamp have expired, or if the client has changed the schema since."""
+        """Return True if class definitions that were cached with this stamp are still fresh.
+
+        They are stale after `MEMORY_SECONDS`, and after this client has changed the schema.
+        """
         return stamp[0] == self._schema_changes and 0 <= self._clock() - stamp[1] < MEMORY_SECONDS
 
     def __getstate__(self) -> dict[str, object]:
-        """Leave out the times, which mean nothing on another machine."""
+        """Return the state to pickle, without caches and without clock times, which are invalid in another process."""
         return {**vars(self), "_by_credential": {}, "_paused_until": -inf, "_graphql_off_until": -inf}
 
 
 def credential_in(headers: Iterable[tuple[str, str]]) -> tuple[tuple[str, str], ...]:
-    """Return the headers that may tell who sends a request."""
+    """Return the headers that may identify the sender: all except per-request headers, such as trace ids."""
     return tuple(header for header in headers if header[0] not in _OF_ONE_REQUEST)
 
 
 def _is_lost(outcome: Outcome) -> bool:
-    """Return True if a message left, and the message API did not answer."""
+    """Return True if a message was sent and the message API did not answer it: a proxy did, or nothing did."""
     return outcome.sent if isinstance(outcome, WeaviateConnectionError) else not is_from_message_api(outcome)

@@ -1,6 +1,7 @@
-"""Direct connections whose responses are parsed in C, by httptools, which is installed where it has wheels.
+"""Faster HTTP connections that parse responses in C, with httptools. They are used only without a proxy.
 
-They use the streams of the connections of httpcore2, and raise the same errors.
+httptools is installed on the platforms for which it has wheels. These connections use the same streams as the httpcore2
+connections, and raise the same errors.
 """
 
 from __future__ import annotations
@@ -28,14 +29,14 @@ B = TypeVar("B", bound="Backend | AsyncBackend")
 _ILLEGAL_IN_VALUES = re.compile(r"[\0\n-\r]")
 
 _READ_SIZE = 64 * 1024
-"""Bytes."""
+"""The maximum number of bytes for one read from the socket."""
 
 _MAX_HEAD = 100 * 1024
-"""Bytes of a response's head or trailers, as in httpcore2."""
+"""The maximum size in bytes of a response's headers or trailers, as in httpcore2."""
 
 
 class _DirectConnection(Generic[B]):
-    """Writes requests and reads responses, without I/O."""
+    """The base of both httptools connections. It serializes requests and parses responses, and does no I/O."""
 
     def __init__(self, url: ServerUrl, context: SSLContext | None, backend: B) -> None:
         if context is not None:
@@ -119,7 +120,11 @@ class AsyncHttptoolsConnection(_DirectConnection["AsyncBackend"]):
 
 
 def _encode_head(head: Head) -> bytes:
-    """Encode a head. Like h11, refuse what would change its structure: a token or the gateway's caller may bring it."""
+    """Serialize the request line and the headers.
+
+    Like h11, raise `httpcore2.LocalProtocolError` for characters that would allow header injection. They could come
+    from a token, or from a caller of the gateway.
+    """
     if not HEADER_NAME.fullmatch(head.method) or not PRINTABLE.fullmatch(head.target):
         raise httpcore2.LocalProtocolError("illegal characters in the method or the path")
     lines = [f"{head.method} {head.target} HTTP/1.1\r\n"]
@@ -131,7 +136,7 @@ def _encode_head(head: Head) -> bytes:
 
 
 class _UnusualHead(Exception):
-    """A response is one for `_UnusualParser`. `received` has all its bytes so far."""
+    """Raised when `_Parser` can't handle a response, so that `_UnusualParser` parses the bytes in `received`."""
 
     def __init__(self, received: bytes) -> None:
         self.received = received
@@ -160,7 +165,7 @@ class _Parser:
         self._without_body = 0
 
     def feed(self, data: bytes) -> int:
-        """Parse bytes, and return how many of them are the body's."""
+        """Parse the next bytes of the response, and return the number of body bytes among them."""
         if not data:
             raise httpcore2.RemoteProtocolError("peer closed connection without sending a complete response")
         known = len(self.parts)
@@ -184,7 +189,7 @@ class _Parser:
         return size
 
     def _parse(self, data: bytes) -> str | None:
-        """Return why httptools stopped, or None."""
+        """Feed bytes to httptools. Return its error message if it stopped parsing, else None."""
         try:
             self._httptools.feed_data(data)
         except httptools.HttpParserCallbackError as error:
@@ -221,8 +226,8 @@ class _Parser:
 class _UnusualParser:
     """Parses one response with h11, so that a server or proxy that works without httptools also works with it.
 
-    httptools refuses some heads that h11 takes, such as one with the same length twice. It also can't be told the end
-    of the stream, which is the end of a body without a length.
+    httptools rejects some headers that h11 accepts, such as a duplicate Content-Length. httptools also can't be told
+    that the stream has ended, which marks the end of a body without a length.
     """
 
     def __init__(self, method: str) -> None:
@@ -234,7 +239,7 @@ class _UnusualParser:
         self._h11.send(h11.Request(method=method, target="/", headers=[("host", "")]))
 
     def feed(self, data: bytes) -> int:
-        """Parse bytes, and return how many of them are the body's."""
+        """Parse the next bytes of the response, and return the number of body bytes among them."""
         known = len(self.parts)
         self._h11.receive_data(data)
         try:

@@ -1,4 +1,4 @@
-"""The first requests of a client: is the server ready, does it need a login, which version is it."""
+"""The first requests of a client: wait until the server is ready, log in, and read the server's version."""
 
 from __future__ import annotations
 
@@ -49,7 +49,8 @@ def start(
 ) -> Steps[None]:
     """Wait until the server is ready, log in if it has a login, and read its version.
 
-    `transports` returns what creates transports to identity providers. It is only called for a login.
+    `period` is the seconds to wait, or None to skip the wait. `transports` returns a factory of transports to identity
+    providers. It is only called for a login.
     """
     if period is not None:
         yield from wait_until_ready(connection, period)
@@ -101,7 +102,10 @@ def wait_until_ready(connection: BaseConnection, period: int) -> Steps[None]:
 
 
 def _lasting_problem(connection: BaseConnection, outcome: Outcome) -> Steps[str]:
-    """Return why no request to this URL can succeed, and the fix. Empty if the server may only be starting."""
+    """Return an error message with a fix if the outcome shows a permanent problem, such as a wrong URL scheme.
+
+    Return "" if the server may just be starting.
+    """
     url = connection.url
     if not isinstance(outcome, WeaviateConnectionError):
         if outcome.headers.get("location", "").endswith(READY.target):

@@ -19,24 +19,24 @@ if TYPE_CHECKING:
     from weaviate.connect.pool import Exchange
 
 _SMALL_REQUEST = 64 * 1024
-"""Bytes. Headers and body of a smaller request are sent in one piece."""
+"""The size in bytes up to which the headers and the body of a request are sent in one write."""
 
 _SLICE = 1024 * 1024
-"""Bytes. A larger body is sent in slices, with a check of the deadline before each."""
+"""The size in bytes of the slices in which a large body is sent. The deadline is checked before each slice."""
 
 _LARGE_READ = 256 * 1024
-"""Bytes. A large body is read in pieces of this size, because httpcore2 takes time for each piece."""
+"""The size in bytes of each read from a large body. Large reads reduce httpcore2's overhead per chunk."""
 
 
 class Backend(httpcore2.SyncBackend):
-    """Opens the stream of one connection."""
+    """A network backend for httpcore2 that opens the blocking stream of one connection."""
 
     def __init__(self, exchange: Exchange) -> None:
         self.exchange = exchange
         self.stream: _Stream | None = None
 
     def connect_tcp(self, host: str, port: int, *_: Any, **__: Any) -> _Stream:
-        """Connect before the deadline."""
+        """Open a TCP connection, and return its stream. Raises `httpcore2.ConnectTimeout` on a timeout."""
         self.stream = _Stream(super().connect_tcp(host, port, self.exchange.connect_timeout()), self.exchange)
         return self.stream
 
@@ -54,7 +54,7 @@ def _pieces(buffers: list[bytes]) -> list[Any]:
 
 
 class _SocketIo(httpcore2.NetworkStream):
-    """Reads and writes like a stream of httpcore2, whose context manager for errors takes longer than the rest."""
+    """Reads and writes a socket like httpcore2's stream, but without its slow context manager for mapping errors."""
 
     def __init__(self, connected: socket) -> None:
         self._socket = connected
@@ -79,9 +79,10 @@ class _SocketIo(httpcore2.NetworkStream):
 
 
 class _Stream(httpcore2.NetworkStream):
-    """A stream that stops every wait at the deadline.
+    """A network stream whose reads and writes time out at the request's deadline.
 
-    It sends a request when its response is read. So a response that is there before can't be the answer to it.
+    Writes are buffered, and sent at the next read. So if httpcore2 returns a response while the request is still
+    unsent, that response is known not to belong to the request.
     """
 
     def __init__(self, stream: httpcore2.NetworkStream, exchange: Exchange) -> None:
@@ -130,7 +131,10 @@ class _Stream(httpcore2.NetworkStream):
 
 
 def is_end_of_wait(error: BaseException | None) -> bool:
-    """Return True if a socket's own timeout has passed. A timeout of the system has a number, and ends the socket."""
+    """Return True if `error` only means that the timeout of `socket.settimeout` has passed.
+
+    A TCP timeout of the operating system gives False. That error has an errno, and the socket is unusable after it.
+    """
     # With the coarse clock of Windows, `ssl` can report the end of a timeout by these errors.
     is_of_tls = isinstance(error, (ssl.SSLWantReadError, ssl.SSLWantWriteError))
     return is_of_tls or (isinstance(error, TimeoutError) and error.errno is None)

@@ -52,7 +52,7 @@ def traced(flow: Flow[T], url: str, batch_size: int | None = None, *, with_queri
 
 @dataclass
 class _Call:
-    """Starts the span of a flow with its first request, and adds what the others show."""
+    """The tracing state of one flow. The first request starts the span, and each request adds attributes to it."""
 
     url: str
     batch_size: int | None
@@ -86,14 +86,17 @@ class _Call:
 
 
 def span_context() -> Context:
-    """Return a new context in which the current span is current too."""
+    """Return a new `contextvars` context that contains only the current OpenTelemetry span."""
     fresh = Context()
     fresh.run(context.attach, trace.set_span_in_context(trace.get_current_span(), context.Context()))
     return fresh
 
 
 def _error_type(last: Response, result: object, batch_size: int | None) -> str | None:
-    """Return `error.type` for an operation that raised nothing, by its last response and its result."""
+    """Return the span attribute `error.type` for a flow that failed without raising, or None if it succeeded.
+
+    The flow failed if its last response has an error status other than 404, or if it reports errors in its body.
+    """
     if last.status_code >= 400 and last.status_code != 404:  # 404 answers questions such as "does it exist?"
         return str(last.status_code)
     if (batch_size is not None and batch_errors(last)) or (is_object(result) and result.get("errors")):
@@ -104,7 +107,7 @@ def _error_type(last: Response, result: object, batch_size: int | None) -> str |
 
 
 def _has_errors(answer: object) -> bool:
-    """Return True for an answer with the errors of a query, of a batch's items, or of a delete by a filter."""
+    """Return True if a JSON response reports GraphQL errors, failed batch items, or failures of a batch delete."""
     if is_list(answer):
         return any(is_object(item) and "result" in item and item_error(item) for item in answer)
     results = answer.get("results") if is_object(answer) else None
@@ -131,7 +134,7 @@ def _start(step: Operation[Any] | Request, url: str, batch_size: int | None) -> 
 
 
 def _collection(operation: Operation[Any]) -> str | None:
-    """Return the class that an operation is for, if it is for one."""
+    """Return the name of the class in an operation's path, query or body, or None if it names no class."""
     body = operation.body if is_object(operation.body) else {}
     places = (operation.path_values.get("className"), operation.query.get("class"), body.get("class"))
     return next((str(name) for name in (*places, body.get("collection")) if name), None)

@@ -23,18 +23,21 @@ if TYPE_CHECKING:
     from types import ModuleType
 
 LARGE_BODY = 2**17
-"""Bytes. glibc maps larger blocks separately, until `keep_freed_memory` is called."""
+"""The size in bytes above which glibc maps each block separately, until `keep_freed_memory` is called."""
 
 QUERY_PATHS = ("/graphql", "/grpc-web/weaviate.v1.Weaviate/Search", "/grpc-web/weaviate.v1.Weaviate/Aggregate")
 """The paths that take a query by POST."""
 
 WAKE_SECONDS = 0.25
-"""Python sees Ctrl-C only after a wait if the signal arrived just before it, and on Windows in any case."""
+"""The longest single wait in seconds, so that Ctrl-C is handled soon.
+
+Python handles Ctrl-C only after a wait ends if the signal arrived just before the wait, and always on Windows.
+"""
 
 _TIMER_SECONDS = 0.02
 
 _MAX_TIMEOUT = 10**9
-"""Seconds. Operating systems refuse to wait much longer."""
+"""The largest allowed timeout in seconds. Operating systems reject much longer timeouts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +58,7 @@ class Request:
 
     @property
     def is_free_read(self) -> bool:
-        """True for a repeatable read. It can be sent again without counting as a retry."""
+        """True for an idempotent read. If its pooled connection is dead, it is resent without counting as a retry."""
         return self.repeatable and (self.method in {"GET", "HEAD"} or self.template in QUERY_PATHS)
 
 
@@ -64,7 +67,8 @@ class Request:
 class Response:
     """An HTTP response with its whole body. The names of `headers` are lower-case.
 
-    `attempts` is the number of times that the request was sent. `note` is a sentence for the text of its error.
+    `attempts` is the number of times that the request was sent. `note` is a sentence to add to the error message if the
+    response is an error, such as why the request was not retried.
     """
 
     status_code: int
@@ -100,15 +104,18 @@ class Deadline:
 
     @property
     def is_over(self) -> bool:
-        """True at the end, and at the moment before it at which timers may wake up."""
+        """True if the deadline has passed or is less than 20 ms away, because timers may fire slightly early."""
         return self.at is not None and self.at - self.clock() < _TIMER_SECONDS
 
     def remaining(self) -> float | None:
-        """Return the seconds until the end, at least 0. None if there is no limit."""
+        """Return the seconds until the deadline, or 0 if it has passed. Return None if there is no deadline."""
         return None if self.at is None else max(0.0, self.at - self.clock())
 
     def within(self, seconds: float | None) -> float | None:
-        """Return the timeout for one wait of at most `seconds`. Raises `TimeoutError` after the end."""
+        """Return `seconds` or the time until the deadline, whichever is less.
+
+        Raises `TimeoutError` after the deadline.
+        """
         if self.at is None:
             return seconds
         left = self.at - self.clock()
@@ -125,7 +132,10 @@ def shortest(first: float | None, second: float | None) -> float | None:
 
 
 def short_waits(seconds: float | None) -> Iterator[float | None]:
-    """Split a timeout into short ones in the main thread, which handles Ctrl-C. None means no limit."""
+    """Yield short timeouts that add up to `seconds`, so that the main thread can handle Ctrl-C between waits.
+
+    In other threads, yield `seconds` once. None means no limit.
+    """
     if threading.current_thread() is threading.main_thread():
         while seconds is None or seconds > WAKE_SECONDS:
             yield WAKE_SECONDS
@@ -209,12 +219,13 @@ class ThreadTransport:
 
 @cache
 def keep_freed_memory() -> None:
-    """Let glibc keep the memory of large requests and responses for the next ones.
+    """Make glibc reuse the memory of large requests and responses, by allocating and freeing one 16 MiB block.
 
-    It returns larger blocks than any before to the system when they are freed, and the system clears each page before
-    it gives them out again. That takes a third of the CPU time of an import with vectors. Freeing one large block
-    raises the limit for the whole process. The block is never written to, so it takes no memory itself. Up to 32 MiB of
-    freed memory stay with the process.
+    glibc returns a freed block to the operating system if it is larger than any block freed before. The system then
+    clears each page before it is used again, which takes a third of the CPU time of an import with vectors.
+
+    Freeing one large block raises that threshold for the whole process. The block is never written to, so it takes no
+    memory itself. The process then keeps up to 32 MiB of freed memory.
     """
     with suppress(MemoryError):
         bytes(2**24)
@@ -232,7 +243,8 @@ def request_error(
 ) -> WeaviateConnectionError:
     """Create the exception for a request without a complete response.
 
-    `sent` is False if it did not leave. `secure_proxy` is the URL of a proxy that is reached by https.
+    `sent` is False if the request was certainly not sent. `secure_proxy` is the URL of a proxy that is reached by
+    https.
     """
     if "ssl" in sys.modules:
         from weaviate.connect.network import explain_tls_error
@@ -269,7 +281,8 @@ RequestsName: TypeAlias = Literal["ConnectionError", "ConnectTimeout", "ReadTime
 def connection_error(message: str, name: RequestsName, sent: bool = True) -> WeaviateConnectionError:
     """Create a `WeaviateConnectionError` or `WeaviateTimeoutError` that programs for the v3 client can catch.
 
-    They catch exceptions of requests. If requests is imported, the exception is also an instance of its class `name`.
+    Those programs catch the exceptions of the `requests` library. If that library is imported, the error is also an
+    instance of the class `name` in `requests.exceptions`.
     """
     exceptions = sys.modules.get("requests.exceptions")
     base = WeaviateConnectionError if name == "ConnectionError" else WeaviateTimeoutError

@@ -58,7 +58,7 @@ class _UserTransport:
         )
 
     def _error(self, request: Request, deadline: Deadline, error: Exception) -> WeaviateConnectionError:
-        """Translate a `RequestError` of the library."""
+        """Convert a `RequestError` of httpx2 or httpx to this package's connection error or timeout error."""
         library = sys.modules[self._library]
         sent = not isinstance(error, (library.ConnectTimeout, library.PoolTimeout, library.ConnectError))
         timeout = isinstance(error, library.TimeoutException)

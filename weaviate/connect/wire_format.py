@@ -19,12 +19,12 @@ if TYPE_CHECKING:
 
 DOUBLE, FLOAT = struct.Struct("<d"), struct.Struct("<f")
 VARINT, FIXED_64, SIZED, FIXED_32 = 0, 1, 2, 5
-"""The wire types: how the end of a field is found."""
+"""The protobuf wire types, which determine the length of a field's value. `SIZED` is length-delimited."""
 
 
 @lru_cache(8192, typed=True)  # most numbers are sizes, which come again
 def varint(number: int) -> bytes:
-    """Encode a number with 7 bits in each byte."""
+    """Encode an integer as a protobuf varint, which has 7 bits in each byte."""
     if 128 <= number < 16384:
         return (number >> 7 << 8 | number & 127 | 128).to_bytes(2, "little")
     if number < 0:
@@ -38,7 +38,7 @@ def varint(number: int) -> bytes:
 
 
 def read_varint(data: bytes, position: int) -> tuple[int, int]:
-    """Return a number, and the position behind it."""
+    """Decode the varint at `position`. Return its value and the position after it."""
     value = data[position]
     position += 1
     if value < 128:
@@ -59,7 +59,7 @@ def read_varint(data: bytes, position: int) -> tuple[int, int]:
 
 
 def skip(key: int, data: bytes, position: int) -> int:
-    """Return the position behind a field whose key was read."""
+    """Skip the value at `position`, which belongs to a field with the tag `key`. Return the position after it."""
     wire_type = key & 7
     if wire_type == VARINT:
         return read_varint(data, position)[1]
@@ -72,7 +72,10 @@ def skip(key: int, data: bytes, position: int) -> int:
 
 
 def entry_reader(read: Read, key_of_value: int, default: Any = None) -> Callable[[bytes, int, int], JsonObject]:
-    """Return the function that reads one entry of a map, as a dict."""
+    """Return a function that decodes one entry of a protobuf map as `{name: value}`.
+
+    `read` decodes the value, `key_of_value` is the tag of the value's field, and `default` replaces a missing value.
+    """
 
     def read_entry(data: bytes, position: int, end: int) -> JsonObject:
         name, value = "", default
@@ -90,7 +93,7 @@ def entry_reader(read: Read, key_of_value: int, default: Any = None) -> Callable
 
 
 def sized_reader(read: ReadMessage) -> Read:
-    """Return the function that reads a size, and then that many bytes with `read`."""
+    """Return a function that reads a length prefix, and then decodes that many bytes with `read`."""
 
     def read_sized(data: bytes, position: int) -> tuple[Any, int]:
         size = data[position]
@@ -106,12 +109,12 @@ def sized_reader(read: ReadMessage) -> Read:
 
 
 def bytes_between(data: bytes, start: int, end: int) -> bytes:
-    """Read bytes."""
+    """Return `data[start:end]`. This is the reader for fields of type bytes."""
     return data[start:end]
 
 
 def text_between(data: bytes, start: int, end: int) -> str:
-    """Read a string."""
+    """Decode `data[start:end]` as UTF-8. This is the reader for fields of type string."""
     return data[start:end].decode()
 
 
@@ -136,7 +139,7 @@ def encode_struct(value: Mapping[str, Any]) -> bytes:
 
 @lru_cache(4096)
 def _struct_entry(key: str, size: int) -> bytes:
-    """Return what stands before a value of this size in a struct."""
+    """Return the bytes that precede a value of `size` bytes in a `Struct` entry: the tags, the lengths and `key`."""
     name = key.encode()
     start = b"".join((b"\n", varint(len(name)), name, b"\x12", varint(size)))
     return b"".join((b"\n", varint(len(start) + size), start))
@@ -181,7 +184,7 @@ _JSON_WRITERS: dict[type, Write] = {
     list: _encode_json_list,
     dict: _encode_json_object,
 }
-"""How values of `google.protobuf.Value` are encoded, with the keys of their fields."""
+"""For each JSON type, the function that encodes a value as a `google.protobuf.Value`, including the field's tag."""
 
 
 def read_struct(data: bytes, position: int, end: int) -> JsonObject:
