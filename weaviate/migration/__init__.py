@@ -1,7 +1,18 @@
 """Schema changes that keep the data: `client.schema.diff` and `client.schema.apply`.
 
-`planning` compares a wanted schema with the server's and returns a plan. `plan_execution` carries it out.
+`planning` compares a wanted schema with the server's schema and returns a plan. `plan_execution` carries the plan out.
 Every delete is in `gate`.
+
+If the server can't make a change in place, the class is replaced. The modules use these terms for that:
+
+* The *source* is the class that has the objects at the start.
+* The *copy* is a new class with the wanted definition, such as `Article_v2`. It receives the converted objects.
+* The *switch* takes the source out of use. Usually, the name that programs use becomes an alias of the copy.
+* A *refill* is the switch without an alias: the class is deleted, created again, and filled from the copy.
+* The *successor* is the class that has the objects in the end: the copy, or the refilled class.
+* A *stray* class is a class that another program creates, usually by auto-schema, while the name is free.
+* The *checkpoint* is the state of the migration. It is stored on the server, so that a later run can resume.
+* A *mark* is a word in a class definition that shows that a migration created the class. See `_core/marks.py`.
 """
 
 from typing import TYPE_CHECKING

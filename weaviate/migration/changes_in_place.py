@@ -1,4 +1,4 @@
-"""Changes that need no copy: create a class, or change its settings and indexes."""
+"""Changes that need no copy: create a class, or change its settings and indexes in place."""
 
 from __future__ import annotations
 
@@ -33,11 +33,11 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-# Create classes, and change them by the calls that the server has.
+# Create classes, and change them through the server's schema endpoints.
 
 
 def create_without_references(wanted: JsonObject) -> Flow[None]:
-    """Create a class without its references, which may lead to classes that come later."""
+    """Create a class without its cross-reference properties, whose target classes may not exist yet."""
     definition = without_properties(omit(wanted, "vectorConfig"), reference_targets(wanted))
     if vectors := section(wanted, "vectorConfig"):
         definition["vectorConfig"] = {name: NEW_VECTOR | vector for name, vector in vectors.items()}
@@ -46,15 +46,17 @@ def create_without_references(wanted: JsonObject) -> Flow[None]:
 
 
 def change_by_calls(wanted: JsonObject, version: tuple[int, ...]) -> Flow[None]:
-    """Add the missing properties, and change the settings that the server can change."""
+    """Add the missing properties to a class, and update the settings that the server can change in place."""
     stored = yield from schema_calls.read_class(wanted["class"])
     name = stored["class"]
-    # Servers refuse an update of the class that has new properties, so these come first.
+    # The server rejects a class update that contains new properties, so the properties are added first.
+    # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/parser.go#L347-L349
     yield from schema_calls.add_properties(name, omit(properties_by_name(wanted), *properties_by_name(stored)).values())
     stored = yield from schema_calls.read_class(name)
     difference = compare_class(WantedClass(wanted, {}), stored, version)
     if difference.taking("call"):
-        # Old servers compare these two with what they have, where null is not the same as empty.
+        # Old servers compare `properties` and `moduleConfig` with the stored values, and distinguish null from empty.
+        # If the wanted value is empty, send the stored value back.
         definition = difference.definition | {"properties": difference.definition["properties"] or stored["properties"]}
         if not section(wanted, "moduleConfig") and "moduleConfig" in stored:
             definition["moduleConfig"] = stored["moduleConfig"]
@@ -62,7 +64,11 @@ def change_by_calls(wanted: JsonObject, version: tuple[int, ...]) -> Flow[None]:
 
 
 def check_settings(wanted: JsonObject, name: str, version: tuple[int, ...]) -> Flow[None]:
-    """Raise `MigrationError` if the server accepted settings without storing them. Each run would try again."""
+    """Raise `MigrationError` if the stored class `name` does not have the wanted settings.
+
+    The server accepts some settings without storing them. Without this check, every run would try the same change
+    again.
+    """
     expected = WantedClass(without_properties(wanted, reference_targets(wanted)), {})
     if left := compare_class(expected, (yield from schema_calls.read_class(name)), version).taking("call", "copy"):
         raise MigrationError(
@@ -71,12 +77,18 @@ def check_settings(wanted: JsonObject, name: str, version: tuple[int, ...]) -> F
 
 
 def without_default_compression(planned: JsonObject, stored: JsonObject) -> JsonObject:
-    """Return a definition that opts out of DEFAULT_QUANTIZATION where the server applied it against the plan."""
+    """Return the planned definition, with `skipDefaultQuantization` where the server added an unplanned compression.
+
+    A server with DEFAULT_QUANTIZATION compresses the vectors of each new class. `stored` is the class that the server
+    created from `planned`.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go#L306-L328
+    """
     vectors = vectors_by_name(planned)
     skip = {"skipDefaultQuantization": True}
     for name, _ in compressions(stored) - compressions(planned):
         index = section(vectors.get(name, {}), "vectorIndexConfig")
-        if index.keys() & {"bq", "hnsw"}:  # a new index has no such settings, and gets the server's default
+        # Only an index that was copied from the source has these keys. A new index keeps the server's default.
+        if index.keys() & {"bq", "hnsw"}:
             parts = {key: index[key] | skip for key in ("hnsw", "flat") if key in index}
             vectors[name] = vectors[name] | {"vectorIndexConfig": index | (parts or skip)}
     return planned if vectors == vectors_by_name(planned) else with_vectors(planned, vectors)
@@ -97,16 +109,25 @@ _REFUSALS = (400, 403, 404, 405, 422, 501)
 _POLL_SECONDS = 0.25
 
 _NO_PROPERTY = "_additional"
-"""A reserved name, which no property can have. Servers check their setting before they look for the property."""
+"""A reserved name that no property can have.
+
+A request to index this name changes nothing, and shows whether reindexing is enabled: the server checks
+RUNTIME_REINDEX_ENABLED before it looks up the property.
+https://github.com/weaviate/weaviate/blob/v1.40.0/adapters/handlers/rest/handlers_indexes_upsert.go#L242-L254
+"""
 
 _IDLE_POLLS = 240
-"""The number of polls for a change that the server has accepted, while it shows no work on it."""
+"""The maximum number of polls for an accepted index change while the server reports no work on that change."""
 
 
 def can_change_in_place(
     stored: JsonObject, wanted: JsonObject, version: tuple[int, ...]
 ) -> Flow[tuple[bool, tuple[str, ...]]]:
-    """Return whether the server gives a class the wanted indexes in place, and notes for the plan. Changes nothing."""
+    """Ask whether the server can give a class the wanted property indexes without a copy. Changes nothing.
+
+    Returns the answer, and notes to show in the plan. If the caller lacks the permission to ask, the answer is True,
+    with a note.
+    """
     name = stored["class"]
     if version < _FIRST_VERSION:
         return False, ()
@@ -128,7 +149,10 @@ def can_change_in_place(
 
 
 def change_indexes(name: str, wanted: JsonObject) -> Flow[str | None]:
-    """Give the properties of a class the wanted indexes. Return the first one that the server refuses to change."""
+    """Build and delete property indexes in place until the class has the wanted indexes.
+
+    Returns None on success. If the server rejects a change, stops and returns a description of that index.
+    """
     for old, new in _properties((yield from schema_calls.read_class(name)), wanted):
         key = old["name"]
         for index, body, result in _builds(old, new):
@@ -141,28 +165,36 @@ def change_indexes(name: str, wanted: JsonObject) -> Flow[str | None]:
 
 
 def _properties(stored: JsonObject, wanted: JsonObject) -> Iterator[tuple[JsonObject, JsonObject]]:
-    """Yield each stored property as it is, and as it should be."""
+    """Yield two definitions for each stored property: the current definition and the wanted definition."""
     properties = properties_by_name(wanted)
     for key, old in properties_by_name(stored).items():
         yield old, old | {setting: value for setting, value in properties.get(key, {}).items() if value is not None}
 
 
 def _builds(old: JsonObject, new: JsonObject) -> list[tuple[IndexName, JsonObject, JsonObject]]:
-    """Return the indexes to build, each with the body of its request and the settings that it leads to."""
+    """Return the indexes to build so that the property `old` becomes `new`.
+
+    Each item has the name of the index, the request body, and the settings that the property has after the build.
+    """
     tokenization = {"tokenization": new.get("tokenization")}
     builds: list[tuple[IndexName, JsonObject, JsonObject]] = [
         (index, {"tokenization": old.get("tokenization")} if index == "searchable" else {}, {flag: True})
         for index, flag in _FLAGS.items()
         if new.get(flag) and not old.get(flag)
     ]
-    if new.get("tokenization") != old.get("tokenization"):  # the searchable index takes the filterable one along
+    if new.get("tokenization") != old.get("tokenization"):
+        # When the server retokenizes the searchable index, it also retokenizes the filterable index.
         is_searchable = old.get("indexSearchable") or new.get("indexSearchable")
         builds.append(("searchable" if is_searchable else "filterable", tokenization, tokenization))
     return builds
 
 
 def _build(name: str, key: str, index: IndexName, body: JsonObject, result: JsonObject) -> Flow[str | None]:
-    """Build an index, or join the task of an interrupted run, and wait until queries use it."""
+    """Build an index of a property, and wait until the property has the settings in `result`.
+
+    If an interrupted run has started the same build, this function waits for that task. Returns None on success, or a
+    description of the index if the server rejects the request. Raises `MigrationError` if the build fails or stalls.
+    """
     title = f"the {index} index of {name}.{key}"
     response = yield from send_when_loaded(
         name, operations.schema_objects_index_upsert.build(name, key, index, body=body)

@@ -1,4 +1,7 @@
-"""The state of an unfinished copy. It is one object in a class of its own, so that any machine can continue."""
+"""Checkpoints: the stored state of an unfinished migration.
+
+A checkpoint is a single object in a separate class on the server, so that any machine can resume the migration.
+"""
 
 from __future__ import annotations
 
@@ -33,25 +36,30 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
 
-# Later versions recognize interrupted runs by the marks, and by the fields of the classes below.
+# The constants below and the fields of `CopyOrder` and `Checkpoint` are a stored format. Later versions of this client
+# need them to resume an interrupted run.
 REFILL_MARK = "Incomplete: `weaviate schema apply` is filling this class from its copy."
+"""The description that a class has while it is being refilled."""
 
 FILLED_AT = "filled at "
-"""Begins an identity that is a time. No name of a shard has a space."""
+"""The prefix of a class identity that is a timestamp. It can't be the start of a shard name, which has no spaces."""
 
 _INFERRED = "inferred later"
-"""Follows an identity that the run which filled the successor has not stored."""
+"""The second item of a class identity that a later run inferred, because the run that filled the class stored none."""
 
 FORMAT = 2
-"""Format 1, of version 0.3.0, has no number. Its copy has no mark, and its order lacks the source's definition."""
+"""The version of the checkpoint format.
+
+Version 0.3.0 wrote format 1, which has no `format` field and no `source_definition`. Its copies have no mark.
+"""
 
 
 class TakenOverError(MigrationError):
-    """Another run continues this migration."""
+    """Another run has taken over this migration, so this run must stop."""
 
 
 class IncompleteError(MigrationError):
-    """The server refused a class or objects, as it does while one of its nodes restarts."""
+    """The server rejected a new class or new objects. The error is retried, since a node may be restarting."""
 
     may_pass = True
 
@@ -63,8 +71,11 @@ SERVER_ERRORS = (UnexpectedStatusCodeException, WeaviateConnectionError, Incompl
 class CopyOrder:
     """The instructions for replacing one class.
 
-    The objects of `source` go to `copy`. Then `name` becomes an alias of the copy, or with `refills` a new class that
-    is filled from it. `request` is the digest of the wanted class.
+    The objects of the class `source` are copied to the class `copy`. Then `name` becomes an alias of the copy. If
+    `refills` is True, `name` becomes a new class instead, which is filled from the copy.
+
+    `request` is the digest of the wanted class, and `definition` is the definition of the copy. `kept_vectors` maps the
+    new name of each copied vector to its old name.
     """
 
     request: str
@@ -77,7 +88,7 @@ class CopyOrder:
     renames: dict[str, str]
     drops: list[str]
     source_definition: JsonObject = field(default_factory=dict[str, Any])
-    """The source as the plan saw it."""
+    """The definition of the source when the plan was made."""
 
     @property
     def successor(self) -> str:
@@ -86,11 +97,15 @@ class CopyOrder:
 
     @property
     def spare_alias(self) -> str:
-        """The name of an alias that exists only for a moment."""
+        """The name of a temporary alias, used to test alias permissions and to read a class that an alias hides."""
         return f"{self.copy}_migration_alias"
 
     def marked(self, definition: JsonObject) -> JsonObject:
-        """Return the copy or the successor with its marks. An alias that the user made does not become ours."""
+        """Return the definition of the copy or the successor, with the marks that show that a migration created it.
+
+        The class gets an alias mark only for an alias that a migration creates or has created, never for a user's
+        alias.
+        """
         name = definition["class"]
         alias = marked_alias(self.source_definition) or (self.name if self.name == self.source else None)
         marks = [copy_mark(self.request, name)] if name == self.copy else []
@@ -99,54 +114,60 @@ class CopyOrder:
         return with_marks(definition, marks)
 
     def is_copy(self, definition: JsonObject | None) -> bool:
-        """Return True if a class has the mark of this order."""
+        """Return True if a class definition has the mark that identifies it as the copy of this order."""
         return definition is not None and copy_mark(self.request, self.copy) in marks_of(definition)
 
 
 @dataclass(frozen=True)
 class Checkpoint:
-    """The progress of a copy, and the statuses to restore afterwards."""
+    """The progress of the migration of one class, and the shard and tenant statuses to restore afterwards."""
 
     order: CopyOrder
     shards: dict[str, str]
-    """The shards of a source without tenants at the start. Their names tell it from later classes of its name."""
+    """The status of each shard of the source at the start. Empty for a multi-tenant class.
+
+    Shard names are random, so they distinguish the source from a later class with the same name.
+    """
     phase: Literal["copy", "switch", "refill", "clean up"] = "copy"
     is_read_only: bool = False
+    """True if the migration may have made the source read-only."""
     is_source_gone: bool = False
     inactive_tenants: Sequence[str] = ()
+    """The tenants that the migration has activated, and has to deactivate at the end."""
     is_contended: bool = False
-    """True if another program was seen to replace objects."""
+    """True if the migration has seen another program overwrite objects."""
     refilled_to: Sequence[str] = ("", "")
-    """The tenant and the uuid of the last object that is back."""
+    """The cursor of the refill: the tenant and the uuid of the last object that was written back."""
     refilled_shards: Sequence[str] | None = None
-    """The result of `evidence.identify` for the successor. Version 0.4.0 stored only the shards after a refill."""
+    """The identity of the successor, as `evidence.identify` returns it.
+
+    Version 0.4.0 stored only shard names here, and only for a refill.
+    """
     read_only_shards: Sequence[str] = ()
     """The shards or tenants of the source that were read-only before the migration."""
     compressed: Sequence[str] = ()
-    """The tenants with a trained compression, or "" for the whole class."""
+    """The tenants whose trained compression the successor must get too. "" stands for a class without tenants."""
     has_deletes: bool = False
-    """True if another program was seen to delete objects."""
+    """True if the migration has seen another program delete objects."""
     doubt: str = ""
-    """A description of the writes of other programs while the class was missing or incomplete.
-
-    The name is part of the stored format.
-    """
+    """A description of what other programs wrote while the class was missing or incomplete, or "" for no writes."""
     keeps_source: bool = False
+    """True if the run that began the switch had the option `keep_old`."""
     format: int = FORMAT
 
 
 def checkpoint_class(name: str) -> str:
-    """Return the name of the class that holds the checkpoint of a class."""
+    """Return the name of the class that stores the checkpoint for the migration of the class `name`."""
     return f"{name}_migration"
 
 
 def has_checkpoint_class(name: str, catalog: Inventory) -> bool:
-    """Return True if a migration of this class has begun and not ended."""
+    """Return True if the class `name` has a checkpoint class, which means that its migration is unfinished."""
     return catalog.classes.get(checkpoint_class(name), {}).get("description") == CHECKPOINT_MARK
 
 
 def read_checkpoint(name: str, catalog: Inventory) -> Flow[Checkpoint | None]:
-    """Return the state of the unfinished migration of a class."""
+    """Return the checkpoint of the unfinished migration of a class, or None if no checkpoint is stored."""
     if not has_checkpoint_class(name, catalog) or (
         yield from schema_calls.is_half_created(checkpoint_class(name), catalog)
     ):
@@ -156,7 +177,11 @@ def read_checkpoint(name: str, catalog: Inventory) -> Flow[Checkpoint | None]:
 
 
 def is_source_in_use(checkpoint: Checkpoint, catalog: Inventory) -> Flow[bool]:
-    """Return True if programs still reach the old class. From the moment they don't, only the copy counts."""
+    """Return True if the name that programs use still leads to the original source class.
+
+    The result is False if the source was deleted or replaced by another class, or if the alias has moved. From then on,
+    the copy must not be updated from the source or discarded.
+    """
     order = checkpoint.order
     found = catalog.classes.get(order.source)
     if found is None or checkpoint.is_source_gone or catalog.resolve(order.name) != order.source:
@@ -169,13 +194,20 @@ def is_source_in_use(checkpoint: Checkpoint, catalog: Inventory) -> Flow[bool]:
 
 
 def has_shards(definition: JsonObject, shards: Collection[str]) -> Flow[bool]:
-    """Return True if a class has these shards, whose names are random. A class with tenants counts as having none."""
+    """Return True if a class has exactly these shard names. A multi-tenant class counts as having no shards.
+
+    Shard names are random, so a class that was deleted and created again has different names.
+    """
     found = {} if has_tenants(definition) else (yield from schema_calls.read_shards(definition["class"]))
     return set(found) == set(shards)
 
 
 def is_older_than_copy(found: JsonObject, copy: JsonObject) -> Flow[bool]:
-    """Tell a source with tenants from a class that a program created in its place: it had a copied object first."""
+    """Return True if the multi-tenant class `found` is the original source, and not a class created in its place.
+
+    The proof is an object that `found` had before the same object was written to `copy`. Only the first page of each
+    active tenant is read. The result is also True if those pages of the copy are empty.
+    """
     tenants, is_empty = (yield from schema_calls.read_tenants(found)), True
     for tenant in filter(None, (yield from schema_calls.active_tenants(copy))):
         if tenants.get(tenant, "HOT") != "HOT":
@@ -190,7 +222,10 @@ def is_older_than_copy(found: JsonObject, copy: JsonObject) -> Flow[bool]:
 
 
 class CheckpointKeeper:
-    """Stores the checkpoints of one run. The run that started last owns the migration, and earlier ones stop."""
+    """Reads and writes the checkpoint of one class for one run.
+
+    The run that started last owns the checkpoint. An earlier run raises `TakenOverError` at its next check.
+    """
 
     def __init__(self, name: str, state: Checkpoint) -> None:
         self.name = name
@@ -199,7 +234,7 @@ class CheckpointKeeper:
         self._owner = f"run {uuid4().hex}"
 
     def create(self, *, has_class: bool) -> Flow[None]:
-        """Store the first checkpoint."""
+        """Store the first checkpoint. Creates the checkpoint class too, unless `has_class` says that it exists."""
         name = self._class_name
         text = {"dataType": ["text"], "indexFilterable": False, "indexSearchable": False}
         properties = [{"name": "owner", **text}, {"name": "state", **text}]
@@ -220,7 +255,10 @@ class CheckpointKeeper:
             raise
 
     def take_over(self) -> Flow[None]:
-        """Become the owner. The state is read again, because the other run may have been alive until now."""
+        """Make this run the owner of an existing checkpoint.
+
+        The state is then read again, because the previous owner may have changed it since the plan was made.
+        """
         stored = yield from _read(self._class_name)
         yield from self._write({"owner": self._owner} | (_missing_identity(stored) if stored else {}))
         state = _decoded((yield from self.check())["state"])
@@ -229,14 +267,14 @@ class CheckpointKeeper:
         self.state = state
 
     def check(self) -> Flow[JsonObject]:
-        """Raise `TakenOverError` unless this run is the owner."""
+        """Raise `TakenOverError` unless this run owns the checkpoint. Return its stored properties."""
         stored = yield from _read(self._class_name)
         if stored is None or stored["properties"]["owner"] != self._owner:
             raise TakenOverError(f"another run has taken over the migration of {self.state.order.name}: let it finish")
         return section(stored, "properties")
 
     def save(self, **changes: Any) -> Flow[None]:
-        """Change fields of the checkpoint."""
+        """Check that this run is still the owner, then change fields of the checkpoint and store it."""
         yield from self.check()
         self.state = replace(self.state, **changes)
         yield from self._write({"state": _encoded(self.state)})
@@ -253,10 +291,13 @@ class CheckpointKeeper:
 
 
 def _missing_identity(stored: JsonObject) -> JsonObject:
-    """Return the state with an identity for the successor, if an earlier version has filled that and stored none.
+    """Return the update that adds the successor's identity to a checkpoint, or {} if no update is needed or possible.
 
-    The successor had its objects when the checkpoint was last written. The next write loses that time, so it has to
-    store it. After a run that saw writes of others, the time proves nothing: they may have replaced the class.
+    An earlier version of this client may have filled the successor without storing an identity. The successor had its
+    objects when the checkpoint was last written, so that timestamp can serve as the identity. The next write of the
+    checkpoint overwrites the timestamp, so that write has to store it.
+
+    If the earlier run saw writes of other programs, the timestamp proves nothing: they may have replaced the class.
     """
     state = _decoded(stored["properties"]["state"])
     is_filled = any(state.refilled_to) if state.order.refills else state.phase != "copy"
@@ -267,7 +308,7 @@ def _missing_identity(stored: JsonObject) -> JsonObject:
 
 
 def has_own_identity(state: Checkpoint) -> bool:
-    """Return True if the run that filled the successor has stored how to recognize it."""
+    """Return True if the run that filled the successor stored its identity, and no later run had to infer it."""
     return bool(state.refilled_shards) and _INFERRED not in (state.refilled_shards or ())
 
 

@@ -1,4 +1,4 @@
-"""Compare a wanted class with a stored one: the changes, what each takes, and the definition that results."""
+"""Compare a wanted class with a stored class, to find the changes, their costs, and the resulting definition."""
 
 from __future__ import annotations
 
@@ -45,7 +45,10 @@ _OPTIONAL = (
     | {"asyncConfig", "bm25", "description", "moduleConfig", "objectTtlConfig", "stopwordPresets"}
     | {"textAnalyzer", "vectorizer"}
 )
-"""Settings that servers report only if they are set. Any other that is missing is unknown to that version."""
+"""The settings that the server reports only if they are set.
+
+If any other setting is missing from a stored class, that version of the server does not support the setting.
+"""
 
 _FIXED_IN_INDEX = frozenset(
     {"bits", "cleanupIntervalSeconds", "distance", "efConstruction", "maxConnections", "multivector", "skip"}
@@ -57,7 +60,7 @@ _WITHOUT_LENGTH = frozenset({"boolean", "date", "int", "number"})
 
 
 class Mismatch(NamedTuple):
-    """A place at which a stored class is not as expected."""
+    """A setting, property or vector in which a stored class differs from the expected definition."""
 
     kind: Literal["value", "type", "unset", "missing property", "missing vector", "new property", "new vector"]
     place: str
@@ -74,7 +77,11 @@ class Mismatch(NamedTuple):
 
 @dataclass(frozen=True)
 class ClassDifference:
-    """The result of a comparison. `kept_vectors` has the old name for the new name of each vector that is copied."""
+    """The result of comparing a wanted class with a stored class.
+
+    `definition` is the stored class with all changes applied. `kept_vectors` maps the new name of each vector whose
+    values are copied to its old name.
+    """
 
     changes: tuple[SchemaChange, ...]
     obstacles: tuple[str, ...]
@@ -83,27 +90,28 @@ class ClassDifference:
     mismatches: tuple[Mismatch, ...]
 
     def taking(self, *costs: Cost) -> list[str]:
-        """Return the texts of the changes that take one of these."""
+        """Return the descriptions of the changes that have one of these costs, such as "copy"."""
         return [change.text for change in self.changes if change.takes in costs]
 
 
 def compare_class(
     wanted: WantedClass, stored: JsonObject, version: tuple[int, ...], *, in_place: bool = False
 ) -> ClassDifference:
-    """Compare the settings that `wanted` gives with those of a class on a server of this version.
+    """Compare a wanted class with a stored class. Settings that `wanted` omits keep their stored values.
 
-    `in_place` is True if the server can rebuild the indexes of properties.
+    `version` is the version of the server, which determines the cost of each change. `in_place` is True if the server
+    can rebuild property indexes without a copy.
     """
     return _ClassComparer(wanted, with_marks(stored, ()), version, in_place=in_place).compare()
 
 
 def mismatches(expected: JsonObject, stored: JsonObject) -> tuple[Mismatch, ...]:
-    """Return where a class differs from a definition that it should have."""
+    """Return the differences between a stored class and the definition that it is expected to have."""
     return compare_class(WantedClass(expected, {}), stored, ()).mismatches
 
 
 class _ClassComparer:
-    """Builds the new definition, and notes each change on the way."""
+    """Merges a wanted class into a stored class, and records each change with its cost."""
 
     def __init__(self, wanted: WantedClass, stored: JsonObject, version: tuple[int, ...], *, in_place: bool) -> None:
         self._in_place = in_place
@@ -143,15 +151,17 @@ class _ClassComparer:
             self._mismatches.append(mismatch)
 
     def _with_renamed_expiry(self, settings: JsonObject) -> JsonObject:
-        """Return the settings of a class with a time to live that follows the rename of its property."""
+        """Return class settings in which `objectTtlConfig.deleteOn` has the new name, if its property is renamed."""
         ttl = section(settings, "objectTtlConfig")
         name = self._wanted.renames.get(ttl.get("deleteOn", ""))
         return settings if name is None else settings | {"objectTtlConfig": ttl | {"deleteOn": name}}
 
     def _since(self, *version: int) -> Cost:
+        """Return the cost of a change that servers can make in place in `version` and later."""
         return "call" if self._version >= version else "copy"
 
     def _wrong_renames(self) -> Iterator[str]:
+        """Yield an obstacle for each rename whose old or new property does not exist."""
         for old, name in self._wanted.renames.items():
             new = ".".join([*old.split(".")[:-1], name])
             is_unnamed_vector = old == "vector" and UNNAMED in vectors_by_name(self._stored)
@@ -161,13 +171,17 @@ class _ClassComparer:
                 yield f"there is no {old} to rename: the class has {', '.join(properties_by_name(self._stored))}"
 
     def _settings(self, owner: str, old: JsonObject, new: JsonObject, cost: _CostOf, parents: _Path = ()) -> JsonObject:
-        """Return the old settings with the new ones in their place."""
+        """Merge the settings `new` into `old` recursively, record each change, and return the result.
+
+        `owner` names the property or vector that has the settings, and is "" for the class. `cost` returns the cost of
+        a change. `parents` is the path of keys that leads to these settings.
+        """
         result = dict(old)
         for key, value in new.items():
             path, before = (*parents, key), old.get(key)
             if value is None or key in COMPUTED_SETTINGS or _is_same(before, value):
                 continue
-            if key == "skipDefaultQuantization" and before:  # it only matters when a class is created
+            if key == "skipDefaultQuantization" and before:  # this setting only matters when a class is created
                 continue
             name = ".".join(path) + (f" of {owner}" if owner else "")
             if key not in old and _OPTIONAL.isdisjoint(path):
@@ -186,11 +200,13 @@ class _ClassComparer:
     def _class_cost(self, path: _Path, old: Any, new: Any) -> Cost:
         if path[0] == "moduleConfig":
             return self._since(1, 28) if path[1].startswith(("generative-", "reranker-")) else "copy"
-        if path == ("replicationConfig", "factor"):  # older servers only add replicas, newer ones never do
+        if path == ("replicationConfig", "factor"):
+            # Before 1.32, an update can only raise the factor. In 1.32 and later, an update can only lower it.
             return "call" if (new > old) == (self._version < (1, 32)) else "copy"
         return "copy" if path[0] == "shardingConfig" or path[-1] in _INDEX_FLAGS else "call"
 
     def _properties(self, stored: JsonObject, wanted: JsonObject, prefix: str) -> list[JsonObject]:
+        """Return the merged properties of a class or an object property. `prefix` is "" or a path like "details."."""
         old, new = properties_by_name(stored), properties_by_name(wanted)
         result: dict[str, JsonObject] = {}
         for name, item in old.items():
@@ -214,7 +230,10 @@ class _ClassComparer:
         return list(result.values())
 
     def _keeps(self, path: str, title: str) -> bool:
-        """Decide about a property or a vector that the wanted class lacks."""
+        """Return True to keep a stored property or vector that the wanted class omits, or False if the user drops it.
+
+        Either decision is recorded as a change.
+        """
         if path in self._wanted.drops:
             self._note(f"drop {title} with its values", "copy")
             return False
@@ -239,16 +258,22 @@ class _ClassComparer:
         return result
 
     def _can_index_in_place(self, old: JsonObject, new: JsonObject) -> bool:
-        """Return False if a property has no index to change, or if its first one would break the class."""
+        """Return True if the server can safely change the indexes of a property in place.
+
+        That is the case if the property already has an index. A first index is only safe if the class settings don't
+        require a null-state index or a length index for the property.
+        """
         if _has_index(old):
             return True
-        # Servers don't create the indexes for null and length with the first index: see `server_faults.FIRST_INDEX`.
+        # The server does not create the null-state and length indexes along with a property's first index, and later
+        # writes fail. A copy avoids that. See `server_faults.FIRST_INDEX`.
         # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard_init_properties.go#L103-L105
         settings = section(self._stored, "invertedIndexConfig")
         needs_length = settings.get("indexPropertyLength") and old["dataType"][0] not in _WITHOUT_LENGTH
         return _has_index(new) and not settings.get("indexNullState") and not needs_length
 
     def _property_cost(self, path: _Path, _old: Any, _new: Any, *, in_place: bool) -> Cost:
+        """Return the cost of changing a property setting. Also record a module whose input this change affects."""
         if in_place and path[0] in _PROPERTY_INDEXES:
             return "call"
         if path[0] == "moduleConfig":
@@ -286,7 +311,7 @@ class _ClassComparer:
         return result
 
     def _new_vector_name(self, name: str, old: Mapping[str, JsonObject], new: Mapping[str, JsonObject]) -> str:
-        """Return which of the wanted vectors takes the values of a stored one."""
+        """Return the name that the stored vector `name` has after the migration."""
         path, added = name or "vector", [each for each in new if each not in old]
         if name in new or path in self._wanted.drops:
             return name
@@ -300,6 +325,7 @@ class _ClassComparer:
         return "default" if "default" in added else next(iter(added), name)
 
     def _vector(self, name: str, new_name: str, old: JsonObject, new: JsonObject) -> JsonObject:
+        """Return the merged definition of a vector, and record the vector as kept if its values can be copied."""
         title, module = vector_title(new_name), module_of(old)
         before = {"vectorizer": {module: self._with_new_names(module_settings(old))}}
         after = {"vectorizer": new.get("vectorizer") or before["vectorizer"]}
@@ -316,7 +342,7 @@ class _ClassComparer:
         return self._index(title, old, new) | after
 
     def _with_new_names(self, settings: JsonObject) -> JsonObject:
-        """Return the settings of a vectorizer, whose lists of properties follow renames and drops."""
+        """Return the settings of a vectorizer, with renames and drops applied to its lists of property names."""
         renames, drops = self._wanted.renames, self._wanted.drops
         lists = [key for key, value in settings.items() if value and (key == "properties" or key.endswith("Fields"))]
         return settings | {
@@ -352,7 +378,7 @@ def _index_cost(kind: str | None, path: _Path, _old: Any, new: Any) -> Cost:
 
 
 def vector_title(name: str) -> str:
-    """Return what a plan calls a vector."""
+    """Return the name of a vector for messages: "the vector image", or "the vector" for the unnamed vector."""
     return f"the vector {name}".strip()
 
 
@@ -366,7 +392,10 @@ def _without_modules(definition: JsonObject, names: set[str]) -> JsonObject:
 
 
 def _without_replaced_modules(old: JsonObject, new: JsonObject) -> JsonObject:
-    """Return the old settings without the modules that others replace. A class has one of each of these kinds."""
+    """Return the old class settings without a generative or reranker module that the new settings replace.
+
+    A class can have only one module of each of these two kinds.
+    """
     wanted = section(new, "moduleConfig")
     kinds = tuple(kind for kind in ("generative-", "reranker-") if any(name.startswith(kind) for name in wanted))
     replaced = {name for name in section(old, "moduleConfig") if name.startswith(kinds) and name not in wanted}
@@ -374,7 +403,10 @@ def _without_replaced_modules(old: JsonObject, new: JsonObject) -> JsonObject:
 
 
 def _without_preset_stopwords(old: JsonObject, new: JsonObject) -> JsonObject:
-    """Return the new settings without added stop words that the preset has, as the server stores them."""
+    """Return the new class settings without the `stopwords.additions` that are already in the preset.
+
+    The server removes these words when it stores a class, so they would otherwise always count as a difference.
+    """
     before, after = (section(section(each, "invertedIndexConfig"), "stopwords") for each in (old, new))
     if not after.get("additions") or after["additions"] == before.get("additions"):
         return new
@@ -384,7 +416,7 @@ def _without_preset_stopwords(old: JsonObject, new: JsonObject) -> JsonObject:
 
 
 def _is_same(stored: Any, wanted: Any) -> bool:
-    if isinstance(stored, float) and isinstance(wanted, float):  # some settings have 32 bits
+    if isinstance(stored, float) and isinstance(wanted, float):  # the server stores some settings as 32-bit floats
         return math.isclose(stored, wanted, rel_tol=1e-6)
     return wanted in (False, "", []) if stored is None else cast("bool", stored == wanted)
 

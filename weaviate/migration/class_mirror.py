@@ -33,15 +33,20 @@ if TYPE_CHECKING:
 _MOST_FAILURES = 10_000
 
 _MOST_REFUSALS = 100
-"""If the server refuses so many objects of a page, the cause is not in them: a vectorizer may lack its key."""
+"""The number of rejected objects in one page at which the copy stops early.
+
+With this many rejections, the cause is probably not in the objects. For example, a vectorizer may lack its API key.
+"""
 
 
 class ClassMirror:
-    """Copies what is new or changed, and deletes what is gone. `writes` counts what changed after the first round.
+    """Synchronizes the copy with the source in rounds: copies new and changed objects, and removes deleted objects.
 
-    Times can't tell what is copied: an object may change between the read and the write of its copy. So the first round
-    of a run compares contents, and remembers the fingerprints of each object and of its verified copy. Later rounds
-    read both classes without vectors.
+    `writes` counts the changes that other programs made to the source after the first round.
+
+    Timestamps can't show whether a copy is up to date, because an object may change after it was read and before its
+    copy is written. So the first round of a run compares the full contents, and keeps the fingerprints of each object
+    and of its verified copy. Later rounds read both classes without vectors, and compare fingerprints.
     """
 
     def __init__(self, keeper: CheckpointKeeper, gate: Gate, patience: Patience, bar: ProgressBar) -> None:
@@ -53,12 +58,17 @@ class ClassMirror:
         self._order = keeper.state.order
         self._converter = ObjectConverter({}, {}, {}, {})
         self._verified: dict[str | None, dict[str, tuple[int | None, int | None]]] = {}
+        """The fingerprints of each original and its verified copy, by tenant and uuid."""
         self._failed: dict[tuple[str | None, str], str] = {}
         self._stopped_at: dict[str | None, str] = {}
-        """The uuid after which a first round goes on when the server is back."""
+        """The cursor of each tenant whose first round is unfinished. The round resumes there after an outage."""
 
     def catch_up(self, title: str) -> Flow[int]:
-        """Run a round, and return the number of changes. Raises `MigrationError` for objects that can't be copied."""
+        """Run one round of synchronization, and return the number of objects that were new, changed or deleted.
+
+        A result of 0 means that the copy was already up to date. `title` labels the progress bar. Raises
+        `MigrationError` if objects can't be copied.
+        """
         changes = 0
         with self._bar(f"{self._order.name}: {title}") as advance:
             for tenant in (yield from self.follow_schema()):
@@ -67,19 +77,23 @@ class ClassMirror:
                 except UnexpectedStatusCodeException:
                     if tenant in (yield from schema_calls.active_tenants(self._converter.old)):
                         raise
-                    changes += 1  # it was removed or deactivated just now, which the next round sees
+                    changes += 1  # the tenant was just removed or deactivated, so another round is needed
         _raise_failures(self._order, self._failed)
         return changes
 
     def is_source_read_only(self, version: tuple[int, ...]) -> Flow[bool]:
-        """Return True if the source has the tenants of the last round, and takes no writes."""
+        """Return True if the source is read-only, and its active tenants are exactly those that were copied."""
         tenants = yield from schema_calls.active_tenants(self._converter.old)
         return set(tenants) == self._verified.keys() and (
             yield from shard_states.is_read_only(self._converter.old, version)
         )
 
     def follow_schema(self) -> Flow[list[str | None]]:
-        """Give the copy the properties and tenants of the source. All stay active: only so they can be read-only."""
+        """Give the copy the current properties and tenants of the source, and return the tenants.
+
+        The result is `[None]` for a class without tenants. All tenants are activated and stay active, because only an
+        active tenant can be made read-only.
+        """
         yield from self._follow_properties()
         source, copy = self._converter.old, self._converter.new
         if not has_tenants(source):
@@ -99,11 +113,12 @@ class ClassMirror:
         self._converter = ObjectConverter(source, copy, order.kept_vectors, order.renames, order.drops)
 
     def _follow_objects(self, tenant: str | None, advance: Callable[[int], None]) -> Flow[int]:
+        """Synchronize the objects of one tenant, or of a class without tenants. Return the number of changes."""
         if tenant not in self._verified:
             self._verified[tenant], self._stopped_at[tenant] = {}, ""
         is_first, known, after = tenant in self._stopped_at, self._verified[tenant], self._stopped_at.get(tenant, "")
         source, copy = ObjectAccess(self._converter.old, tenant, after), ObjectAccess(self._converter.new, tenant)
-        changes = int(after != "")  # half a round proves nothing
+        changes = int(after != "")  # a resumed round skips objects, so it must not report "no changes"
         while pairs := (yield from source.next_pairs(copy, vectors=is_first)):
             originals, copies = pairs.originals, pairs.copies
             changed = [
@@ -125,7 +140,7 @@ class ClassMirror:
                 self._stopped_at[tenant] = pairs.last
                 self._patience.saw_response()
             if pairs.is_end and not self._keeper.state.is_read_only:
-                break  # while a program adds ascending uuids, no page is empty
+                break  # don't wait for an empty page: a writer of ascending uuids could add objects forever
         self._stopped_at.pop(tenant, None)
         return changes
 
@@ -142,6 +157,7 @@ class ClassMirror:
     def _copy(
         self, originals: Mapping[str, JsonObject], copies: dict[str, JsonObject], tenant: str | None
     ) -> Flow[None]:
+        """Convert the originals, write each that differs from its copy, and record the fingerprints or failures."""
         names = properties_by_name(self._converter.old).keys()
         if any(section(item, "properties").keys() - names for item in originals.values()):
             yield from self._follow_properties()
@@ -161,7 +177,11 @@ class ClassMirror:
     def _write(
         self, copy: ObjectAccess, objects: Mapping[str, ObjectContent]
     ) -> Flow[tuple[dict[str, JsonObject], dict[str, str]]]:
-        """`write_verified`, with waits for a provider's rate limit. They start anew whenever an object gets through."""
+        """Write and verify objects. Back off and retry after a transient error, such as a provider's rate limit.
+
+        The count of retries is reset whenever an object is stored. Returns the stored objects, and the reason for each
+        object that failed.
+        """
         written, refused, attempts = dict[str, "JsonObject"](), dict[str, str](), Attempts()
         waiting = list(objects)
         while True:
@@ -178,7 +198,10 @@ class ClassMirror:
 
 
 def try_conversion(order: CopyOrder) -> Flow[None]:
-    """Raise `MigrationError` for the values of active tenants that don't fit the new class. Writes nothing."""
+    """Convert all objects of the source as a dry run, and raise `MigrationError` for values that can't be converted.
+
+    Inactive tenants are skipped. Nothing is written.
+    """
     converter = ObjectConverter(order.source_definition, order.definition, {}, order.renames, order.drops)
     failed: dict[tuple[str | None, str], str] = {}
     for tenant in (yield from schema_calls.active_tenants(converter.old)):
@@ -188,12 +211,15 @@ def try_conversion(order: CopyOrder) -> Flow[None]:
             if len(failed) >= _MOST_FAILURES:
                 _raise_failures(order, failed, "at least ")
             if len(page) < source.limit:
-                break  # while a program adds ascending uuids, no page is empty
+                break  # don't wait for an empty page: a writer of ascending uuids could add objects forever
     _raise_failures(order, failed)
 
 
 def activate_tenants(definition: JsonObject, keeper: CheckpointKeeper) -> Flow[list[str]]:
-    """Make all tenants of a class active until the end of the migration, and return them."""
+    """Activate all tenants of a class, and return their names.
+
+    The inactive tenants are first recorded in the checkpoint, so that the end of the migration can deactivate them.
+    """
     tenants = yield from schema_calls.read_tenants(definition)
     if inactive := {name for name, status in tenants.items() if status != "HOT"}:
         yield from keeper.save(inactive_tenants=sorted({*inactive, *keeper.state.inactive_tenants}))
@@ -202,7 +228,7 @@ def activate_tenants(definition: JsonObject, keeper: CheckpointKeeper) -> Flow[l
 
 
 def adopt_properties(source: JsonObject, order: CopyOrder) -> Flow[JsonObject]:
-    """Add the properties to the copy that were added to the source after the plan. Return the copy's definition."""
+    """Add the properties that the source has gained since the plan to the copy. Return the copy's definition."""
     copy = yield from schema_calls.read_class(order.copy)
     known = {*properties_by_name(copy), *order.renames, *order.drops}
     if added := [item for name, item in properties_by_name(source).items() if name not in known]:

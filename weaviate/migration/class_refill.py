@@ -1,7 +1,8 @@
-"""Fill a class that was created again from its copy, while other programs write to it.
+"""Refill a recreated class from its copy, while other programs may write to the class.
 
-What these write is newer than the copy, so only missing objects are written. The position is saved after each page, so
-that a later run does not bring back what was deleted behind it. At the end, both classes are compared.
+An object that another program writes is newer than its copy, so the refill writes only missing objects. The cursor is
+saved after each page. A resumed run therefore does not restore objects that were refilled and then deleted. At the end,
+the class is compared with the copy.
 """
 
 from __future__ import annotations
@@ -34,11 +35,14 @@ if TYPE_CHECKING:
 _REQUESTS_AT_ONCE = 4
 
 _IDENTIFYING_PAGES = 10
-"""The objects of this number of pages identify a class with tenants, as long as one of them is not replaced."""
+"""The number of pages, at the start of a refill, that update the stored identity of a multi-tenant class.
+
+The identity stays valid as long as at least one object of these pages has not been replaced.
+"""
 
 
 class ClassRefill:
-    """Brings the objects of the copy, which has this definition, back under the name of the class."""
+    """Writes the objects of the copy back to the recreated class. `copy` is the definition of the copy."""
 
     def __init__(self, patience: Patience, keeper: CheckpointKeeper, copy: JsonObject, replicas: Replicas) -> None:
         self._patience = patience
@@ -49,11 +53,14 @@ class ClassRefill:
         self._references = reference_targets(copy)
         self._replicas = replicas
         self._earlier: dict[tuple[str | None, str], int | None] = {}
-        """The fingerprints of the objects that were there before this run, which can't have replaced them."""
+        """The fingerprints of the objects that the class had before this run, by tenant and uuid.
+
+        This run does not overwrite these objects, so a difference from the copy is not a lost write.
+        """
         self._pages = 0
 
     def run(self, advance: Callable[[int], None]) -> Flow[None]:
-        """Write all objects that are not back yet."""
+        """Write the objects of the copy that the recreated class still lacks. `advance` receives each page's size."""
         yield from self._prepare()
         if self._keeper.state.phase == "clean up":
             return
@@ -64,7 +71,11 @@ class ClassRefill:
                 yield from self._fill_tenant(tenant, advance)
 
     def compare(self) -> Flow[None]:
-        """Compare the filled class with the copy on all replicas, and note writes of others for the gate."""
+        """Compare the refilled class with the copy, after repairing its replicas.
+
+        If other programs made writes that the refill may have lost or undone, they are recorded in the checkpoint. The
+        gate then keeps the copy.
+        """
         target, writes = (yield from self._read_target()), Writes()
         if self._keeper.state.phase == "refill" and (unplanned := unplanned_settings(self._order, target)):
             raise MigrationError(
@@ -85,19 +96,19 @@ class ClassRefill:
         yield from self._read_target()
 
     def _prepare(self) -> Flow[None]:
-        """Give the new class its tenants and named vectors, and see what it has already."""
+        """Give the recreated class its tenants and named vectors, and record the objects that it already has."""
         tenants = yield from activate_tenants(self._copy, self._keeper)
         if self._keeper.state.phase == "switch":
             yield from schema_calls.add_vectors(self._order.name, self._copy)
             yield from schema_calls.set_tenants(self._target, tenants, "HOT")
             yield from self._keeper.save(phase="refill", is_source_gone=True)
         target = yield from self._read_target()
-        with suppress(ReplicaError):  # the class is filled in any case, and `compare` reports this
+        with suppress(ReplicaError):  # fill the class anyway: `compare` reports replicas that differ
             yield from self._replicas.repair(target)
         if not has_tenants(target) and self._is_at_start:
             yield from self._keeper.save(refilled_shards=(yield from identify(target)))
         if (yield from schema_calls.may_have_several_nodes()):
-            return  # there, any earlier write is the sign of others that were lost
+            return  # on a cluster, an earlier write suggests that other writes were lost, so it must be counted
         for tenant in (yield from schema_calls.active_tenants(target)):
             access = ObjectAccess(target, tenant)
             while page := (yield from access.next_page(vectors=False)):
@@ -105,11 +116,15 @@ class ClassRefill:
 
     @property
     def _is_at_start(self) -> bool:
-        """True if no object counts as back, so that whatever class has the name will get them all."""
+        """True if the refill has not saved a cursor yet, so the class that now has the name will get every object."""
         return self._keeper.state.phase == "refill" and not any(self._keeper.state.refilled_to)
 
     def _read_target(self) -> Flow[JsonObject]:
-        """Go back to the switch if someone deleted the half-filled class, as its objects would be missing."""
+        """Return the definition of the class that is being refilled.
+
+        If someone has deleted or replaced that class, the objects written so far are gone. This method then resets the
+        checkpoint to the switch and raises `MigrationError`, so that the next run starts the refill over.
+        """
         order = self._order
         found = (yield from read_inventory()).classes.get(order.name)
         if found is None or (found.get("description") != REFILL_MARK and self._keeper.state.phase != "clean up"):
@@ -121,6 +136,7 @@ class ClassRefill:
         return found
 
     def _count_writes(self, target: ObjectAccess, writes: Writes) -> Flow[None]:
+        """Add to `writes` the objects that are new, changed or missing in `target`, compared with the copy."""
         copy = ObjectAccess(self._copy, target.tenant)
         while pairs := (yield from copy.next_pairs(target, vectors=True)):
             contents = {uuid: copy.content(item) for uuid, item in pairs.originals.items()}
@@ -131,10 +147,10 @@ class ClassRefill:
                     writes.changed += 1
             writes.added += len(pairs.surplus)
             if pairs.is_end and not pairs.originals:
-                break  # while a program adds ascending uuids, no page is empty
+                break  # don't wait for an empty page: a writer of ascending uuids could add objects forever
 
     def _fill_tenant(self, tenant: str, advance: Callable[[int], None]) -> Flow[None]:
-        """Fill a tenant, which other programs may remove or deactivate at any time."""
+        """Refill one tenant. Skip the tenant if another program removes it, and reactivate it if it is deactivated."""
         try:
             yield from self._fill(tenant, advance)
             yield from self._link_within(tenant)
@@ -158,6 +174,7 @@ class ClassRefill:
             advance(len(page))
 
     def _save_position(self, target: ObjectAccess, page: Collection[str]) -> Flow[None]:
+        """Save the cursor after a page. The first pages of a multi-tenant class also update the class's identity."""
         identity, self._pages = self._keeper.state.refilled_shards, self._pages + 1
         is_due = target.tenant is not None and self._pages <= _IDENTIFYING_PAGES
         if is_due and (self._is_at_start or (yield from is_identified(self._target, identity))):
@@ -173,7 +190,8 @@ class ClassRefill:
         if newer and not self._keeper.state.is_contended:
             yield from self._keeper.save(is_contended=True)
         if self._keeper.state.is_contended:
-            # A batch would replace what was written since the read above. Single requests are slower, but don't.
+            # A batch would overwrite objects that other programs wrote since the read above. Single creates are
+            # slower, but never overwrite.
             requests = [target.create(uuid, content) for uuid, content in missing.items()]
             created = yield from concurrently(requests, _REQUESTS_AT_ONCE)
             newer |= {uuid for uuid, is_created in zip(missing, created, strict=True) if not is_created}
@@ -184,7 +202,10 @@ class ClassRefill:
             self._check(target, (yield from target.link(objects, stored)))
 
     def _link_within(self, tenant: str) -> Flow[None]:
-        """Add the references between the objects of a tenant that were refused, because their target was not back."""
+        """Add the cross-references between objects of a refilled tenant that the first pass left out.
+
+        In a multi-tenant class, the server rejects a reference whose target has not been written back yet.
+        """
         if self._order.name not in referred_classes(self._copy):
             return
         copy, target = ObjectAccess(self._copy, tenant), ObjectAccess(self._target, tenant)

@@ -1,6 +1,7 @@
-"""Replace a class by a changed one with the same objects: `copy`, `freeze`, `switch`, and `clean_up`.
+"""Replace a class with a changed class that has the same objects.
 
-Each step can be repeated, and what it is about to do is in the checkpoint before it does it.
+The steps are `copy`, `freeze`, `switch` and `clean_up`. Each step is idempotent, and saves what it is about to do in
+the checkpoint first, so that a later run can resume after a crash.
 """
 
 from __future__ import annotations
@@ -46,20 +47,23 @@ _ROUNDS = 10
 _REPAIRS = 2
 
 _FEW_CHANGES = 1_000
-"""A round with at most this number of changes is short enough to refuse writes for the next."""
+"""The number of changes in a round at or below which the next round is short enough to run with writes blocked."""
 
 _SETTLE_SECONDS = 0.2
-"""The time for writes that the server had begun when a class became read-only."""
+"""The pause after a class becomes read-only, so that writes in flight can finish."""
 
 _WATCH_SECONDS = 2.0
-"""The time to look for writers before and after a refill, on top of the time that copying takes."""
+"""The extra time to watch for writes of other programs, once before and once after a refill."""
 
 _Condition: TypeAlias = Literal["writable", "read-only", "switching", "incomplete", "complete", "unknown"]
-"""The state of the class for other programs, as far as the server has confirmed it."""
+"""The state of the class as other programs see it, as far as the server has confirmed that state."""
 
 
 class ClassReplacement:
-    """Carries out the order of a checkpoint. `bar` shows a progress bar with a title."""
+    """Runs the steps that replace one class, following the `CopyOrder` in its checkpoint.
+
+    `bar` creates a progress bar for a title.
+    """
 
     def __init__(
         self,
@@ -87,11 +91,15 @@ class ClassReplacement:
 
     @property
     def is_in_use(self) -> bool:
-        """True until the switch begins."""
+        """True while programs still use the source, which is until the switch begins."""
         return self._condition in {"writable", "read-only"}
 
     def upgrade_checkpoint(self) -> Flow[None]:
-        """Give the copy of a checkpoint in format 1 its mark, if it is that copy."""
+        """Upgrade a checkpoint of version 0.3.0 to the current format.
+
+        That version did not mark its copies. The class with the copy's name gets the mark if it is recognized as the
+        copy.
+        """
         order, state = self.order, self._keeper.state
         if state.format == FORMAT:
             return
@@ -104,9 +112,12 @@ class ClassReplacement:
         yield from self._keeper.save(format=FORMAT, read_only_shards=read_only)
 
     def copy(self) -> Flow[None]:
-        """Copy while other programs write, until few changes are left or their number stops falling."""
+        """Copy the objects while the source stays writable.
+
+        Catch-up rounds follow until a round finds few changes, or no longer halves the number of changes.
+        """
         order, mirror = self.order, self._mirror
-        if self._keeper.state.phase == "switch":  # the run that was interrupted may have sent its delete
+        if self._keeper.state.phase == "switch":  # the interrupted run may have sent the delete of the source
             yield from mirror.catch_up("compare")
             yield from self._gate.check_classes()
         yield from self._allow_writes()
@@ -125,25 +136,27 @@ class ClassReplacement:
                 break
 
     def look_for_writers(self) -> Flow[None]:
-        """Stop before a refill, while the class still takes writes, if other programs are at work."""
+        """Watch the writable source before a refill, and raise `MigrationError` for writes that a refill could lose."""
         if self.order.refills and self._watches:
             yield Pause(_WATCH_SECONDS)
             yield from self._mirror.catch_up("look for writers")
             yield from self._gate.check_writers(self._mirror)
 
     def freeze(self) -> Flow[None]:
-        """Make the source read-only, and catch up until the gate opens."""
+        """Make the source read-only, and synchronize the copy until the gate has verified that both are equal."""
         repairs, is_in_process = 0, self._connection.is_in_process
         for number in range(_ROUNDS):
             yield from self._refuse_writes()
             if not is_in_process and (number or self._keeper.state.is_contended):
                 yield Pause(_SETTLE_SECONDS)
-            # A local file forgets that it is read-only whenever it is opened again. Its lock keeps others out.
+            # Local mode loses the read-only status whenever its file is reopened. The file's lock keeps other programs
+            # out, so the last round does not require that status.
             is_alone = is_in_process and number == _ROUNDS - 1
             try:
                 if (yield from self._gate.prove(self._mirror, self._replicas, is_alone=is_alone)):
                     return
-            except ReplicaError:  # the last writes may have missed a replica, which takes no repair while read-only
+            except ReplicaError:
+                # The last writes may have missed a replica. A read-only replica can't be repaired, so allow writes.
                 if (repairs := repairs + 1) > _REPAIRS:
                     raise
                 yield from self._allow_writes()
@@ -151,7 +164,10 @@ class ClassReplacement:
         raise self._restless()
 
     def switch(self) -> Flow[None]:
-        """Take the frozen source out of use, and give its name to the complete successor. Continues after an error."""
+        """Take the read-only source out of use, give its name to the successor, and refill the successor if needed.
+
+        After an error, calling this method again resumes the switch.
+        """
         if self.is_in_use:
             yield from self._switch.check_room()
         if self.is_in_use or (self._condition == "switching" and (yield from self._is_source_in_use())):
@@ -160,13 +176,17 @@ class ClassReplacement:
             try:
                 yield from self._switch.begin(copy)
             except UnexpectedStatusCodeException as error:
-                # Without a clear refusal, the server may still delete the class, and with it any later write.
+                # After a 5xx status, the server may still delete the class. The class must then stay read-only,
+                # because any later write would be deleted with it.
                 self._condition = condition if error.status_code < 500 else "switching"
                 raise
         yield from self.finish_switch()
 
     def _pass_gate(self) -> Flow[JsonObject]:
-        """Note the switch in the checkpoint, check that the gate is still open, and return the copy."""
+        """Record the switch in the checkpoint, check that the copy is still verified, and return the copy's definition.
+
+        If the verification no longer holds, the source is frozen and compared again.
+        """
         for _ in range(_ROUNDS):
             copy = yield from self._gate.check_classes()
             identity = None if self.order.refills else self._gate.copy_identity
@@ -178,7 +198,7 @@ class ClassReplacement:
         raise self._restless()
 
     def finish_switch(self) -> Flow[None]:
-        """Go on from the moment at which the source went out of use."""
+        """Complete a switch whose source is out of use: give the successor its name, and refill it if needed."""
         self._condition = "complete" if self._keeper.state.phase == "clean up" else "incomplete"
         if self._keeper.state.phase == "switch":
             yield from self._switch.finish()
@@ -190,11 +210,15 @@ class ClassReplacement:
         self.is_switched = True
 
     def clean_up(self) -> Flow[None]:
-        """Delete what is no longer needed, and give the successor the statuses that the source had."""
+        """Delete the leftover class and the checkpoint, and give the successor the source's shard and tenant statuses.
+
+        The leftover class is the old class behind an alias, or the copy after a refill. Raises `MigrationError` if the
+        gate keeps that class, or if writes of other programs may have been lost.
+        """
         order, catalog = self.order, (yield from read_inventory(self._version))
         has_old = order.source in catalog.classes and order.source not in {order.name, order.successor}
         is_wanted = self._keeper.state.keeps_source or self._options.keep_old
-        if has_old:  # for the gate to read them
+        if has_old:  # the gate can only compare active tenants
             yield from activate_tenants(catalog.classes[order.source], self._keeper)
         if has_old or order.refills:
             yield from activate_tenants(catalog.classes[order.successor], self._keeper)
@@ -216,7 +240,7 @@ class ClassReplacement:
             )
 
     def release(self) -> Flow[None]:
-        """Give the shards and tenants of the source the statuses that they had."""
+        """Restore the original statuses of the source: make its shards writable, and deactivate activated tenants."""
         yield from self._allow_writes()
         if self._keeper.state.inactive_tenants:
             yield from self._deactivate_tenants(self.order.source)
@@ -225,7 +249,7 @@ class ClassReplacement:
             yield from self._keeper.save(inactive_tenants=())
 
     def discard(self) -> Flow[None]:
-        """Give up before the switch: delete the copy, and restore the source."""
+        """Abandon a migration before its switch: delete the copy and the checkpoint, and restore the source."""
         yield from self._gate.delete_spare_alias()
         yield from self._gate.discard_copy()
         yield from self.release()
@@ -233,11 +257,15 @@ class ClassReplacement:
         self._condition = "unknown"
 
     def stop(self) -> Flow[None]:
-        """Release the source after an error or Ctrl-C. Raises the server's error if another try is needed."""
+        """Restore the statuses of the source after an error or Ctrl-C, unless the switch has begun.
+
+        Raises the server's error if statuses remain to be restored, so that the caller can retry. Raises
+        `TakenOverError` if another run owns the migration.
+        """
         if not self.is_in_use:
             return
         try:
-            with suppress(*SERVER_ERRORS):  # its node may be down
+            with suppress(*SERVER_ERRORS):  # the node with the checkpoint may be down
                 yield from self._keeper.check()
             if (yield from self._is_source_in_use()):
                 yield from self.release()
@@ -249,14 +277,15 @@ class ClassReplacement:
                 yield from self._gate.delete_late_copy()
             raise
         except SERVER_ERRORS:
-            if self._condition == "read-only":  # this needs neither the checkpoint's node nor those of the shards
+            if self._condition == "read-only":
+                # Setting the status works even if the nodes with the checkpoint or the shards are down.
                 yield from self._set_shards("READY")
                 self._condition = "writable"
             if self._keeper.state.inactive_tenants:
                 raise
 
     def describe(self) -> str:
-        """Return the state in which the run leaves the class, and the next step."""
+        """Return a message for the user that says in which state the run leaves the class, and what to do next."""
         name, copy, state = self.order.name, self.order.copy, self._keeper.state
         texts: dict[_Condition, str] = {
             "writable": (
@@ -285,7 +314,10 @@ class ClassReplacement:
         return (yield from is_source_in_use(self._keeper.state, (yield from read_inventory(self._version))))
 
     def create_copy(self, wanted: JsonObject) -> Flow[None]:
-        """Create the copy unless it exists. If the server does not take its definition, nothing is left behind."""
+        """Create the class for the copy unless it exists, and check that the switch will be possible.
+
+        If the server rejects or ignores part of the definition of a new copy, the copy and the checkpoint are deleted.
+        """
         order, catalog = self.order, (yield from read_inventory(self._version))
         is_new = (yield from delete_if_half_created(order.copy, catalog)) or order.copy not in catalog.classes
         if is_new and not (yield from is_source_in_use(self._keeper.state, catalog)):
@@ -302,7 +334,7 @@ class ClassReplacement:
                 yield from self._gate.discard_copy()
                 yield from schema_calls.create_class(uncompressed)
             yield from schema_calls.add_vectors(order.copy, definition)
-            if not is_new:  # the source may have got other settings since the last run
+            if not is_new:  # the settings of the source may have changed since the last run
                 yield from change_by_calls(definition, self._version)
             yield from check_settings(wanted, order.copy, self._version)
             yield from self._switch.rehearse()
@@ -320,7 +352,7 @@ class ClassReplacement:
             shards = yield from schema_calls.read_shards(self.order.source)
             read_only = [name for name, status in shards.items() if status == "READONLY"]
             yield from self._keeper.save(is_read_only=True, read_only_shards=read_only)
-        elif self._condition == "writable":  # an outage may have kept the last checkpoint from the server
+        elif self._condition == "writable":  # the last save of the checkpoint may have failed in an outage
             yield from self._keeper.save()
         if self._condition == "writable":
             self._condition = "read-only"
@@ -334,7 +366,7 @@ class ClassReplacement:
             yield from self._keeper.save(is_read_only=False)
 
     def _set_shards(self, status: str) -> Flow[None]:
-        """Set the status of the source's shards. Those that the user made read-only stay so."""
+        """Set the status of the source's shards. Shards that were read-only before the migration stay read-only."""
         state, source = self._keeper.state, self.order.definition | {"class": self.order.source}
         shards = [*state.shards, *filter(None, (yield from schema_calls.active_tenants(source)))]
         chosen = [name for name in shards if status == "READONLY" or name not in state.read_only_shards]
@@ -364,14 +396,17 @@ class ClassReplacement:
         yield from refill.compare()
 
     def _describe_successor(self) -> Flow[None]:
-        """Give a refilled class its description in place of the mark that it is incomplete."""
+        """Replace the temporary "Incomplete" description of a refilled class with the planned description."""
         successor = yield from schema_calls.read_class(self.order.successor)
         if successor.get("description") != REFILL_MARK:
             return
         yield from schema_calls.update_class(successor | {"description": self.order.definition.get("description", "")})
-        yield from shard_states.wait_until_ready(successor)  # an update makes shards read-only for a moment
+        # A class update makes the shards read-only for a moment, so wait until they accept writes again.
+        # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/shard.go#L568-L575
+        yield from shard_states.wait_until_ready(successor)
 
     def _keep_old_class(self, old: JsonObject) -> Flow[None]:
+        """Restore the shard and tenant statuses of a kept old class, and remove its marks if it is writable."""
         yield from self._set_shards("READY")
         if marked_alias(old) and not self._keeper.state.read_only_shards:
             yield from schema_calls.update_class(with_marks(old, ()))

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 Nodes: TypeAlias = Literal["in process", "one", "several"]
 
-# A plan writes nothing, so it can't measure. These rates are meant for a busy server.
+# Planning writes nothing, so it can't measure the server's speed. These rates are estimates for a busy server.
 _COMPARED_PER_SECOND = 1_000
 _REFILLED_PER_SECOND = 100
 _TENANTS_PER_SECOND = 5
@@ -38,7 +38,10 @@ _FIXED_SECONDS = 10
 def with_effects(
     plan: ClassPlan, stored: JsonObject, tenants: Mapping[str, str], options: ApplyOptions, *, nodes: Nodes
 ) -> ClassPlan:
-    """Return the plan of a copy with its times and effects. `tenants` has the status of each."""
+    """Return a class plan with the time estimates, warnings and obstacles of its copy added.
+
+    `tenants` maps the name of each tenant to its status.
+    """
     order = plan.order
     assert order is not None
     fixed = _FIXED_SECONDS + len(tenants) // _TENANTS_PER_SECOND
@@ -88,6 +91,7 @@ def with_effects(
 
 
 def _of_alias(order: CopyOrder, nodes: Nodes, *, keep_old: bool) -> Iterator[str]:
+    """Yield the warnings for a switch that creates or moves an alias."""
     name, copy = order.name, order.copy
     if name != order.source:
         fate = "kept" if keep_old else "deleted"
@@ -111,6 +115,7 @@ def _of_alias(order: CopyOrder, nodes: Nodes, *, keep_old: bool) -> Iterator[str
 
 
 def _of_refill(order: CopyOrder, seconds: int) -> Iterator[str]:
+    """Yield the warnings for a refill that is estimated to take `seconds`."""
     yield (
         f"{order.name} is deleted, created again and filled from the copy. For up to about {_duration(seconds)}, "
         "queries, updates and references miss the objects that are not back yet."
@@ -122,6 +127,7 @@ def _of_refill(order: CopyOrder, seconds: int) -> Iterator[str]:
 
 
 def _of_properties(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
+    """Yield the warnings for properties that are retyped, renamed or dropped."""
     old, new = properties_by_name(stored), properties_by_name(order.definition)
     for name, item in old.items():
         changed = new.get(order.renames.get(name, name), item)
@@ -132,6 +138,7 @@ def _of_properties(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
 
 
 def _of_vectors(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
+    """Yield the warnings for vectors that are discarded, renamed or computed again."""
     for name, vector in vectors_by_name(stored).items():
         if module_of(vector) == "none" and name not in order.kept_vectors.values():
             yield f"The values that you stored in {vector_title(name)} are discarded. Only a backup keeps them."
@@ -151,6 +158,7 @@ def _of_vectors(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
 
 
 def _of_tenants(order: CopyOrder, tenants: Mapping[str, str]) -> Iterator[str]:
+    """Yield the warnings for the copy of a multi-tenant class."""
     if inactive := list(tenants.values()).count("COLD"):
         yield (
             f"{count_text(inactive, 'inactive tenant')} will be active until the end, then inactive even if used "

@@ -1,4 +1,4 @@
-"""The comparisons that the gate relies on. They only read."""
+"""Read-only comparisons that the gate runs before it deletes anything."""
 
 from __future__ import annotations
 
@@ -29,22 +29,25 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _BATCH_MILLISECONDS = 1_000
-"""Objects whose times are this close may be from one batch."""
+"""The largest difference between the creation times of two objects that may have been written in the same batch."""
 
 
 @dataclass
 class Writes:
-    """The numbers of objects that other programs were seen to write."""
+    """The numbers of objects that other programs added, changed and deleted during a migration."""
 
     added: int = 0
     changed: int = 0
     deleted: int = 0
 
     def can_be_lost(self) -> Flow[bool]:
-        """Return True if such writes are unsafe while a class is missing or incomplete.
+        """Return True if writes of the counted kinds could be lost while a class is missing or incomplete.
 
-        Servers acknowledge the delete of an object that is not back yet. And a node retries a write that another node
-        refused: if a new class has the name by then, the write is acknowledged and lost.
+        Changes and deletes are always at risk. For example, the server acknowledges the delete of an object that is not
+        refilled yet, and the refill then restores the object.
+
+        New objects are at risk only on a cluster. A node retries a write that another node rejected. If a new class has
+        the name by then, the write is acknowledged and lost.
         """
         return bool(self.changed or self.deleted or (self.added and (yield from schema_calls.may_have_several_nodes())))
 
@@ -53,25 +56,31 @@ class Writes:
 
 
 def identify(definition: JsonObject) -> Flow[list[str]]:
-    """Return what tells a class from any later one with its name and definition. A mark can't: it is in the definition.
+    """Return an identity that distinguishes a class from any later class with the same name and definition.
 
-    That is its shards, whose names are random. With tenants, it is a time at which the class had objects, if any.
+    Without tenants, the identity is the list of shard names, which are random. With tenants, it is a timestamp at which
+    the class already had objects, or an empty list if the class has no objects. A mark can't serve as the identity,
+    because a mark is part of the definition.
     """
     if not has_tenants(definition):
         return sorted((yield from schema_calls.read_shards(definition["class"])))
-    for tenant in reversed((yield from schema_calls.active_tenants(definition))):  # the last one was filled last
+    for tenant in reversed((yield from schema_calls.active_tenants(definition))):  # the last tenant was filled last
         if page := (yield from ObjectAccess(definition, tenant).page("", vectors=False)):
             return identify_by(page.values())
     return []
 
 
 def identify_by(objects: Collection[JsonObject]) -> list[str]:
-    """Return what `identify` does for a class with tenants that has these objects."""
+    """Return the identity of a multi-tenant class with these objects: their latest creation time, or [] for none."""
     return [f"{FILLED_AT}{max(item['creationTimeUnix'] for item in objects)}"] if objects else []
 
 
 def is_identified(definition: JsonObject, identity: Sequence[str] | None) -> Flow[bool]:
-    """Return True if `identify` saw this very class. No later one can have objects that are as old."""
+    """Return True if a class is the same class for which `identify` returned `identity`, and not a replacement.
+
+    A class matches a timestamp if it has an object that was created by that time, which no later class can have. An
+    empty identity matches no class.
+    """
     if not identity:
         return False
     if not identity[0].startswith(FILLED_AT):
@@ -85,26 +94,33 @@ def is_identified(definition: JsonObject, identity: Sequence[str] | None) -> Flo
 
 
 def changed_since_plan(order: CopyOrder, source: JsonObject) -> str:
-    """Return how a source differs from what the plan saw. New properties don't count, because the copy follows them."""
+    """Describe how the source's definition has changed since the plan was made. Return "" if it is unchanged.
+
+    New properties are ignored, because they are added to the copy too.
+    """
     changed = [each.text for each in mismatches(order.source_definition, source) if each.kind != "new property"]
     added = [f"{each.place} is new" for each in mismatches(source, order.source_definition) if each.kind == "unset"]
     return "; ".join(changed + added)
 
 
 def unplanned_settings(order: CopyOrder, stored: JsonObject) -> str:
-    """Return how a class differs from the planned definition."""
+    """Describe how a stored class differs from the planned definition. Return "" if it matches.
+
+    The description of the class, and additional properties and vectors, are ignored.
+    """
     old = {order.renames.get(name, name): item for name, item in properties_by_name(order.source_definition).items()}
     properties = [  # the server decides which indexes a property keeps when its type changes
         item if old.get(name, {}).get("dataType") == item["dataType"] else omit(item, "indexFilterable")
         for name, item in properties_by_name(order.definition).items()
     ]
     planned = omit(order.definition, "description") | {"properties": properties}
-    found = mismatches(omit_everywhere({"asyncEnabled"}, planned), stored)  # newer servers derive it from the factor
+    # Newer servers derive `asyncEnabled` from the replication factor, so it can differ from the plan.
+    found = mismatches(omit_everywhere({"asyncEnabled"}, planned), stored)
     return "; ".join(each.text for each in found if each.kind not in {"new property", "new vector"})
 
 
 def read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
-    """Return all objects of a small class without tenants."""
+    """Return all objects of a small class without tenants, with their vectors, by uuid."""
     access, objects = ObjectAccess(definition, None), dict[str, "JsonObject"]()
     while page := (yield from access.next_page(vectors=True)):
         objects |= page
@@ -112,28 +128,41 @@ def read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
 
 
 def is_in(old: JsonObject, new: JsonObject, state: Checkpoint, *, is_filled: bool) -> Flow[bool]:
-    """Return True if every object of a source is in its successor as the order converts it, or in a later version."""
+    """Return True if the successor `new` contains every object of the source `old`, with the converted values.
+
+    `is_filled` is True if `new` is known to be the class that the migration filled. `_takes_later` decides whether a
+    newer version of an object counts too.
+    """
     order = state.order
     converter = ObjectConverter(old, new, order.kept_vectors, order.renames, order.drops)
     return (yield from _is_contained(converter, takes_later=_takes_later(state, new, is_filled=is_filled)))
 
 
 def is_refilled(copy: JsonObject, refilled: JsonObject, state: Checkpoint) -> Flow[bool]:
-    """Return True if every object of a copy is in the refilled class as it is, or in a later version."""
+    """Return True if the refilled class contains every object of the copy.
+
+    `_takes_later` decides whether a newer version of an object counts too.
+    """
     converter = ObjectConverter(copy, refilled, {name: name for name in vectors_by_name(copy)}, {})
     return (yield from _is_contained(converter, takes_later=_takes_later(state, refilled, is_filled=False)))
 
 
 def _takes_later(state: Checkpoint, successor: JsonObject, *, is_filled: bool) -> bool:
-    """Return True if later versions of objects count: in the class that was filled, or if the run can't tell.
+    """Return True if a newer version of an object in the successor is accepted in place of an equal object.
 
-    A class that someone has replaced and filled from another source has only later objects too.
+    The successor must have the planned settings. It must also be the class that the migration filled (`is_filled`),
+    unless the run that filled it stored no identity to check. The reason is that a class which someone has replaced and
+    filled from other data also has only newer objects.
     """
     return (is_filled or not has_own_identity(state)) and not unplanned_settings(state.order, successor)
 
 
 def is_late_copy(order: CopyOrder, catalog: Inventory) -> Flow[bool]:
-    """Return True if a run created the copy, or auto-schema did for its batch, and the refilled class has it all."""
+    """Return True if the copy is a redundant leftover of a run that kept going after another run had finished.
+
+    The copy must have been created by a migration or by auto-schema, no alias may lead to it, and the refilled class
+    must contain all of its objects.
+    """
     copy, refilled = catalog.classes.get(order.copy), catalog.classes.get(order.name)
     if copy is None or refilled is None or order.copy in catalog.aliases.values():
         return False
@@ -143,7 +172,11 @@ def is_late_copy(order: CopyOrder, catalog: Inventory) -> Flow[bool]:
 
 
 def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict[str, str]:
-    """Return the vectors to keep. Auto-schema gives a class one vector, with the server's name and vectorizer."""
+    """Return the vectors to copy from a class that auto-schema created, as a map from new name to old name.
+
+    Auto-schema gives a class a single vector with the server's default name and vectorizer, so the names in the plan
+    may not apply. That vector is not copied if both classes compute their vectors with a vectorizer.
+    """
     kept, found, wanted = order.kept_vectors, vectors_by_name(stray), vectors_by_name(copy)
     if len(kept) != 1 or len(found) != 1:
         return kept
@@ -152,10 +185,11 @@ def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict
 
 
 def is_unmarked_copy(order: CopyOrder, catalog: Inventory, *, is_switched: bool) -> Flow[bool]:
-    """Return True if the class with the name of the copy is the one that version 0.3.0 made without a mark.
+    """Return True if the class with the copy's name is the copy that version 0.3.0 created, which has no mark.
 
-    It has the planned definition. Objects that the source lacks were deleted there, so they were written along with
-    the others.
+    The class must have the planned properties and types. Before the switch, its objects are checked too. An object that
+    the source lacks is plausible only if it was copied and then deleted from the source. So it must not be newer than
+    the objects that both classes share.
     """
     copy = catalog.classes[order.copy]
     found = mismatches(order.definition, copy)
@@ -178,6 +212,10 @@ def is_unmarked_copy(order: CopyOrder, catalog: Inventory, *, is_switched: bool)
 
 
 def _is_contained(converter: ObjectConverter, *, takes_later: bool = False) -> Flow[bool]:
+    """Return True if the class `converter.new` contains every object of `converter.old`, with the converted values.
+
+    With `takes_later`, a newer version of an object counts too. An inactive tenant makes the result False.
+    """
     if has_tenants(converter.old) != has_tenants(converter.new):
         return False
     tenants = yield from schema_calls.read_tenants(converter.old)
@@ -194,6 +232,9 @@ def _is_contained(converter: ObjectConverter, *, takes_later: bool = False) -> F
 
 
 def _is_later_version(pairs: Pairs, uuid: str) -> bool:
-    """Return True if a copy was created after the last write of its original. An update may have missed that write."""
+    """Return True if the copy of an object was created at or after the last update of its original.
+
+    The copy's update time would prove nothing: an update of the copy may have been based on an outdated version.
+    """
     copy = pairs.copies.get(uuid)
     return copy is not None and bool(copy["creationTimeUnix"] >= pairs.originals[uuid]["lastUpdateTimeUnix"])

@@ -1,8 +1,10 @@
 """The gate: every delete of a migration is in this file, behind the checks that allow it.
 
-A check that fails raises `MigrationError` or returns its reason, and nothing is deleted. A class with objects is
-deleted only after a proof, in the same run, that its successor is the class that was filled, or has all of its objects.
-Programs write to the successor from the switch on, so no error may advise giving it up.
+A failed check raises `MigrationError` or returns its reason, and nothing is deleted. A class with objects is deleted
+only after the same run has proved one of two things: that the successor is still the class that was filled, or that the
+successor contains all of the objects.
+
+Programs write to the successor after the switch, so no error message may advise deleting the successor.
 """
 
 from __future__ import annotations
@@ -37,7 +39,7 @@ if TYPE_CHECKING:
 
 
 class Mirror(Protocol):
-    """The part of `ClassMirror` that the gate uses. That class in turn deletes through the gate."""
+    """The methods of `ClassMirror` that the gate calls. A protocol avoids a circular dependency between the two."""
 
     writes: evidence.Writes
 
@@ -47,7 +49,10 @@ class Mirror(Protocol):
 
 
 class Gate:
-    """Decides what the migration of one class may delete. `accept` has the harms that the user accepts."""
+    """Performs the deletes of one class's migration, each after the checks that make it safe.
+
+    The gate is *open* once `prove` has verified the copy. `accept` contains the risks that the user accepts.
+    """
 
     def __init__(self, keeper: CheckpointKeeper, version: tuple[int, ...], accept: frozenset[str]) -> None:
         self._keeper = keeper
@@ -57,12 +62,16 @@ class Gate:
         self._is_open = False
         self._is_alone = False
         self.copy_identity: list[str] = []
-        """The identity of the copy that `prove` has compared."""
+        """The result of `evidence.identify` for the copy that `prove` has compared with the source."""
 
     # Before the switch.
 
     def check_classes(self) -> Flow[JsonObject]:
-        """Check that the source is what the plan saw, and the copy ours and as planned. Return the copy."""
+        """Raise `MigrationError` unless the source and the copy are still as planned. Return the copy's definition.
+
+        The source must be in use and unchanged. The copy must have this migration's mark and the planned settings. No
+        class may refer to a source whose class name will disappear.
+        """
         order, catalog = self._order, (yield from self._catalog())
         if not (yield from is_source_in_use(self._keeper.state, catalog)):
             raise MigrationError(f"{order.source} was replaced while it was copied: apply the schema again")
@@ -79,7 +88,10 @@ class Gate:
         return copy
 
     def check_writers(self, mirror: Mirror) -> Flow[None]:
-        """Check that the run saw no writes that a refill would lose or undo."""
+        """Raise `MigrationError` if a refill is planned, and other programs made writes that it could lose or undo.
+
+        The check is skipped if the user accepts "writers".
+        """
         if self._order.refills and "writers" not in self._accept and (yield from mirror.writes.can_be_lost()):
             raise MigrationError(
                 f"other programs write to {self._order.name} ({mirror.writes}). It has to be deleted and filled again, "
@@ -87,9 +99,10 @@ class Gate:
             )
 
     def prove(self, mirror: Mirror, replicas: Replicas, *, is_alone: bool) -> Flow[bool]:
-        """Open the gate if the read-only source and its copy are equal on all replicas. False asks for another try.
+        """Verify that the source is read-only and equal to its copy on all replicas. If so, allow its deletion.
 
-        `is_alone` is True if no other program can reach the source, which then need not be read-only.
+        Returns True if the gate is now open, and False if the caller should try again. `is_alone` is True if no other
+        program can reach the source, which then does not have to be read-only.
         """
         self._is_open, self._is_alone = False, is_alone
         copy = yield from self.check_classes()
@@ -106,15 +119,21 @@ class Gate:
         return (yield from self.is_still_open(mirror))
 
     def is_still_open(self, mirror: Mirror) -> Flow[bool]:
-        """Repeat the quick checks. A node that restarts forgets that a shard is read-only."""
+        """Return True if the result of `prove` still holds: the copy is the same class, and the source is read-only.
+
+        The objects are not compared again. The status needs another check because a node loses it in a restart.
+        """
         copy = yield from self.check_classes()
-        if self._is_open and self.copy_identity:  # a class whose tenants are empty has none
+        if self._is_open and self.copy_identity:  # a multi-tenant class without objects has no identity
             self._is_open = yield from evidence.is_identified(copy, self.copy_identity)
         self._is_open = self._is_open and (self._is_alone or (yield from mirror.is_source_read_only(self._version)))
         return self._is_open
 
     def free_name(self) -> Flow[None]:
-        """Delete the source, or the alias that leads to it."""
+        """Delete the source, or the alias that leads to it, so that the successor can take the name.
+
+        Raises `MigrationError` unless `prove` has verified the copy.
+        """
         order = self._order
         if not self._is_open:
             raise MigrationError(f"{order.source} is not proved to be in {order.copy}: apply the schema again")
@@ -139,7 +158,10 @@ class Gate:
         expect((yield operations.tenants_delete.build(name, body=tenants)), f"Remove tenants of class {name}", 200)
 
     def discard_copy(self) -> Flow[None]:
-        """Delete the copy while the source is still in use. A class without our mark stays."""
+        """Delete the copy of an abandoned migration. A class without this migration's mark is not deleted.
+
+        Raises `MigrationError` if the source is no longer in use, because the copy may then have the only data.
+        """
         order, catalog = self._order, (yield from self._catalog())
         if not (yield from is_source_in_use(self._keeper.state, catalog)):
             raise MigrationError(f"another run has switched {order.name} meanwhile: apply the schema again")
@@ -149,13 +171,20 @@ class Gate:
     # After the switch.
 
     def delete_stray(self, stray: JsonObject, rescued: dict[str, JsonObject]) -> Flow[None]:
-        """Delete a class that took the free name. `rescued` are its objects that were verified in the copy."""
+        """Delete a class that another program created under the migrated name during the switch.
+
+        `rescued` contains the objects of that class that were saved in the copy. If the class has any other content by
+        now, it is not deleted.
+        """
         self.own_copy((yield from self._catalog()))
         if (yield from evidence.read_all(stray)) == rescued:
             yield from schema_calls.delete_class(self._order.name)
 
     def delete_old_class(self) -> Flow[str | None]:
-        """Delete the class that an alias led to, or return why it is kept."""
+        """Delete the class that the alias led to before the switch, if that loses no data.
+
+        Returns None if the class was deleted, or else a message that explains why it is kept.
+        """
         order, state, catalog = self._order, self._keeper.state, (yield from self._catalog())
         old, new = catalog.classes[order.source], catalog.classes.get(order.successor)
         if new is None or catalog.resolve(order.name) != order.successor:
@@ -184,7 +213,10 @@ class Gate:
         return used if is_filled else replaced
 
     def objection_to_writes(self) -> str | None:
-        """Return an objection if writes showed while the class was missing or incomplete."""
+        """Return an error message if other programs wrote while the class was missing or incomplete.
+
+        Returns None if no such writes were detected, or if the user accepts "writers".
+        """
         order, writes = self._order, self._keeper.state.doubt
         if not writes or "writers" in self._accept:
             return None
@@ -195,7 +227,10 @@ class Gate:
         )
 
     def delete_refilled_copy(self) -> Flow[str | None]:
-        """Delete the copy after a refill, or return why it is kept."""
+        """Delete the copy after a refill, if that loses no data.
+
+        Returns None if the copy is gone, or else a message that explains why it is kept.
+        """
         order, state, catalog = self._order, self._keeper.state, (yield from self._catalog())
         if not order.is_copy(catalog.classes.get(order.copy)):
             return None
@@ -212,16 +247,16 @@ class Gate:
             yield from schema_calls.delete_class(order.copy)
         return objection
 
-    # What holds no data of the user.
+    # Deletes that remove no user data.
 
     def delete_spare_alias(self) -> Flow[None]:
-        """Delete the alias of rehearsals."""
+        """Delete the migration's temporary alias, if it exists and leads to the migrated class or its copy."""
         order, catalog = self._order, (yield from self._catalog())
         if catalog.aliases.get(order.spare_alias) in {order.name, order.copy}:
             yield from schema_calls.delete_alias(order.spare_alias)
 
     def delete_checkpoint(self) -> Flow[None]:
-        """End the migration."""
+        """Delete the checkpoint class, which ends the migration. Raises `TakenOverError` if another run owns it."""
         yield from self._keeper.check()
         yield from schema_calls.delete_class(checkpoint_class(self._keeper.name))
 
@@ -234,13 +269,14 @@ class Gate:
             yield from schema_calls.delete_class(self._order.copy)
 
     def own_copy(self, catalog: Inventory) -> JsonObject:
-        """Return the definition of the copy, which must have our mark."""
+        """Return the definition of the copy. Raises `MigrationError` if it is missing or lacks the migration's mark."""
         name = self._order.copy
         if not self._order.is_copy(catalog.classes.get(name)):
             raise MigrationError(f"the copy {name} was deleted or replaced by another class: apply the schema again")
         return catalog.classes[name]
 
     def _catalog(self) -> Flow[Inventory]:
+        """Check that this run still owns the migration, then read the server's current classes and aliases."""
         yield from self._keeper.check()
         return (yield from read_inventory(self._version))
 
@@ -253,19 +289,19 @@ def _advice(kept: str, successor: str) -> str:
 
 
 def delete_empty_checkpoint(name: str, catalog: Inventory) -> Flow[None]:
-    """Delete the class for the state of a run that ended before it stored any."""
+    """Delete the checkpoint class of `name` if it is empty, because a run ended before it stored a checkpoint."""
     if has_checkpoint_class(name, catalog) and not (yield from read_checkpoint(name, catalog)):
         yield from schema_calls.delete_class(checkpoint_class(name))
 
 
 def delete_if_half_created(name: str, catalog: Inventory) -> Flow[bool]:
-    """Delete a class that can't hold objects, and return True if there was one."""
+    """Delete a class whose creation was interrupted, so that it can't hold objects. Return True if it was deleted."""
     if is_half_created := (yield from schema_calls.is_half_created(name, catalog)):
         yield from schema_calls.delete_class(name)
     return is_half_created
 
 
 def delete_index(name: str, property_name: str, index: schema_calls.IndexName) -> Flow[bool]:
-    """Delete the index of a property that the plan turns off, whose values stay. Return False if that is refused."""
+    """Delete an index of a property, and keep the property's values. Return False if the server rejects the request."""
     response = yield operations.schema_objects_properties_delete.build(name, property_name, index)
     return expect(response, f"Delete an index of {name}.{property_name}", 200, 422).status_code == 200

@@ -1,4 +1,4 @@
-"""The plan of a migration: what is different, what each change takes, and what programs will notice."""
+"""The plan of a migration: the differences, the cost of each change, and the effects on other programs."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 Cost: TypeAlias = Literal["nothing", "call", "copy"]
 
 HARMS = ("replicas", "ttl", "writers")
-"""The harms that stop a run unless the user accepts them."""
+"""The risks that stop a run unless the user lists them in `accept`."""
 
 LOG = logging.getLogger("weaviate.migration")
 PLAN_LOG = LOG.getChild("plan")
@@ -30,7 +30,7 @@ _WIDTH = 100
 
 @dataclass(frozen=True)
 class ApplyOptions:
-    """The arguments of `schema.apply` that say how a plan is carried out. They may differ between runs."""
+    """The arguments of `schema.apply` that control how a plan is carried out. A resumed run may use other values."""
 
     accept: frozenset[str]
     keep_old: bool
@@ -41,7 +41,7 @@ class ApplyOptions:
 
 
 def accepted_harms(accept: Iterable[str]) -> frozenset[str]:
-    """Check the argument `accept`."""
+    """Validate the argument `accept`, and return its names as a set. Raises `ValueError` for an unknown name."""
     names = [accept] if isinstance(accept, str) else list(accept)
     for name in names:
         if name not in HARMS:
@@ -50,7 +50,7 @@ def accepted_harms(accept: Iterable[str]) -> frozenset[str]:
 
 
 def backup_path(backup: str | PathLike[str] | None) -> Path | None:
-    """Check the argument `backup`."""
+    """Validate the argument `backup`, and return it as a path. It must end in .jsonl, and its folder must exist."""
     if backup is None:
         return None
     path = Path(backup)
@@ -63,7 +63,11 @@ def backup_path(backup: str | PathLike[str] | None) -> Path | None:
 
 @dataclass(frozen=True)
 class SchemaChange:
-    """One difference in words, and what it takes: "nothing", a "call", or a "copy" of the class."""
+    """One difference between the wanted class and the stored class.
+
+    `text` describes the difference. `takes` is the cost of the change: "nothing" if the class stays as it is, "call"
+    for a change in place, or "copy" if the objects must be copied to a new class.
+    """
 
     text: str
     takes: Cost
@@ -71,10 +75,11 @@ class SchemaChange:
 
 @dataclass(frozen=True)
 class ClassPlan:
-    """The changes of one class.
+    """The planned changes of one class.
 
-    `stored_as` differs from `name` if that is an alias. `objects` is the number of objects to copy, without those of
-    inactive tenants. `effects` says what other programs will notice, `obstacles` why the changes can't be made.
+    `stored_as` is the name of the class on the server, which differs from `name` if `name` is an alias. `objects` is
+    the number of objects to copy, not counting inactive tenants. `effects` lists what other programs will notice.
+    `obstacles` lists the reasons why the changes can't be made.
     """
 
     name: str
@@ -84,17 +89,17 @@ class ClassPlan:
     effects: tuple[str, ...] = ()
     obstacles: tuple[str, ...] = ()
     read_only_seconds: int = 0
-    """An estimate of the time in which writes are refused."""
+    """An estimate of how long the server will reject writes to the class."""
     unavailable_seconds: int = 0
-    """An estimate of the time in which queries fail or miss objects."""
+    """An estimate of how long queries will fail or miss objects."""
     order: CopyOrder | None = field(default=None, repr=False, compare=False)
     interrupted: Checkpoint | None = field(default=None, repr=False, compare=False)
     is_continued: bool = field(default=False, repr=False, compare=False)
-    """True if the copy of an interrupted run is used."""
+    """True if the plan resumes an interrupted run and reuses its copy."""
     is_switched: bool = field(default=False, repr=False, compare=False)
-    """True if that run has taken the old class out of use."""
+    """True if an interrupted run has already taken the old class out of use."""
     refused_index: str = field(default="", repr=False, compare=False)
-    """The index that an earlier plan of this run would have changed in place, without this copy."""
+    """A description of the index that the server rejected changing in place, if that is why this plan has a copy."""
 
     def __bool__(self) -> bool:
         return bool(self.obstacles) or any(change.takes != "nothing" for change in self.changes)
@@ -117,7 +122,7 @@ class MigrationPlan:
 
     @property
     def obstacles(self) -> tuple[str, ...]:
-        """The reasons why `schema.apply` refuses this plan."""
+        """The reasons why `schema.apply` can't carry out this plan, each prefixed with the name of its class."""
         return tuple(f"{each.name}: {text}" for each in self.classes for text in each.obstacles)
 
     def __bool__(self) -> bool:
@@ -128,7 +133,11 @@ class MigrationPlan:
 
 
 def check_unasked(plan: MigrationPlan) -> None:
-    """Raise `MigrationError` if a plan does more than the one that it replaces, and nobody is asked."""
+    """Raise `MigrationError` if a plan has a copy only because the server rejected an index change in place.
+
+    Call this function when the user is not asked for confirmation. The original plan had no copy, so the user has not
+    agreed to one.
+    """
     for each in plan.classes:
         if each.refused_index:
             raise MigrationError(

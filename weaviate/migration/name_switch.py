@@ -1,7 +1,7 @@
-"""Give the name of a class to its successor: an alias of the copy, or a new class.
+"""Give the name of a class to its successor, either as an alias of the copy or as a new class to refill.
 
-No call does that in one step. While the name is free, any write lets auto-schema create a class with it, and the server
-acknowledges that write. The objects of such a stray class go to the copy, and the switch is tried again.
+The server can't do that atomically. While the name is free, any write lets auto-schema create a class with that name,
+and the server acknowledges the write. The objects of this stray class are moved to the copy, and the switch is retried.
 """
 
 from __future__ import annotations
@@ -33,7 +33,7 @@ _ATTEMPTS = 50
 _RETRY_SECONDS = 0.002
 
 _SETTLE_SECONDS = 0.05
-"""The time for writes that the server has begun. It is short, because queries find nothing meanwhile."""
+"""The pause for writes in flight to a stray class. It is short, because queries miss the old objects meanwhile."""
 
 
 class NameSwitch:
@@ -48,7 +48,7 @@ class NameSwitch:
         self._is_freeing = False
 
     def rehearse(self) -> Flow[None]:
-        """Create, move and delete an alias, so that a missing permission shows before the class is deleted."""
+        """Create, move and delete a temporary alias, to detect a missing permission before the source is deleted."""
         if not self._order.refills:
             yield from self._gate.delete_spare_alias()
             yield from schema_calls.create_alias(self._order.spare_alias, self._order.copy)
@@ -56,16 +56,22 @@ class NameSwitch:
             yield from self._gate.delete_spare_alias()
 
     def check_room(self) -> Flow[None]:
-        """Raise `MigrationError` if the server's limit of collections leaves none for a class in place of an alias."""
+        """Raise `MigrationError` if a class is to replace an alias, and the server's collection limit is reached."""
         order = self._order
         if order.refills and order.name != order.source:
-            with suppress(UnexpectedStatusCodeException):  # the name is taken, but servers check the limit first
+            # This request always fails, because the alias has the name. But the server checks the limit first, and
+            # `create_class` raises `MigrationError` for the limit.
+            # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/schema/class.go#L201-L209
+            with suppress(UnexpectedStatusCodeException):
                 yield from schema_calls.create_class(
                     order.definition | {"class": order.name, "description": REFILL_MARK}
                 )
 
     def begin(self, copy: JsonObject) -> Flow[None]:
-        """Take the source out of use. It must be read-only and equal to the copy, which has this definition."""
+        """Take the source out of use: move its alias, or free its name and try to give the name to the successor.
+
+        The source must be read-only and equal to the copy. `copy` is the definition of the copy.
+        """
         order = self._order
         if order.name == order.source or order.refills:
             yield from self._replace(self._gate.free_name(), copy)
@@ -73,7 +79,10 @@ class NameSwitch:
             yield from schema_calls.move_alias(order.name, order.copy)
 
     def finish(self) -> Flow[None]:
-        """Go on until the successor has the name, and all aliases of the source."""
+        """Retry until the successor has the name, then move all other aliases of the source to the successor.
+
+        A stray class that has taken the name is merged into the copy and deleted.
+        """
         order, refusal = self._order, None
         for _ in range(_ATTEMPTS):
             catalog = yield from read_inventory(self._version)
@@ -95,7 +104,10 @@ class NameSwitch:
         )
 
     def _replace(self, free: Flow[None], copy: JsonObject) -> Flow[None]:
-        """Free the name and claim it at the same time. A claim that waits for the answer loses to any busy writer."""
+        """Run the flow `free`, which frees the name, and concurrently try to create the successor under that name.
+
+        If the creation waited for the response to the delete, a busy writer would always take the name first.
+        """
         self._is_freeing = True
         yield from concurrently([self._free(free), self._claim(copy)], 2)
 
@@ -106,7 +118,10 @@ class NameSwitch:
             self._is_freeing = False
 
     def _claim(self, copy: JsonObject) -> Flow[Exception | None]:
-        """Try to create the successor until the name has been freed. Return the last refusal."""
+        """Create the alias or the class to refill, and retry while the request that frees the name is in flight.
+
+        Returns None on success, or else the last error.
+        """
         order = self._order
         while True:
             is_last = not self._is_freeing
@@ -125,16 +140,24 @@ class NameSwitch:
                 return None
 
     def _has_late_stray(self) -> Flow[bool]:
-        """Return True if a class was created behind the alias. Servers check names before they queue a change."""
+        """Return True if auto-schema created a class with the same name as the new alias, which hides that class.
+
+        Both can exist because the server checks a name before it queues the schema change.
+        """
         order = self._order
         if order.refills or order.name != order.source:
             return False
-        yield from schema_calls.move_alias(order.name, order.copy)  # changes nothing, but waits for that queue
+        # This request changes nothing, but returns only after the queued schema changes are applied.
+        yield from schema_calls.move_alias(order.name, order.copy)
         return order.name in (yield from read_inventory(self._version)).classes
 
     def _remove_stray(self, stray: JsonObject, *, is_hidden: bool) -> Flow[None]:
+        """Save the objects of a stray class in the copy, then delete the stray class.
+
+        `is_hidden` is True if an alias has the same name as the stray class.
+        """
         name = self._order.name
-        if is_hidden:  # its name leads to the copy, so it is read through another alias
+        if is_hidden:  # the name leads to the copy, so the stray class is read through a temporary alias
             yield from self._gate.delete_spare_alias()
             yield from schema_calls.create_alias(self._order.spare_alias, name)
             stray = stray | {"class": self._order.spare_alias}
@@ -143,7 +166,10 @@ class NameSwitch:
         yield from delete if is_hidden else self._replace(delete, copy)
 
     def _rescue(self, stray: JsonObject) -> Flow[tuple[JsonObject, dict[str, JsonObject]]]:
-        """Make a stray class read-only and write its objects to the copy. Return the copy and the objects."""
+        """Make a stray class read-only, and write its objects to the copy.
+
+        Returns the definition of the copy, and the objects of the stray class by uuid.
+        """
         order, vectors = self._order, vectors_by_name(stray).keys()
         if has_tenants(stray) or (len(vectors) > 1 and vectors - {*order.kept_vectors.values(), *order.drops}):
             raise MigrationError(
@@ -175,7 +201,7 @@ class NameSwitch:
             rescued = objects
 
     def _stop_writes(self, stray: JsonObject) -> Flow[list[str]]:
-        """Make a stray class read-only, wait until its node says so, and return its shards."""
+        """Make a stray class read-only, wait until the server reports that status, and return its shard names."""
         for _ in range(_ATTEMPTS):
             shards = yield from schema_calls.read_shards(stray["class"])
             if set(shards.values()) == {"READONLY"}:
@@ -188,11 +214,12 @@ class NameSwitch:
         )
 
     def _merge(self, objects: dict[str, JsonObject], stray: JsonObject, copy: JsonObject) -> Flow[dict[str, str]]:
+        """Convert objects of a stray class and write them to the copy. Return the reason for each uuid that failed."""
         order, target = self._order, ObjectAccess(copy, None)
         converter = ObjectConverter(stray, copy, stray_vectors(order, stray, copy), order.renames, order.drops)
         contents, failed = convert_all(converter, objects)
         for uuid, content in contents.items():
-            if stray["class"] == self._order.spare_alias:  # programs write to the copy already
+            if stray["class"] == self._order.spare_alias:  # programs already write to the copy: keep newer versions
                 stored = yield from target.read([uuid])
                 if stored and stored[uuid]["lastUpdateTimeUnix"] >= objects[uuid]["lastUpdateTimeUnix"]:
                     continue

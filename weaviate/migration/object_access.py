@@ -41,11 +41,14 @@ _PAGE = 500
 _BATCH = 100
 
 _FEW = 20
-"""Up to this number of objects of a page are read one by one."""
+"""The largest number of objects that `read` fetches with one request each. More objects are read from a list."""
 
 
 class Pairs(NamedTuple):
-    """The objects of two classes in the same range of uuids, up to `last`. `is_end` is True if no more were listed."""
+    """The objects of two classes in the same range of uuids, for a comparison page by page.
+
+    `last` is the last uuid of the range. `is_end` is True if neither class listed any objects after it.
+    """
 
     originals: dict[str, JsonObject]
     copies: dict[str, JsonObject]
@@ -54,7 +57,10 @@ class Pairs(NamedTuple):
 
     @classmethod
     def of(cls, originals: dict[str, JsonObject], copies: dict[str, JsonObject], limit: int) -> Pairs | None:
-        """Cut two pages that follow the same uuid to the range that both cover. Return None if both are empty."""
+        """Trim two pages that start at the same cursor to the range of uuids that both cover.
+
+        `limit` is the page size. Returns None if both pages are empty.
+        """
         ends = [max(page) for page in (originals, copies) if page]
         if not ends:
             return None
@@ -69,7 +75,10 @@ class Pairs(NamedTuple):
 
 
 class ObjectAccess:
-    """The objects of a class, or of one of its tenants. Methods that write return the reason for each failed uuid."""
+    """Reads, writes and compares the objects of a class, or of one tenant of a class.
+
+    `after` is the uuid after which `next_page` starts. `write` and `link` return the reason for each uuid that failed.
+    """
 
     def __init__(self, definition: JsonObject, tenant: str | None, after: str = "") -> None:
         self.name: str = definition["class"]
@@ -83,34 +92,41 @@ class ObjectAccess:
 
     @property
     def limit(self) -> int:
-        """The size of a page."""
+        """The maximum number of objects in a page."""
         return self._pager.limit
 
     def page(self, after: str, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
-        """Return the next objects by uuid, in order. The first ones follow ""."""
+        """Return the page of objects after the uuid `after`, keyed and sorted by uuid. Pass "" for the first page."""
         return {item["id"]: item for item in (yield from self._pager.page(after, "vector" if vectors else None))}
 
     def next_page(self, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
-        """Return the page after the one that the last call returned. It is empty at the end."""
+        """Return the next page of objects and advance the cursor. An empty page means that all objects were read."""
         return {item["id"]: item for item in (yield from self._pager.next_page("vector" if vectors else None))}
 
     def next_pairs(self, copy: ObjectAccess, *, vectors: bool) -> Flow[Pairs | None]:
-        """`next_page`, with the objects in the same range of another class of this server."""
+        """Return the next objects of this class, paired with the objects of `copy` in the same range of uuids.
+
+        Returns None when both classes have been read to the end.
+        """
         originals = yield from self.page(self._pager.after, vectors=vectors)
         if pairs := Pairs.of(originals, (yield from copy.page(self._pager.after, vectors=vectors)), self.limit):
             self._pager.after = pairs.last
         return pairs
 
     def read(self, uuids: Collection[str]) -> Flow[dict[str, JsonObject]]:
-        """Return those of the objects of one page that exist, with their vectors."""
+        """Return the objects with these uuids, including their vectors. Objects that don't exist are left out.
+
+        The uuids should come from a single page.
+        """
         found: dict[str, JsonObject] = {}
         if len(uuids) <= _FEW:
-            level = "ONE" if self.level else None  # the replica that lists objects
+            level = "ONE" if self.level else None  # read a single replica, as a list does
             for uuid in uuids:
                 response = yield operations.objects_class_get.build(
                     self.name, uuid, include="vector", consistency_level=level, tenant=self.tenant
                 )
-                if response.status_code == 404:  # a starting node says that too, but gives no list
+                if response.status_code == 404:
+                    # A starting node also returns 404 for objects that exist. Fall back to a list, which fails there.
                     break
                 found[uuid] = decode_object(response, f"Get object {uuid} of class {self.name}")
             else:
@@ -118,23 +134,26 @@ class ObjectAccess:
         return {item["id"]: item for item in (yield from self._pager.listed(sorted(uuids), "vector"))}
 
     def content(self, item: JsonObject) -> ObjectContent:
-        """Return the content of an object of this class."""
+        """Return the properties and vectors of an object of this class, normalized for comparing and writing."""
         return self._converter.convert(item)
 
     def differences(self, item: JsonObject, wanted: ObjectContent) -> set[str]:
-        """Return the names of the properties and vectors that a stored object does not have as wanted."""
+        """Return the names of the properties and vectors in which the stored object `item` differs from `wanted`."""
         stored = self.content(item)
         if stored == wanted:
             return set()
         names = differences(wanted, stored, self._definition)
-        # An empty list and a missing one are the same to a copy.
+        # For a copy, an empty list is equal to a missing property.
         old, new = stored.properties, wanted.properties
         return names - {name for name in old | new if old.get(name, []) == new.get(name, []) == []}
 
     def unequal(
         self, objects: Mapping[str, ObjectContent], stored: Mapping[str, JsonObject]
     ) -> Flow[dict[str, ObjectContent]]:
-        """Return the objects that are not stored with all their values and vectors, and their references in order."""
+        """Return the items of `objects` that are missing from `stored`, or differ in a value, a vector or a reference.
+
+        The order of references counts. In a tenant, missing references to deleted objects are ignored.
+        """
         found: dict[str, ObjectContent] = {}
         for uuid, content in objects.items():
             names = self.differences(stored[uuid], content) if uuid in stored else {"id"}
@@ -145,7 +164,10 @@ class ObjectAccess:
         return found
 
     def write(self, objects: Mapping[str, ObjectContent]) -> Flow[dict[str, str]]:
-        """Create or replace objects. Those whose references are refused are stored without, for `link` to add."""
+        """Create or replace objects, and return the reason for each uuid that failed.
+
+        In a class with cross-references, a rejected object is retried without its references. `link` adds them later.
+        """
         failed = yield from self._write_batches(objects)
         if failed and self._references:
             failed = yield from self._write_batches({uuid: self._unlinked(objects[uuid]) for uuid in failed})
@@ -154,7 +176,10 @@ class ObjectAccess:
     def write_verified(
         self, objects: Mapping[str, ObjectContent]
     ) -> Flow[tuple[dict[str, JsonObject], dict[str, str]]]:
-        """Create or replace objects with their references. Return them as they were read back, and the failures."""
+        """Create or replace objects with their references, then read them back and compare them.
+
+        Returns the objects as they were read back, and the reason for each uuid that failed or was stored differently.
+        """
         failed = yield from self.write(objects)
         stored = yield from self.read(objects.keys() - failed.keys())
         if self._references and (
@@ -170,18 +195,24 @@ class ObjectAccess:
         return stored, failed
 
     def create(self, uuid: str, content: ObjectContent) -> Flow[bool]:
-        """Create an object like `write`, unless it exists. Return True if it was created."""
+        """Create an object unless its uuid exists, and return True if it was created.
+
+        If the server rejects the object, it is retried without its references, as in `write`.
+        """
         body = self._body(uuid, content)
         response = yield operations.objects_create.build(body=body, consistency_level=self.level)
         if response.status_code == 422 and is_uuid_taken(response.text, uuid):
-            return response.attempts > 1
+            return response.attempts > 1  # after a retry, the first attempt may have created the object
         if response.status_code != 200 and self._unlinked(content) != content:
             return (yield from self.create(uuid, self._unlinked(content)))
         expect(response, f"Create object {uuid} of class {self.name}", 200)
         return True
 
     def link(self, objects: Mapping[str, ObjectContent], stored: Mapping[str, JsonObject]) -> Flow[dict[str, str]]:
-        """Add the references that stored objects lack, and put them in order. Objects with other changes stay."""
+        """Add the cross-references that stored objects lack, and put the references in the order that `objects` has.
+
+        A stored object that also differs in other values is left alone. Returns the reason for each uuid that failed.
+        """
         unlinked = {
             uuid: self.content(item)
             for uuid, item in stored.items()
@@ -203,7 +234,11 @@ class ObjectAccess:
         return failed
 
     def _add_references(self, missing: list[tuple[str, str, str]]) -> Flow[dict[str, str]]:
-        """A batch of references may lead to missing objects, except with tenants. There, these are left out."""
+        """Add references, each given as (uuid, property name, beacon), and return the reason for each uuid that failed.
+
+        The batch endpoint accepts a reference to a missing object, except in a multi-tenant class. There, the reference
+        is skipped and does not count as a failure.
+        """
         if not missing:
             return {}
         body = [
@@ -230,7 +265,10 @@ class ObjectAccess:
         return {} if response.status_code == 200 else {uuid: f"{name} can't be put in order: {response.text.strip()}"}
 
     def _without_dangling(self, content: ObjectContent, stored: JsonObject) -> Flow[ObjectContent]:
-        """Leave out the references to deleted objects that a stored object lacks. A tenant can't be given these."""
+        """Return `content` without the references that `stored` lacks and whose targets were deleted.
+
+        The server rejects such references in a multi-tenant class, so they can't be copied.
+        """
         properties = dict(content.properties)
         for name in self._references:
             for beacon in set(_beacons(content, name)) - set(_beacons(self.content(stored), name)):
@@ -279,9 +317,10 @@ class ObjectAccess:
 
 
 def fingerprint(item: JsonObject | None) -> int | None:
-    """Return a number that changes with an object, also if it was read without vectors.
+    """Return a hash that changes whenever an object changes, even if the object was read without its vectors.
 
-    The time shows new vectors. The properties show changed references, for which some servers keep the time.
+    The hash covers the update time, which changes with the vectors. It also covers the properties, because some servers
+    keep the update time when references change. Returns None if `item` is None.
     """
     if item is None:
         return None
@@ -294,7 +333,10 @@ def _beacons(content: ObjectContent, name: str) -> list[str]:
 
 
 def _without(beacons: list[str], removed: list[str]) -> list[str]:
-    """Return beacons in their order, without the first occurrence of each one in `removed`."""
+    """Return `beacons` in order, with one occurrence removed for each item of `removed`.
+
+    For example, `_without(["a", "b", "a"], ["a"])` is `["b", "a"]`.
+    """
     left, rest = Counter(removed), list[str]()
     for beacon in beacons:
         left[beacon] -= 1

@@ -1,4 +1,4 @@
-"""Carry out the plan of a migration: change in place what can be, copy all other classes, pass the gate, and switch."""
+"""Carry out the plan of a migration: make the changes in place, then copy, verify and switch the other classes."""
 
 from __future__ import annotations
 
@@ -59,7 +59,7 @@ if TYPE_CHECKING:
 def apply_schema(
     connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions
 ) -> Steps[MigrationPlan]:
-    """Make a plan, carry it out if it is confirmed, and return it."""
+    """Plan a migration, ask for confirmation if `options.confirm` is set, carry out the plan, and return it."""
     patience = Patience(connection, "the schema change")
     catalog = yield from connection.steps(patience.retry_flow(read_inventory))
     classes = under_aliases(classes, catalog)
@@ -109,14 +109,18 @@ class _Execution:
         self._unfinished: dict[str, ClassReplacement] = {}
 
     def run(self, plans: Sequence[ClassPlan]) -> Steps[list[WantedClass] | None]:
-        """Make the changes. Return the wanted classes if they need a new plan."""
+        """Carry out the plans. Return None when done, or the wanted classes if they have to be planned again.
+
+        After an error, the sources are made writable again where possible, and the error is extended with the state of
+        each unfinished class.
+        """
         try:
             return (yield from self._connection.steps(self._run(plans)))
         except GeneratorExit:
             raise
         except BaseException as error:
-            with suppress(*SERVER_ERRORS):  # the first error says more
-                waits = isinstance(error, Exception)  # Ctrl-C and a canceled task don't
+            with suppress(*SERVER_ERRORS):  # the original error is more useful than an error of the cleanup
+                waits = isinstance(error, Exception)  # after Ctrl-C or a cancellation, don't wait for the server
                 yield from self._connection.steps(self._patience.retry_any_error(self._stop) if waits else self._stop())
             notes = [note for each in self._unfinished.values() if (note := each.describe())]
             if isinstance(error, MigrationError) and notes:
@@ -130,7 +134,7 @@ class _Execution:
         for plan in plans:
             yield from patience.retry_any_error(partial(self._take_over, plan))
         switched = [plan for plan in plans if plan.is_switched]
-        for plan in switched:  # these are unavailable, so they are first
+        for plan in switched:  # these classes may be unavailable, so finish them first
             yield from patience.retry_any_error(self._unfinished[plan.name].finish_switch)
         yield from self._clean_up(switched)
         if any(plan.order and plan.order.request != self._wanted[plan.name].digest for plan in switched):
@@ -148,12 +152,13 @@ class _Execution:
         return None
 
     def _replace(self, plans: Sequence[ClassPlan]) -> Flow[None]:
+        """Copy the classes of these plans, write the backup if one is wanted, and switch unless `switch` is False."""
         patience = self._patience
         for plan in plans:
             if plan.name not in self._unfinished:
                 yield from patience.retry_flow(partial(self._begin, plan), plan.stored_as)
             replacement, wanted = self._unfinished[plan.name], self._wanted[plan.name].definition
-            # Here, status 422 is about the definition, so these two are not retried after every error.
+            # In `_begin` and `create_copy`, status 422 means an invalid definition. Retry only transient errors.
             yield from patience.retry_flow(partial(replacement.create_copy, wanted), plan.stored_as)
             yield from patience.retry_any_error(replacement.copy)
         replacements = list(self._unfinished.values())
@@ -171,7 +176,11 @@ class _Execution:
             yield from patience.retry_any_error(self._switch)
 
     def _switch(self) -> Flow[None]:
-        """Switch no class until all have passed the gate. After an error, those in use take writes during the wait."""
+        """Freeze and verify all copied classes, then switch them one by one. Interrupted switches are finished first.
+
+        After a server error, the classes that are not switched yet are made writable again while the caller waits to
+        retry.
+        """
         in_use = [each for each in self._unfinished.values() if each.is_in_use]
         try:
             for each in self._unfinished.values():
@@ -179,7 +188,7 @@ class _Execution:
                     yield from each.switch()
             for each in in_use:
                 yield from each.freeze()
-            for each in in_use:  # one by one, because references between tenants' objects need their targets
+            for each in in_use:  # one by one, because a reference in a tenant needs its target to exist
                 yield from each.switch()
         except (*SERVER_ERRORS, ReplicaError):
             with suppress(*SERVER_ERRORS):
@@ -187,7 +196,7 @@ class _Execution:
             raise
 
     def _take_over(self, plan: ClassPlan) -> Flow[None]:
-        """Continue or discard an interrupted copy."""
+        """Take over the interrupted migration of a class, if there is one, and either resume or discard its copy."""
         if plan.interrupted is None:
             if plan.order is None:
                 yield from gate.delete_empty_checkpoint(plan.name, self._catalog)
@@ -203,6 +212,7 @@ class _Execution:
             yield from earlier.discard()
 
     def _begin(self, plan: ClassPlan) -> Flow[None]:
+        """Check that the plan for a class is still valid, and store its first checkpoint."""
         order, catalog = plan.order, (yield from read_inventory(self._version))
         assert order is not None
         if order.copy in catalog.classes or catalog.resolve(order.name) != order.source:
@@ -218,7 +228,10 @@ class _Execution:
         return ClassReplacement(self._connection, self._patience, keeper, self._version, self._options, bar)
 
     def _change_indexes(self, plans: Sequence[ClassPlan]) -> Flow[WantedClass | None]:
-        """Change indexes in place. Return the first class for which the server refuses that."""
+        """Change property indexes in place, and return None on success.
+
+        If the server rejects a change, stops and returns that wanted class with `refused_index` set.
+        """
         for plan in plans:
             wanted, is_kept = self._wanted[plan.name], plan.order is None and plan.stored_as in self._catalog.classes
             change = partial(change_indexes, plan.stored_as, wanted.definition)
@@ -227,7 +240,7 @@ class _Execution:
         return None
 
     def _create_classes(self, plans: Sequence[ClassPlan]) -> Flow[None]:
-        """Create the new classes. A run without a switch needs only those that its copies refer to."""
+        """Create the classes that don't exist yet. With `switch=False`, create only those that a copy refers to."""
         needed = referred_classes(*(plan.order.definition for plan in plans if plan.order))
         for plan in plans:
             is_new = plan.order is None and plan.stored_as not in self._catalog.classes
@@ -235,7 +248,10 @@ class _Execution:
                 yield from create_without_references(self._wanted[plan.name].definition)
 
     def _change_by_calls(self, plans: Sequence[ClassPlan], copied: Sequence[ClassPlan]) -> Flow[None]:
-        """Make the other changes, before the copies get back shards that are read-only."""
+        """Add the remaining properties and settings in place, then clean up after the copied classes.
+
+        The cleanup comes last because it restores read-only shards, which would make the server reject these changes.
+        """
         try:
             for plan in plans:
                 wanted = self._wanted[plan.name].definition
@@ -247,7 +263,7 @@ class _Execution:
         yield from self._clean_up(copied)
 
     def _clean_up(self, plans: Sequence[ClassPlan]) -> Flow[None]:
-        """Clean up after all classes, also if the gate keeps something of one."""
+        """Clean up after each copied class. A `MigrationError` for one class is raised after all classes were tried."""
         kept: list[str] = []
         for plan in plans:
             try:
@@ -259,7 +275,7 @@ class _Execution:
             raise MigrationError(". ".join(kept))
 
     def _stop(self) -> Flow[None]:
-        """Release all classes, also if that fails for one."""
+        """Restore the statuses of all unfinished classes. An error is raised only after all classes were tried."""
         errors: list[Exception] = []
         for replacement in self._unfinished.values():
             try:
@@ -276,7 +292,10 @@ class _Execution:
 
 
 def write_backup(path: Path, orders: Sequence[CopyOrder]) -> Flow[None]:
-    """Write the objects of the sources, whose tenants must be active. An existing backup is never replaced."""
+    """Write the objects of the source classes to a JSON Lines file, and their definitions to a .schema.json file.
+
+    Only active tenants are saved. An existing file is never replaced: the new file gets a number, as in `old.2.jsonl`.
+    """
     target = yield from blocking(_unused_path, path)
     part, schema = Path(f"{target}.part"), target.with_suffix(".schema.json")
     definitions: list[JsonObject] = []
@@ -310,7 +329,7 @@ def _write_objects(access: ObjectAccess, name: str, part: Path) -> Flow[None]:
 
 
 def _append(part: Path, rows: list[JsonObject]) -> None:
-    with part.open("r+b") as file:  # "ab" would go on in a new file if this one was deleted
+    with part.open("r+b") as file:  # if the file was deleted, "ab" would silently start an incomplete one
         file.seek(0, os.SEEK_END)
         file.writelines(orjson.dumps(row) + b"\n" for row in rows)
 

@@ -57,10 +57,10 @@ if TYPE_CHECKING:
 
 
 def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions) -> Flow[MigrationPlan]:
-    """Return the plan for these classes. Changes nothing."""
+    """Compare the wanted classes with the server's schema, and return the migration plan. Changes nothing."""
     catalog = yield from read_inventory()
     classes = under_aliases(classes, catalog)
-    if catalog.version >= FIRST_WITH_ALIASES:  # a role may hide an alias from the list
+    if catalog.version >= FIRST_WITH_ALIASES:  # the list omits aliases that the caller's roles may not read
         found = yield from resolve_all({each.name for each in classes} - {*catalog.classes, *catalog.aliases})
         hidden = {name: stored for name, stored in found.items() if name != stored}
         catalog = replace(catalog, aliases={**catalog.aliases, **hidden})
@@ -81,7 +81,10 @@ def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], option
 
 
 def with_unfit_values(plan: MigrationPlan) -> Flow[MigrationPlan]:
-    """Add the values that can't be converted to a plan, as obstacles. `apply` raises with all of them instead."""
+    """Return the plan with an obstacle for each class that has values which can't be converted.
+
+    `schema.diff` uses this function, and shows a few examples. `schema.apply` raises an error with the full list.
+    """
     plans: list[ClassPlan] = []
     for each in plan.classes:
         obstacles = each.obstacles
@@ -105,9 +108,11 @@ def _converts_values(order: CopyOrder) -> bool:
 
 
 def under_aliases(classes: Sequence[WantedClass], catalog: Inventory) -> list[WantedClass]:
-    """Give definitions from `schema.get` the names of our aliases, so that these move and no second one is made.
+    """Rename each wanted class that an earlier migration created, such as `Article_v2`, to its alias `Article`.
 
-    A class keeps its name if references need it, or if the user has taken the alias from it.
+    `schema.get` returns the stored names. With the alias as its name, the next migration moves the existing alias and
+    does not create a second alias. A class keeps its name if a cross-reference leads to it, or if the user has moved or
+    deleted its alias.
     """
     referenced = referred_classes(*(each.definition for each in classes))
     result: list[WantedClass] = []
@@ -120,7 +125,7 @@ def under_aliases(classes: Sequence[WantedClass], catalog: Inventory) -> list[Wa
 
 
 class _Planner:
-    """Plans the classes of one wanted schema."""
+    """Plans the changes for each class of one wanted schema."""
 
     def __init__(
         self, connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Inventory
@@ -133,6 +138,7 @@ class _Planner:
         self._taken = {name.lower() for name in (*catalog.classes, *catalog.aliases, *(each.name for each in classes))}
 
     def plan(self, wanted: WantedClass) -> Flow[ClassPlan]:
+        """Return the plan for one class, taking into account an interrupted run. A copy gets estimates and warnings."""
         catalog = self._catalog
         checkpoint = yield from read_checkpoint(wanted.name, catalog)
         if checkpoint is not None and not (yield from is_source_in_use(checkpoint, catalog)):
@@ -182,6 +188,7 @@ class _Planner:
         return (yield from self._with_order(plan, wanted, difference, earlier))
 
     def _reason_to_end_alias(self, wanted: WantedClass, stored: JsonObject) -> str | None:
+        """Return the description of a change that turns an alias back into a class, or None if that is not needed."""
         name, source = wanted.name, stored["class"]
         if name == source or source in self._referenced:
             return None
@@ -193,7 +200,10 @@ class _Planner:
     def _with_order(
         self, plan: ClassPlan, wanted: WantedClass, difference: ClassDifference, earlier: str | None
     ) -> Flow[ClassPlan]:
-        """Choose between an alias and a refill. `earlier` is the copy of an interrupted run."""
+        """Add the `CopyOrder` to a plan, choosing between an alias and a refill, and check the caller's permissions.
+
+        `earlier` is the name of the copy that an interrupted run made for the same request, if any.
+        """
         order, permissions = self._order(wanted, difference), (yield from read_permissions(self._catalog.version))
         effects, obstacles = list(plan.effects), [*plan.obstacles, *_copy_obstacles(wanted, order, self._catalog)]
         copy = earlier or order.copy
@@ -215,7 +225,7 @@ class _Planner:
         catalog = self._catalog
         source = catalog.resolve(wanted.name)
         name, copy = source if source in self._referenced else wanted.name, self._next_name(source)
-        # New references are added at the end, when the classes that they lead to exist.
+        # New cross-references are added at the end of the migration, when their target classes exist.
         existing = {wanted.renames.get(each, each) for each in properties_by_name(catalog.classes[source])}
         added = reference_targets(difference.definition).keys() - existing
         return CopyOrder(
@@ -232,7 +242,7 @@ class _Planner:
         )
 
     def _next_name(self, source: str) -> str:
-        """Return "Article_v2" for "Article", and "Article_v3" for that."""
+        """Reserve and return an unused name for a copy: "Article_v2" for "Article", "Article_v3" for "Article_v2"."""
         stem, number = split_version(source)
         names = (f"{stem}_v{each}" for each in count(number + 1))
         name = next(each for each in names if each.lower() not in self._taken)
@@ -241,7 +251,11 @@ class _Planner:
 
 
 def _unknown_drops(wanted: WantedClass, stored: JsonObject, *, is_applied: bool) -> Iterator[str]:
-    """Point out drops of what is not there. They are no error, because the same command can be run twice."""
+    """Yield a warning for each dropped property or vector that the stored class does not have.
+
+    This is not an error, because the same command may run twice. If the class needs no changes (`is_applied`), only
+    likely typos get a warning.
+    """
     names = [*properties_by_name(stored), *(name or "vector" for name in vectors_by_name(stored))]
     for path in sorted(wanted.drops):
         if path not in names and not has_path(stored, path):
@@ -251,6 +265,7 @@ def _unknown_drops(wanted: WantedClass, stored: JsonObject, *, is_applied: bool)
 
 
 def _wrong_names(wanted: WantedClass, classes: Sequence[WantedClass], catalog: Inventory) -> Iterator[str]:
+    """Yield an obstacle for a dangling alias, a class that is wanted twice, and each unknown data type."""
     source = catalog.resolve(wanted.name)
     if source != wanted.name and source not in catalog.classes:
         yield f"it is an alias of {source}, which does not exist: delete the alias"
@@ -278,7 +293,7 @@ def _copy_obstacles(wanted: WantedClass, order: CopyOrder, catalog: Inventory) -
 
 
 def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, catalog: Inventory) -> Flow[ClassPlan]:
-    """Add to a plan what becomes of a run that stopped before its switch."""
+    """Add a change to a plan that resumes or discards an earlier run which stopped before its switch."""
     if checkpoint is None:
         if plan.order or not has_checkpoint_class(plan.name, catalog):
             return plan
@@ -299,7 +314,10 @@ def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, catalog:
 
 
 def _can_continue(old: CopyOrder, new: CopyOrder, catalog: Inventory) -> bool:
-    """Return True if the same is asked for, and calls can give the copy what has changed in the source since."""
+    """Return True if the copy of the interrupted order `old` can be reused for the order `new`.
+
+    Both orders must be for the same request, and any difference between their definitions must be possible in place.
+    """
     difference = compare_class(WantedClass(new.definition, {}), old.definition, catalog.version)
     return (old.request, old.name, old.refills) == (new.request, new.name, new.refills) and not difference.taking(
         "copy"
@@ -307,7 +325,10 @@ def _can_continue(old: CopyOrder, new: CopyOrder, catalog: Inventory) -> bool:
 
 
 def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Inventory) -> ClassPlan:
-    """Return the plan for a run that stopped when the old class was out of use. It can only be finished."""
+    """Return the plan for an interrupted run whose source is no longer in use.
+
+    The plan finishes that run's switch. If the switch can't be finished, the plan has an obstacle that says what to do.
+    """
     order, name = checkpoint.order, wanted.name
     if checkpoint.phase == "copy" and catalog.resolve(order.name) == order.copy:
         text = (
@@ -328,7 +349,13 @@ def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Invento
     later = "" if order.request == wanted.digest else ", then make the wanted changes, by another copy if needed"
     change = SchemaChange(f"finish the interrupted switch to the objects of {order.copy}{later}", "copy")
     return ClassPlan(
-        name, catalog.resolve(name), (change,), order=order, interrupted=checkpoint, is_continued=True, is_switched=True
+        name,
+        catalog.resolve(name),
+        (change,),
+        order=order,
+        interrupted=checkpoint,
+        is_continued=True,
+        is_switched=True,
     )
 
 
@@ -344,20 +371,21 @@ def _count(connection: BaseConnection, definition: JsonObject) -> Flow[int]:
     return total
 
 
-# Checks of roles: the caller's permissions for a copy, and the access of others after it.
+# Role checks: whether the caller may run the migration, and whether other roles keep their access afterwards.
 #
-# Servers check a request for an alias against the class behind it, and leave out of lists what the caller may not read.
+# The server authorizes a request to an alias against the class behind the alias. Its lists omit whatever the caller
+# may not read.
 
 
 _FIRST_WITH_OWN_INFO = (1, 29)
 
 _ALL = "*"
-"""As a name, it is matched only by the pattern for all names."""
+"""A stand-in for "every name". Only a permission whose pattern covers all names matches it."""
 
 
 @dataclass(frozen=True)
 class Permissions:
-    """The permissions of the caller and of each role. `own` is empty on servers without roles."""
+    """The permissions of the caller (`own`) and of each visible role. `own` is empty on servers without roles."""
 
     own: Sequence[JsonObject]
     roles: Mapping[str, Sequence[JsonObject]]
@@ -368,19 +396,23 @@ class Permissions:
         return bool(self.own) and not any(map(_reads_all_roles, self.own))
 
     def reason_to_keep(self, source: str, successor: str, *, has_alias: bool) -> str | None:
-        """Return why the objects of a class have to stay under its name, or None if they can move to another."""
+        """Return the reason why the class must keep the name `source`, or None if its objects can move to `successor`.
+
+        A move is unsafe if a role would lose access, or if the caller can't see everything that may name the class.
+        `has_alias` is True if programs already use the class through an alias.
+        """
         if not self.own:
             return None
         if role := self.locked_out(source, successor):
             return f"the role {role} has permissions for {source} that it lacks for {successor}"
         if not (_allows(self.own, "read_collections", _ALL) and _allows(self.own, "read_aliases", _ALL)):
             return f"you may not read all classes and aliases, and others may lead to {source}"
-        if self.may_miss_roles and not has_alias:  # an alias moves without a gap, and a refill is the greater risk
+        if self.may_miss_roles and not has_alias:  # moving an existing alias is less risky than a refill
             return f"you may not read all roles, and some may name {source}"
         return None
 
     def locked_out(self, source: str, successor: str) -> str | None:
-        """Return a role that may do something with a class, and not with its successor."""
+        """Return the name of a role that has a permission for `source` but not for `successor`, or None."""
         for role, permissions in self.roles.items():
             actions = {item["action"] for item in permissions if "aliases" not in item}
             if any(
@@ -398,7 +430,7 @@ class Permissions:
 
 
 def read_permissions(version: tuple[int, ...]) -> Flow[Permissions]:
-    """Read the caller's roles, and all others that it may see."""
+    """Read the permissions of the caller, and of all roles that the caller may see."""
     if version < _FIRST_WITH_OWN_INFO:
         return Permissions((), {})
     response = yield operations.get_own_info.build()
@@ -412,7 +444,7 @@ def read_permissions(version: tuple[int, ...]) -> Flow[Permissions]:
 
 
 def _needed(name: str, order: CopyOrder) -> Iterator[tuple[str, str, str]]:
-    """Yield the action, class and alias of what must not be refused once the source is gone."""
+    """Yield (action, class, alias) for each permission that the caller needs to finish the switch and clean up."""
     for owner in (order.source, order.copy, checkpoint_class(name)):
         if owner != order.copy or order.refills:
             yield "delete_collections", owner, _ALL
@@ -431,7 +463,7 @@ def _allows(permissions: Sequence[JsonObject], action: str, name: str, alias: st
 
 
 def _matches(pattern: str | None, name: str) -> bool:
-    """Match a name as servers do: a pattern is a regular expression in which * stands for any text."""
+    """Return True if a permission's pattern matches a name. A pattern is a regular expression with * for any text."""
     try:
         return re.fullmatch((pattern or "*").replace("*", ".*"), name) is not None
     except re.error:

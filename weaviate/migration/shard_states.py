@@ -1,4 +1,4 @@
-"""The state of a class's shards on all nodes: read-only, indexed, compressed."""
+"""Check the shards of a class on all nodes: read-only status, indexing, compression, and equality of replicas."""
 
 from __future__ import annotations
 
@@ -26,24 +26,28 @@ if TYPE_CHECKING:
 _FIRST_PAUSE, _LONGEST_PAUSE = 0.02, 1.0
 
 _PATIENCE_SECONDS = 1_800
-"""The longest time without visible progress. A shard shows none while it trains its compression."""
+"""The timeout for a busy shard that shows no progress. It is long because training a compression shows none."""
 
 _START_SECONDS = 60
-"""The time in which a compression has to begin."""
+"""The timeout for the server to start a compression."""
 
 
 def is_read_only(definition: JsonObject, version: tuple[int, ...]) -> Flow[bool]:
-    """Return True if no replica of a class takes writes. An inactive tenant would, once it is active."""
+    """Return True if every replica of every shard of a class is read-only.
+
+    The result is False if a tenant is inactive, because that tenant would accept writes once it is activated.
+    """
     if set((yield from schema_calls.read_tenants(definition)).values()) - {"HOT"}:
         return False
     shards = yield from schema_calls.read_shards(definition["class"])
-    # Older servers set the status on one replica only. They refill, so the gate stops at any write that it sees.
+    # Servers before 1.25 set the status on one replica only, so the other replicas are not checked. These servers have
+    # no aliases and always need a refill, for which the gate stops if it sees writes.
     replicas = (yield from read_replicas(definition["class"])) if version >= (1, 25) else None
     return {*shards.values(), *(each.status for each in replicas or ())} <= {"READONLY"}
 
 
 def compressions(definition: JsonObject) -> set[tuple[str, str]]:
-    """Return each vector with each compression that is turned on for it, such as ("default", "pq")."""
+    """Return the enabled compressions of a class as pairs of vector name and kind, such as ("default", "pq")."""
     indexes = {name: section(vector, "vectorIndexConfig") for name, vector in vectors_by_name(definition).items()}
     return {
         (name, kind)
@@ -55,9 +59,12 @@ def compressions(definition: JsonObject) -> set[tuple[str, str]]:
 
 
 def read_compressed(source: JsonObject, planned: JsonObject) -> Flow[list[str]]:
-    """Return the tenants, or "" for a class without, whose trained compression the successor has to get too."""
+    """Return the tenants of the source that have a trained compression (PQ or SQ) which the successor must get too.
+
+    "" stands for a class without tenants. If the status of the replicas can't be read, all active tenants are returned.
+    """
     kinds = {kind for _, kind in compressions(source)} & {kind for _, kind in compressions(planned)}
-    if kinds.isdisjoint({"pq", "sq"}):  # the others need no training, and are there from the first object on
+    if kinds.isdisjoint({"pq", "sq"}):  # BQ and RQ need no training, so they apply from the first object
         return []
     replicas = yield from read_replicas(source["class"])
     if replicas is None:
@@ -66,7 +73,10 @@ def read_compressed(source: JsonObject, planned: JsonObject) -> Flow[list[str]]:
 
 
 def wait_until_ready(definition: JsonObject, compressed: Collection[str] = ()) -> Flow[None]:
-    """Wait until a class takes writes, its vectors are indexed, and the parts in `compressed` are compressed."""
+    """Wait until a class accepts writes, has indexed its vectors, and has compressed the tenants in `compressed`.
+
+    In `compressed`, "" stands for a class without tenants. Raises `MigrationError` if the server stops making progress.
+    """
     name, is_started = definition["class"], False
     least, waited, pause = math.inf, 0.0, _FIRST_PAUSE
     while True:
@@ -77,7 +87,10 @@ def wait_until_ready(definition: JsonObject, compressed: Collection[str] = ()) -
         busy = [each for each in replicas if each.status in {"INDEXING", "LOADING", "READONLY"} or each.queue]
         if not busy and _uncompressed(definition, replicas).isdisjoint(compressed):
             return
-        if not busy and not is_started:  # without ASYNC_INDEXING, only an update of a filled class starts the training
+        if not busy and not is_started:
+            # Without ASYNC_INDEXING, the server starts the training only when a class with objects is updated. So send
+            # an update that changes nothing.
+            # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hnsw/config_update.go#L137-L149
             yield from schema_calls.update_class((yield from schema_calls.read_class(name)))
             is_started, least = True, math.inf
         elif (left := sum(1 + each.queue for each in busy)) < least:
@@ -105,11 +118,14 @@ def _part(definition: JsonObject, replica: Replica) -> str:
     return replica.shard if has_tenants(definition) else ""
 
 
-# What a migration demands of replicas. `weaviate._server.replicas` explains how they are compared.
+# The replica checks of a migration. `weaviate._server.replicas` explains how replicas are compared.
 
 
 class ReplicaError(MigrationError):
-    """Replicas differ, or can't be compared. `may_pass` is True if a node that returns would change that."""
+    """The replicas of a class differ, or can't be compared.
+
+    `may_pass` is True if the error is transient, because it will end when a node is back.
+    """
 
     may_pass = False
 
@@ -119,7 +135,10 @@ class ReplicaError(MigrationError):
 
 
 class Replicas:
-    """Compares replicas. With `is_accepted`, what stays different is no error."""
+    """Compares and repairs the replicas of a class.
+
+    `is_accepted` is True if the user accepts the risk "replicas". Replicas that differ then raise no error.
+    """
 
     def __init__(self, connection: BaseConnection, *, is_accepted: bool = False) -> None:
         self._connection = connection
@@ -127,7 +146,10 @@ class Replicas:
         self._is_accepted = is_accepted
 
     def repair(self, definition: JsonObject, tenants: Sequence[str | None] = ()) -> Flow[None]:
-        """Give all replicas of a class that takes writes, or of some tenants, the newest version of each object."""
+        """Bring every replica of a writable class up to date with the newest version of each object.
+
+        `tenants` limits the repair to these tenants. By default, all active tenants are repaired.
+        """
         try:
             yield from self._compare(definition, self._repair(definition, tenants))
         except (ReplicaError, UnexpectedStatusCodeException):
@@ -159,7 +181,10 @@ class Replicas:
             raise ReplicaError(f"{unrepaired(definition['class'], len(failed))}, then apply the schema again", failed)
 
     def _check(self, definition: JsonObject, tenants: Sequence[str | None]) -> Flow[None]:
-        """The replicas are equal if none has more objects than one lists, and they agree on all of these."""
+        """Raise `ReplicaError` unless the replicas are equal.
+
+        They are equal if they agree on every object that one replica lists, and no replica has more objects than that.
+        """
         for tenant in tenants or (yield from schema_calls.active_tenants(definition)):
             access = ObjectAccess(definition, tenant)
             total = yield from MatchesOnAnyReplica(access.name, tenant).count()

@@ -18,9 +18,9 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 _LARGEST_INT = 2**53
-"""Servers round larger integers."""
+"""The limit for converting a value to `int`. The server stores numbers as floats, and rounds larger integers."""
 
-# Without zeros or a plus in front: they belong to postal codes and phone numbers.
+# Leading zeros and a plus sign don't match: they are part of postal codes and phone numbers, and would be lost.
 _NUMBER = re.compile(r"-?(0|[1-9]\d*)(\.\d+)?([eE][+-]?\d{1,3})?", re.ASCII)
 _BASE64 = re.compile(r"[A-Za-z0-9+/]*={0,2}")
 
@@ -31,7 +31,10 @@ class LossyValueError(ValueError):
 
 @dataclass(frozen=True)
 class ObjectConverter:
-    """Converts the objects of the class `old` for the class `new`. `vectors` has the old name for each new one."""
+    """Converts objects of the class `old` to fit the class `new`.
+
+    `vectors` maps the new name of each vector to copy to its old name. Other vectors are left out.
+    """
 
     old: JsonObject
     new: JsonObject
@@ -40,7 +43,10 @@ class ObjectConverter:
     drops: Collection[str] = ()
 
     def convert(self, item: JsonObject) -> ObjectContent:
-        """Return the new content of an object of the REST API. Raises `LossyValueError`."""
+        """Return the converted properties and vectors of an object, which is given as the REST API returns it.
+
+        Raises `LossyValueError` if a value can't be converted without loss.
+        """
         stored = vectors_of(item)
         vectors = {new: stored[old] for new, old in self.vectors.items() if old in stored}
         return ObjectContent(self._properties(section(item, "properties"), self.old, self.new, ""), vectors)
@@ -73,7 +79,7 @@ class ObjectConverter:
         return items if takes_list else items[0]
 
     def _item(self, value: Any, old: JsonObject, new: JsonObject, path: str) -> Any:
-        """Return one converted value, or None."""
+        """Convert a single value, or one item of a list, to the new data type. Return None if that would lose data."""
         before, after = old["dataType"][0].removesuffix("[]"), new["dataType"][0].removesuffix("[]")
         if after not in PRIMITIVE_TYPES:
             return None if before in PRIMITIVE_TYPES else _reference(value, old["dataType"], new["dataType"])
@@ -81,9 +87,10 @@ class ObjectConverter:
             return _CONVERSIONS[after](value) if after in _CONVERSIONS else None
         if after == "object":
             return self._properties(value, old, new, f"{path}.")
-        if after == "int" and isinstance(value, (int, float)):  # servers round 2**63-1 to a number that they refuse
+        if after == "int" and isinstance(value, (int, float)):
+            # The server returns 2**63-1 rounded up, and rejects the rounded number in a write. Clamp it to 64 bits.
             return max(-(2**63), min(int(value), 2**63 - 1))
-        if after == "phoneNumber":  # the server computes the rest
+        if after == "phoneNumber":  # the server computes the other fields
             return {key: value[key] for key in ("input", "defaultCountry") if value.get(key)}
         return (stored_date(value) or value) if after == "date" else value
 
@@ -91,7 +98,7 @@ class ObjectConverter:
 def convert_all(
     converter: ObjectConverter, objects: Mapping[str, JsonObject]
 ) -> tuple[dict[str, ObjectContent], dict[str, str]]:
-    """Return the converted objects, and the reasons for the others."""
+    """Convert objects. Return the converted contents by uuid, and the reason for each uuid that can't be converted."""
     contents: dict[str, ObjectContent] = {}
     failed: dict[str, str] = {}
     for uuid, item in objects.items():
@@ -103,6 +110,7 @@ def convert_all(
 
 
 def _reference(value: JsonObject, old: list[str], new: list[str]) -> JsonObject | None:
+    """Return a cross-reference for a property whose target classes change, or None if its target is not allowed."""
     name, uuid = target_of(value["beacon"])
     name = name or (old[0] if len(old) == 1 else None)
     return {"beacon": beacon_of(uuid, name)} if name in new or set(old) <= set(new) else None

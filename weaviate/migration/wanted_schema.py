@@ -1,4 +1,4 @@
-"""The target of a migration: classes, and the properties to rename and to drop."""
+"""The wanted schema of a migration: its classes, and the properties to rename and to drop."""
 
 from __future__ import annotations
 
@@ -22,29 +22,36 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True)
 class WantedClass:
-    """A class as it should be. `renames` and `drops` have paths such as "title" and "details.isbn"."""
+    """The definition that a class should have, with the properties and vectors to rename and to drop.
+
+    `renames` maps a path, such as "title" or "details.isbn", to its new name. `drops` contains paths too.
+    `may_be_alias` is False if the user wants a real class under this name.
+    """
 
     definition: JsonObject
     renames: Mapping[str, str]
     drops: frozenset[str] = frozenset()
     may_be_alias: bool = True
     refused_index: str = ""
-    """The index that the server has refused to change in place, against the plan."""
+    """A description of the index that the server rejected changing in place. If set, the next plan uses a copy."""
 
     @property
     def name(self) -> str:
-        """The name that programs use."""
+        """The name that programs use for the class. On the server, it may be an alias."""
         return str(self.definition["class"])
 
     @property
     def digest(self) -> str:
-        """A text that is the same whenever the same is asked for."""
+        """A hash of the definition, renames, drops and alias option. It shows if two runs ask for the same change."""
         parts = [self.definition, self.renames, sorted(self.drops), self.may_be_alias]
         return hashlib.sha256(orjson.dumps(parts, None, orjson.OPT_SORT_KEYS)).hexdigest()
 
 
 def listed_classes(document: Mapping[str, Any]) -> list[JsonObject]:
-    """Return the classes of `{"classes": [...]}`, or the one class. Raises `ValueError` for parts of the wrong form."""
+    """Return the class definitions of a document, which is either `{"classes": [...]}` or a single class.
+
+    Raises `ValueError` if a definition is malformed.
+    """
     classes = _listed(document.get("classes", [document]), "classes")
     for item in classes:
         if not isinstance(item.get("class"), str):
@@ -78,7 +85,7 @@ def _check_form(definition: JsonObject) -> None:
 def wanted_classes(
     definitions: Sequence[JsonObject], rename: Mapping[str, str] | None, drop: Iterable[str], *, alias: bool
 ) -> list[WantedClass]:
-    """Check the arguments of a migration, and group them by class."""
+    """Validate the arguments `rename` and `drop`, and return each class with its own renames and drops."""
     classes = {item["class"]: item | {"properties": _as_stored(item["properties"])} for item in definitions}
     if len(classes) < len(definitions):
         names = [item["class"] for item in definitions]
@@ -98,7 +105,10 @@ def wanted_classes(
 
 
 def _removed_path(text: str, action: str, classes: Mapping[str, JsonObject]) -> tuple[str, str]:
-    """Split "Article.title". The wanted class must lack it, or a second run would remove it again."""
+    """Split an argument of `rename` or `drop`, such as "Article.title", into the class name and the property path.
+
+    Raises `ValueError` if the wanted class still has the property, because every run would then remove it again.
+    """
     name, _, path = check_type(text, str, f"a property to {action}").partition(".")
     if not name or not path:
         raise ValueError(f"can't {action} {text!r}: give the class and the property, such as Article.title")
@@ -121,7 +131,7 @@ def has_path(definition: JsonObject, path: str) -> bool:
 
 
 def _as_stored(properties: Iterable[JsonObject], *, is_nested: bool = False) -> list[JsonObject]:
-    """Return properties as the server would report them."""
+    """Normalize property definitions to the form that the server reports, such as `text` for the old type `string`."""
     result: list[JsonObject] = []
     for given in properties:
         item = omit(given, "indexInverted", "nestedProperties")
@@ -140,7 +150,10 @@ def _as_stored(properties: Iterable[JsonObject], *, is_nested: bool = False) -> 
 
 
 def fitted_to_type(item: JsonObject) -> JsonObject:
-    """Return a property without the settings of other data types, which are left over when its type is edited."""
+    """Return a property without the settings that don't apply to its data type.
+
+    Such settings are left over when a user edits the type, as `tokenization` is after a change from `text` to `int`.
+    """
     kind: str = item["dataType"][0]
     if not kind.startswith("text"):
         item = omit(item, "tokenization", "indexSearchable", "textAnalyzer")
@@ -150,7 +163,10 @@ def fitted_to_type(item: JsonObject) -> JsonObject:
 
 
 def schema_source(wanted: object) -> object:
-    """Return the schema of a module of `weaviate-codegen classes`, the text of a path, or else the argument."""
+    """Normalize the argument `wanted` of `schema.diff` and `schema.apply`.
+
+    A module of typed classes becomes `{"classes": [...]}`, and a path becomes a string. Other values are unchanged.
+    """
     if not isinstance(wanted, ModuleType):
         return str(wanted) if hasattr(wanted, "__fspath__") else wanted
     from weaviate.classes.class_definition import definition_of
