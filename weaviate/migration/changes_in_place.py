@@ -105,7 +105,7 @@ _FLAGS: Mapping[IndexName, str] = {
     "filterable": "indexFilterable",
     "rangeFilters": "indexRangeFilters",
 }
-_REFUSALS = (400, 403, 404, 405, 422, 501)
+_REJECTION_STATUSES = (400, 403, 404, 405, 422, 501)
 _POLL_SECONDS = 0.25
 
 _NO_PROPERTY = "_additional"
@@ -132,14 +132,16 @@ def can_change_in_place(
     if version < _FIRST_VERSION:
         return False, ()
     response = yield from send_when_loaded(name, operations.schema_objects_indexes_get.build(name))
-    if expect(response, f"Get the indexes of class {name}", 200, *_REFUSALS).status_code != 200:
+    if expect(response, f"Get the indexes of class {name}", 200, *_REJECTION_STATUSES).status_code != 200:
         return False, ()
     if set((yield from schema_calls.read_tenants(stored)).values()) - {"HOT"}:
         return False, ()
-    if not any(_builds(old, new) for old, new in _properties(stored, wanted)):
+    if not any(_indexes_to_build(old, new) for old, new in _properties(stored, wanted)):
         return True, ()
     response = yield operations.schema_objects_index_upsert.build(name, _NO_PROPERTY, "filterable", body={})
-    status = expect(response, f"Ask if the indexes of class {name} can be built in place", *_REFUSALS).status_code
+    status = expect(
+        response, f"Ask if the indexes of class {name} can be built in place", *_REJECTION_STATUSES
+    ).status_code
     notes = {
         400: "With RUNTIME_REINDEX_ENABLED=true, the server would build the indexes in place, without a copy.",
         403: f"You may not update {name}, so the server does not tell if it builds indexes in place. Without "
@@ -155,8 +157,8 @@ def change_indexes(name: str, wanted: JsonObject) -> Flow[str | None]:
     """
     for old, new in _properties((yield from schema_calls.read_class(name)), wanted):
         key = old["name"]
-        for index, body, result in _builds(old, new):
-            if refused := (yield from _build(name, key, index, body, result)):
+        for index, body, result in _indexes_to_build(old, new):
+            if refused := (yield from _build_index(name, key, index, body, result)):
                 return refused
         for index, flag in _FLAGS.items():
             if old.get(flag) and not new.get(flag) and not (yield from gate.delete_index(name, key, index)):
@@ -171,7 +173,7 @@ def _properties(stored: JsonObject, wanted: JsonObject) -> Iterator[tuple[JsonOb
         yield old, old | {setting: value for setting, value in properties.get(key, {}).items() if value is not None}
 
 
-def _builds(old: JsonObject, new: JsonObject) -> list[tuple[IndexName, JsonObject, JsonObject]]:
+def _indexes_to_build(old: JsonObject, new: JsonObject) -> list[tuple[IndexName, JsonObject, JsonObject]]:
     """Return the indexes to build so that the property `old` becomes `new`.
 
     Each item has the name of the index, the request body, and the settings that the property has after the build.
@@ -189,7 +191,7 @@ def _builds(old: JsonObject, new: JsonObject) -> list[tuple[IndexName, JsonObjec
     return builds
 
 
-def _build(name: str, key: str, index: IndexName, body: JsonObject, result: JsonObject) -> Flow[str | None]:
+def _build_index(name: str, key: str, index: IndexName, body: JsonObject, result: JsonObject) -> Flow[str | None]:
     """Build an index of a property, and wait until the property has the settings in `result`.
 
     If an interrupted run has started the same build, this function waits for that task. Returns None on success, or a
@@ -199,7 +201,7 @@ def _build(name: str, key: str, index: IndexName, body: JsonObject, result: Json
     response = yield from send_when_loaded(
         name, operations.schema_objects_index_upsert.build(name, key, index, body=body)
     )
-    if response.status_code in _REFUSALS:
+    if response.status_code in _REJECTION_STATUSES:
         return f"{title} ({response.status_code} {response.text.strip()})"
     task, idle_polls = decode_object(response, f"Build {title}").get("taskId"), 0
     while idle_polls < _IDLE_POLLS:

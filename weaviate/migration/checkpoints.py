@@ -96,7 +96,7 @@ class CopyOrder:
         return self.name if self.refills else self.copy
 
     @property
-    def spare_alias(self) -> str:
+    def temporary_alias(self) -> str:
         """The name of a temporary alias, used to test alias permissions and to read a class that an alias hides."""
         return f"{self.copy}_migration_alias"
 
@@ -161,35 +161,35 @@ def checkpoint_class(name: str) -> str:
     return f"{name}_migration"
 
 
-def has_checkpoint_class(name: str, catalog: Inventory) -> bool:
+def has_checkpoint_class(name: str, inventory: Inventory) -> bool:
     """Return True if the class `name` has a checkpoint class, which means that its migration is unfinished."""
-    return catalog.classes.get(checkpoint_class(name), {}).get("description") == CHECKPOINT_MARK
+    return inventory.classes.get(checkpoint_class(name), {}).get("description") == CHECKPOINT_MARK
 
 
-def read_checkpoint(name: str, catalog: Inventory) -> Flow[Checkpoint | None]:
+def read_checkpoint(name: str, inventory: Inventory) -> Flow[Checkpoint | None]:
     """Return the checkpoint of the unfinished migration of a class, or None if no checkpoint is stored."""
-    if not has_checkpoint_class(name, catalog) or (
-        yield from schema_calls.is_half_created(checkpoint_class(name), catalog)
+    if not has_checkpoint_class(name, inventory) or (
+        yield from schema_calls.is_half_created(checkpoint_class(name), inventory)
     ):
         return None
     stored = yield from _read(checkpoint_class(name))
     return None if stored is None else _decoded(stored["properties"]["state"])
 
 
-def is_source_in_use(checkpoint: Checkpoint, catalog: Inventory) -> Flow[bool]:
+def is_source_in_use(checkpoint: Checkpoint, inventory: Inventory) -> Flow[bool]:
     """Return True if the name that programs use still leads to the original source class.
 
     The result is False if the source was deleted or replaced by another class, or if the alias has moved. From then on,
     the copy must not be updated from the source or discarded.
     """
     order = checkpoint.order
-    found = catalog.classes.get(order.source)
-    if found is None or checkpoint.is_source_gone or catalog.resolve(order.name) != order.source:
+    found = inventory.classes.get(order.source)
+    if found is None or checkpoint.is_source_gone or inventory.resolve(order.name) != order.source:
         return False
     if found.get("description") == REFILL_MARK or has_tenants(found) != has_tenants(order.definition):
         return False
-    if has_tenants(found) and checkpoint.phase == "switch" and order.copy in catalog.classes:
-        return (yield from is_older_than_copy(found, catalog.classes[order.copy]))
+    if has_tenants(found) and checkpoint.phase == "switch" and order.copy in inventory.classes:
+        return (yield from is_older_than_copy(found, inventory.classes[order.copy]))
     return (yield from has_shards(found, checkpoint.shards))
 
 

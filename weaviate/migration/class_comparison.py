@@ -134,7 +134,7 @@ class _ClassComparer:
         vectors = self._vectors(before, vectors_by_name(wanted))
         old_modules, new_modules = ({*map(module_of, each.values())} for each in (before, vectors))
         old, new = (_class_settings(each, old_modules | new_modules) for each in (stored, wanted))
-        old, new = self._with_renamed_expiry(old), self._with_renamed_expiry(new)
+        old, new = self._with_renamed_ttl_property(old), self._with_renamed_ttl_property(new)
         new = _without_preset_stopwords(old, new)
         settings = self._settings("", _without_replaced_modules(old, new), new, self._class_cost)
         if has_tenants(settings) != has_tenants(stored):
@@ -150,13 +150,13 @@ class _ClassComparer:
         if mismatch is not None:
             self._mismatches.append(mismatch)
 
-    def _with_renamed_expiry(self, settings: JsonObject) -> JsonObject:
+    def _with_renamed_ttl_property(self, settings: JsonObject) -> JsonObject:
         """Return class settings in which `objectTtlConfig.deleteOn` has the new name, if its property is renamed."""
         ttl = section(settings, "objectTtlConfig")
         name = self._wanted.renames.get(ttl.get("deleteOn", ""))
         return settings if name is None else settings | {"objectTtlConfig": ttl | {"deleteOn": name}}
 
-    def _since(self, *version: int) -> Cost:
+    def _in_place_since(self, *version: int) -> Cost:
         """Return the cost of a change that servers can make in place in `version` and later."""
         return "call" if self._version >= version else "copy"
 
@@ -199,7 +199,7 @@ class _ClassComparer:
 
     def _class_cost(self, path: _Path, old: Any, new: Any) -> Cost:
         if path[0] == "moduleConfig":
-            return self._since(1, 28) if path[1].startswith(("generative-", "reranker-")) else "copy"
+            return self._in_place_since(1, 28) if path[1].startswith(("generative-", "reranker-")) else "copy"
         if path == ("replicationConfig", "factor"):
             # Before 1.32, an update can only raise the factor. In 1.32 and later, an update can only lower it.
             return "call" if (new > old) == (self._version < (1, 32)) else "copy"
@@ -278,7 +278,7 @@ class _ClassComparer:
             return "call"
         if path[0] == "moduleConfig":
             self._modules_with_new_input.update(path[1:2])
-        return self._since(1, 30, 23) if path == ("description",) else "copy"
+        return self._in_place_since(1, 30, 23) if path == ("description",) else "copy"
 
     def _vectors(self, old: Mapping[str, JsonObject], new: Mapping[str, JsonObject]) -> dict[str, JsonObject]:
         result: dict[str, JsonObject] = {}
@@ -300,7 +300,7 @@ class _ClassComparer:
             is_empty = name != UNNAMED and module_of(vector) == "none"
             self._note(
                 f"add {vector_title(name)}",
-                self._since(1, 31) if is_empty else "copy",
+                self._in_place_since(1, 31) if is_empty else "copy",
                 Mismatch("missing vector", vector_title(name)),
             )
         if UNNAMED in result and len(result) > 1 and self._version < (1, 31):

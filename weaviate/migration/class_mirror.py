@@ -30,9 +30,9 @@ if TYPE_CHECKING:
 
     ProgressBar: TypeAlias = Callable[[str], AbstractContextManager[Callable[[int], None]]]
 
-_MOST_FAILURES = 10_000
+_MAX_FAILURES = 10_000
 
-_MOST_REFUSALS = 100
+_MAX_REJECTIONS = 100
 """The number of rejected objects in one page at which the copy stops early.
 
 With this many rejections, the cause is probably not in the objects. For example, a vectorizer may lack its API key.
@@ -171,7 +171,7 @@ class ClassMirror:
         for uuid in originals.keys() - failed.keys():
             self._verified[tenant][uuid] = fingerprint(originals[uuid]), fingerprint(copies[uuid])
         self._failed |= {(tenant, uuid): reason for uuid, reason in failed.items()}
-        if len(self._failed) >= _MOST_FAILURES or len(refused) >= _MOST_REFUSALS:
+        if len(self._failed) >= _MAX_FAILURES or len(refused) >= _MAX_REJECTIONS:
             _raise_failures(self._order, self._failed, "at least ")
 
     def _write(
@@ -208,7 +208,7 @@ def try_conversion(order: CopyOrder) -> Flow[None]:
         source = ObjectAccess(converter.old, tenant)
         while page := (yield from source.next_page(vectors=False)):
             failed |= {(tenant, uuid): reason for uuid, reason in convert_all(converter, page)[1].items()}
-            if len(failed) >= _MOST_FAILURES:
+            if len(failed) >= _MAX_FAILURES:
                 _raise_failures(order, failed, "at least ")
             if len(page) < source.limit:
                 break  # don't wait for an empty page: a writer of ascending uuids could add objects forever

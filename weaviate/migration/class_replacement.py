@@ -103,11 +103,11 @@ class ClassReplacement:
         order, state = self.order, self._keeper.state
         if state.format == FORMAT:
             return
-        catalog = yield from read_inventory(self._version)
-        is_switched = not (yield from is_source_in_use(state, catalog))
-        exists = order.copy in catalog.classes and not (yield from delete_if_half_created(order.copy, catalog))
-        if exists and (yield from is_unmarked_copy(order, catalog, is_switched=is_switched)):
-            yield from schema_calls.update_class(order.marked(catalog.classes[order.copy]))
+        inventory = yield from read_inventory(self._version)
+        is_switched = not (yield from is_source_in_use(state, inventory))
+        exists = order.copy in inventory.classes and not (yield from delete_if_half_created(order.copy, inventory))
+        if exists and (yield from is_unmarked_copy(order, inventory, is_switched=is_switched)):
+            yield from schema_calls.update_class(order.marked(inventory.classes[order.copy]))
         read_only = [name for name, status in state.shards.items() if status == "READONLY"]
         yield from self._keeper.save(format=FORMAT, read_only_shards=read_only)
 
@@ -146,7 +146,7 @@ class ClassReplacement:
         """Make the source read-only, and synchronize the copy until the gate has verified that both are equal."""
         repairs, is_in_process = 0, self._connection.is_in_process
         for number in range(_ROUNDS):
-            yield from self._refuse_writes()
+            yield from self._block_writes()
             if not is_in_process and (number or self._keeper.state.is_contended):
                 yield Pause(_SETTLE_SECONDS)
             # Local mode loses the read-only status whenever its file is reopened. The file's lock keeps other programs
@@ -161,7 +161,7 @@ class ClassReplacement:
                     raise
                 yield from self._allow_writes()
                 yield from self._replicas.repair(self.order.source_definition)
-        raise self._restless()
+        raise self._unstable_source_error()
 
     def switch(self) -> Flow[None]:
         """Take the read-only source out of use, give its name to the successor, and refill the successor if needed.
@@ -169,7 +169,7 @@ class ClassReplacement:
         After an error, calling this method again resumes the switch.
         """
         if self.is_in_use:
-            yield from self._switch.check_room()
+            yield from self._switch.check_collection_limit()
         if self.is_in_use or (self._condition == "switching" and (yield from self._is_source_in_use())):
             copy = yield from self._pass_gate()
             condition, self._condition = self._condition, "switching"
@@ -195,7 +195,7 @@ class ClassReplacement:
                 return copy
             yield from self._keeper.save(phase="copy")
             yield from self.freeze()
-        raise self._restless()
+        raise self._unstable_source_error()
 
     def finish_switch(self) -> Flow[None]:
         """Complete a switch whose source is out of use: give the successor its name, and refill it if needed."""
@@ -206,7 +206,7 @@ class ClassReplacement:
             yield from self._refill()
         self._condition = "complete"
         yield from self._keeper.save(phase="clean up", is_source_gone=True)
-        yield from self._describe_successor()
+        yield from self._restore_description()
         self.is_switched = True
 
     def clean_up(self) -> Flow[None]:
@@ -215,20 +215,20 @@ class ClassReplacement:
         The leftover class is the old class behind an alias, or the copy after a refill. Raises `MigrationError` if the
         gate keeps that class, or if writes of other programs may have been lost.
         """
-        order, catalog = self.order, (yield from read_inventory(self._version))
-        has_old = order.source in catalog.classes and order.source not in {order.name, order.successor}
+        order, inventory = self.order, (yield from read_inventory(self._version))
+        has_old = order.source in inventory.classes and order.source not in {order.name, order.successor}
         is_wanted = self._keeper.state.keeps_source or self._options.keep_old
         if has_old:  # the gate can only compare active tenants
-            yield from activate_tenants(catalog.classes[order.source], self._keeper)
+            yield from activate_tenants(inventory.classes[order.source], self._keeper)
         if has_old or order.refills:
-            yield from activate_tenants(catalog.classes[order.successor], self._keeper)
+            yield from activate_tenants(inventory.classes[order.successor], self._keeper)
         why_kept = (yield from self._gate.delete_old_class()) if has_old and not is_wanted else None
         is_kept = has_old and (is_wanted or why_kept is not None)
-        if is_kept and (yield from has_shards(catalog.classes[order.source], self._keeper.state.shards)):
-            yield from self._keep_old_class(catalog.classes[order.source])
+        if is_kept and (yield from has_shards(inventory.classes[order.source], self._keeper.state.shards)):
+            yield from self._keep_old_class(inventory.classes[order.source])
         gate = self._gate
-        objection = (yield from gate.delete_refilled_copy()) if order.refills else gate.objection_to_writes()
-        yield from self._restore_statuses(catalog.classes[order.successor])
+        objection = (yield from gate.delete_refilled_copy()) if order.refills else gate.lost_writes_message()
+        yield from self._restore_statuses(inventory.classes[order.successor])
         if objection:
             raise MigrationError(objection)
         yield from self._gate.delete_checkpoint()
@@ -250,7 +250,7 @@ class ClassReplacement:
 
     def discard(self) -> Flow[None]:
         """Abandon a migration before its switch: delete the copy and the checkpoint, and restore the source."""
-        yield from self._gate.delete_spare_alias()
+        yield from self._gate.delete_temporary_alias()
         yield from self._gate.discard_copy()
         yield from self.release()
         yield from self._gate.delete_checkpoint()
@@ -318,9 +318,9 @@ class ClassReplacement:
 
         If the server rejects or ignores part of the definition of a new copy, the copy and the checkpoint are deleted.
         """
-        order, catalog = self.order, (yield from read_inventory(self._version))
-        is_new = (yield from delete_if_half_created(order.copy, catalog)) or order.copy not in catalog.classes
-        if is_new and not (yield from is_source_in_use(self._keeper.state, catalog)):
+        order, inventory = self.order, (yield from read_inventory(self._version))
+        is_new = (yield from delete_if_half_created(order.copy, inventory)) or order.copy not in inventory.classes
+        if is_new and not (yield from is_source_in_use(self._keeper.state, inventory)):
             yield from self._gate.delete_checkpoint()
             self._condition = "unknown"
             raise MigrationError(f"{order.source} was replaced after the plan: apply the schema again")
@@ -338,7 +338,7 @@ class ClassReplacement:
                 yield from change_by_calls(definition, self._version)
             yield from check_settings(wanted, order.copy, self._version)
             yield from self._switch.rehearse()
-            yield from self._switch.check_room()
+            yield from self._switch.check_collection_limit()
             yield from self._gate.check_classes()
         except (UnexpectedStatusCodeException, MigrationError) as error:
             is_outage = may_be_restart(error) or getattr(error, "status_code", None) == 404
@@ -346,7 +346,7 @@ class ClassReplacement:
                 yield from self.discard()
             raise
 
-    def _refuse_writes(self) -> Flow[None]:
+    def _block_writes(self) -> Flow[None]:
         if not self._keeper.state.is_read_only:
             yield from self._mirror.follow_schema()
             shards = yield from schema_calls.read_shards(self.order.source)
@@ -376,18 +376,20 @@ class ClassReplacement:
         definition = self.order.definition | {"class": name}
         yield from schema_calls.set_tenants(definition, self._keeper.state.inactive_tenants, "COLD")
 
-    def _restless(self) -> MigrationError:
+    def _unstable_source_error(self) -> MigrationError:
         return MigrationError(
             f"{self.order.name} keeps changing or does not stay read-only: check that all nodes are up, pause the "
             "programs that add or deactivate tenants, then apply the schema again"
         )
 
     def _refill(self) -> Flow[None]:
-        state, catalog = self._keeper.state, (yield from read_inventory(self._version))
-        is_compared = state.doubt and self.order.name in catalog.classes
-        if state.phase == "clean up" and (is_compared or not self.order.is_copy(catalog.classes.get(self.order.copy))):
+        state, inventory = self._keeper.state, (yield from read_inventory(self._version))
+        is_compared = state.doubt and self.order.name in inventory.classes
+        if state.phase == "clean up" and (
+            is_compared or not self.order.is_copy(inventory.classes.get(self.order.copy))
+        ):
             return
-        refill = ClassRefill(self._patience, self._keeper, self._gate.own_copy(catalog), self._replicas)
+        refill = ClassRefill(self._patience, self._keeper, self._gate.own_copy(inventory), self._replicas)
         with self._bar(f"{self.order.name}: refill") as advance:
             yield from refill.run(advance)
         self._condition = "complete"
@@ -395,7 +397,7 @@ class ClassReplacement:
             yield Pause(_WATCH_SECONDS)
         yield from refill.compare()
 
-    def _describe_successor(self) -> Flow[None]:
+    def _restore_description(self) -> Flow[None]:
         """Replace the temporary "Incomplete" description of a refilled class with the planned description."""
         successor = yield from schema_calls.read_class(self.order.successor)
         if successor.get("description") != REFILL_MARK:

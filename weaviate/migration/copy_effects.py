@@ -55,10 +55,14 @@ def with_effects(
         *plan.effects,
         f"The objects are copied to {order.copy}, and get new creation and update times.",
         f"Writes are refused during the last comparison, for up to about {_duration(plan.read_only_seconds)}.",
-        *(_of_refill(order, refill_seconds) if order.refills else _of_alias(order, nodes, keep_old=options.keep_old)),
-        *_of_properties(order, stored),
-        *_of_vectors(order, stored),
-        *(_of_tenants(order, tenants) if has_tenants(stored) else ()),
+        *(
+            _refill_effects(order, refill_seconds)
+            if order.refills
+            else _alias_effects(order, nodes, keep_old=options.keep_old)
+        ),
+        *_property_effects(order, stored),
+        *_vector_effects(order, stored),
+        *(_tenant_effects(order, tenants) if has_tenants(stored) else ()),
     ]
     if nodes == "several" and order.name == order.source:
         unless = "" if order.refills else ", unless auto-schema is off"
@@ -90,7 +94,7 @@ def with_effects(
     return replace(plan, effects=tuple(effects), obstacles=(*plan.obstacles, *obstacles))
 
 
-def _of_alias(order: CopyOrder, nodes: Nodes, *, keep_old: bool) -> Iterator[str]:
+def _alias_effects(order: CopyOrder, nodes: Nodes, *, keep_old: bool) -> Iterator[str]:
     """Yield the warnings for a switch that creates or moves an alias."""
     name, copy = order.name, order.copy
     if name != order.source:
@@ -114,7 +118,7 @@ def _of_alias(order: CopyOrder, nodes: Nodes, *, keep_old: bool) -> Iterator[str
         )
 
 
-def _of_refill(order: CopyOrder, seconds: int) -> Iterator[str]:
+def _refill_effects(order: CopyOrder, seconds: int) -> Iterator[str]:
     """Yield the warnings for a refill that is estimated to take `seconds`."""
     yield (
         f"{order.name} is deleted, created again and filled from the copy. For up to about {_duration(seconds)}, "
@@ -126,7 +130,7 @@ def _of_refill(order: CopyOrder, seconds: int) -> Iterator[str]:
     )
 
 
-def _of_properties(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
+def _property_effects(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
     """Yield the warnings for properties that are retyped, renamed or dropped."""
     old, new = properties_by_name(stored), properties_by_name(order.definition)
     for name, item in old.items():
@@ -137,7 +141,7 @@ def _of_properties(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
         yield f"From the switch on, queries for {', '.join(gone)} fail, and a write lets auto-schema add it again."
 
 
-def _of_vectors(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
+def _vector_effects(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
     """Yield the warnings for vectors that are discarded, renamed or computed again."""
     for name, vector in vectors_by_name(stored).items():
         if module_of(vector) == "none" and name not in order.kept_vectors.values():
@@ -157,7 +161,7 @@ def _of_vectors(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
             )
 
 
-def _of_tenants(order: CopyOrder, tenants: Mapping[str, str]) -> Iterator[str]:
+def _tenant_effects(order: CopyOrder, tenants: Mapping[str, str]) -> Iterator[str]:
     """Yield the warnings for the copy of a multi-tenant class."""
     if inactive := list(tenants.values()).count("COLD"):
         yield (

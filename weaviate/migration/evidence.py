@@ -127,27 +127,27 @@ def read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
     return objects
 
 
-def is_in(old: JsonObject, new: JsonObject, state: Checkpoint, *, is_filled: bool) -> Flow[bool]:
+def is_in_successor(old: JsonObject, new: JsonObject, state: Checkpoint, *, is_filled: bool) -> Flow[bool]:
     """Return True if the successor `new` contains every object of the source `old`, with the converted values.
 
-    `is_filled` is True if `new` is known to be the class that the migration filled. `_takes_later` decides whether a
+    `is_filled` is True if `new` is known to be the class that the migration filled. `_accepts_newer` decides whether a
     newer version of an object counts too.
     """
     order = state.order
     converter = ObjectConverter(old, new, order.kept_vectors, order.renames, order.drops)
-    return (yield from _is_contained(converter, takes_later=_takes_later(state, new, is_filled=is_filled)))
+    return (yield from _is_contained(converter, accepts_newer=_accepts_newer(state, new, is_filled=is_filled)))
 
 
 def is_refilled(copy: JsonObject, refilled: JsonObject, state: Checkpoint) -> Flow[bool]:
     """Return True if the refilled class contains every object of the copy.
 
-    `_takes_later` decides whether a newer version of an object counts too.
+    `_accepts_newer` decides whether a newer version of an object counts too.
     """
     converter = ObjectConverter(copy, refilled, {name: name for name in vectors_by_name(copy)}, {})
-    return (yield from _is_contained(converter, takes_later=_takes_later(state, refilled, is_filled=False)))
+    return (yield from _is_contained(converter, accepts_newer=_accepts_newer(state, refilled, is_filled=False)))
 
 
-def _takes_later(state: Checkpoint, successor: JsonObject, *, is_filled: bool) -> bool:
+def _accepts_newer(state: Checkpoint, successor: JsonObject, *, is_filled: bool) -> bool:
     """Return True if a newer version of an object in the successor is accepted in place of an equal object.
 
     The successor must have the planned settings. It must also be the class that the migration filled (`is_filled`),
@@ -157,14 +157,14 @@ def _takes_later(state: Checkpoint, successor: JsonObject, *, is_filled: bool) -
     return (is_filled or not has_own_identity(state)) and not unplanned_settings(state.order, successor)
 
 
-def is_late_copy(order: CopyOrder, catalog: Inventory) -> Flow[bool]:
+def is_late_copy(order: CopyOrder, inventory: Inventory) -> Flow[bool]:
     """Return True if the copy is a redundant leftover of a run that kept going after another run had finished.
 
     The copy must have been created by a migration or by auto-schema, no alias may lead to it, and the refilled class
     must contain all of its objects.
     """
-    copy, refilled = catalog.classes.get(order.copy), catalog.classes.get(order.name)
-    if copy is None or refilled is None or order.copy in catalog.aliases.values():
+    copy, refilled = inventory.classes.get(order.copy), inventory.classes.get(order.name)
+    if copy is None or refilled is None or order.copy in inventory.aliases.values():
         return False
     if not order.is_copy(copy) and "auto-schema" not in copy.get("description", ""):
         return False
@@ -184,22 +184,22 @@ def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict
     return {new: old} if "none" in {module_of(found[old]), module_of(wanted[new])} else {}
 
 
-def is_unmarked_copy(order: CopyOrder, catalog: Inventory, *, is_switched: bool) -> Flow[bool]:
+def is_unmarked_copy(order: CopyOrder, inventory: Inventory, *, is_switched: bool) -> Flow[bool]:
     """Return True if the class with the copy's name is the copy that version 0.3.0 created, which has no mark.
 
     The class must have the planned properties and types. Before the switch, its objects are checked too. An object that
     the source lacks is plausible only if it was copied and then deleted from the source. So it must not be newer than
     the objects that both classes share.
     """
-    copy = catalog.classes[order.copy]
+    copy = inventory.classes[order.copy]
     found = mismatches(order.definition, copy)
     if has_tenants(copy) != has_tenants(order.definition) or any(
         each.kind in {"missing property", "type"} for each in found
     ):
         return False
-    if is_switched or (yield from schema_calls.is_half_created(order.copy, catalog)):
+    if is_switched or (yield from schema_calls.is_half_created(order.copy, inventory)):
         return True
-    source, newest_shared, newest_other = catalog.classes[order.source], 0, 0
+    source, newest_shared, newest_other = inventory.classes[order.source], 0, 0
     tenants = yield from schema_calls.active_tenants(source)
     for tenant in (yield from schema_calls.active_tenants(copy)):
         ours = ObjectAccess(copy, tenant)
@@ -211,10 +211,10 @@ def is_unmarked_copy(order: CopyOrder, catalog: Inventory, *, is_switched: bool)
     return newest_other <= newest_shared + _BATCH_MILLISECONDS
 
 
-def _is_contained(converter: ObjectConverter, *, takes_later: bool = False) -> Flow[bool]:
+def _is_contained(converter: ObjectConverter, *, accepts_newer: bool = False) -> Flow[bool]:
     """Return True if the class `converter.new` contains every object of `converter.old`, with the converted values.
 
-    With `takes_later`, a newer version of an object counts too. An inactive tenant makes the result False.
+    With `accepts_newer`, a newer version of an object counts too. An inactive tenant makes the result False.
     """
     if has_tenants(converter.old) != has_tenants(converter.new):
         return False
@@ -226,7 +226,7 @@ def _is_contained(converter: ObjectConverter, *, takes_later: bool = False) -> F
         while pairs := (yield from old.next_pairs(new, vectors=True)):
             contents, failed = convert_all(converter, pairs.originals)
             unequal = yield from new.unequal(contents, pairs.copies)
-            if failed or not all(takes_later and _is_later_version(pairs, uuid) for uuid in unequal):
+            if failed or not all(accepts_newer and _is_later_version(pairs, uuid) for uuid in unequal):
                 return False
     return True
 

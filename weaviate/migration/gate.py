@@ -72,17 +72,17 @@ class Gate:
         The source must be in use and unchanged. The copy must have this migration's mark and the planned settings. No
         class may refer to a source whose class name will disappear.
         """
-        order, catalog = self._order, (yield from self._catalog())
-        if not (yield from is_source_in_use(self._keeper.state, catalog)):
+        order, inventory = self._order, (yield from self._checked_inventory())
+        if not (yield from is_source_in_use(self._keeper.state, inventory)):
             raise MigrationError(f"{order.source} was replaced while it was copied: apply the schema again")
-        copy = self.own_copy(catalog)
-        if changed := evidence.changed_since_plan(order, catalog.classes[order.source]):
+        copy = self.own_copy(inventory)
+        if changed := evidence.changed_since_plan(order, inventory.classes[order.source]):
             raise MigrationError(f"{order.source} was changed after the plan ({changed}): apply the schema again")
         if unplanned := evidence.unplanned_settings(order, copy):
             raise MigrationError(
                 f"{order.copy} has settings that the plan does not name ({unplanned}): put them into the wanted schema"
             )
-        for name, definition in catalog.classes.items():
+        for name, definition in inventory.classes.items():
             if order.source != order.successor and order.source in referred_classes(definition):
                 raise MigrationError(f"{name} refers to {order.source} now: apply the schema again for a new plan")
         return copy
@@ -162,10 +162,10 @@ class Gate:
 
         Raises `MigrationError` if the source is no longer in use, because the copy may then have the only data.
         """
-        order, catalog = self._order, (yield from self._catalog())
-        if not (yield from is_source_in_use(self._keeper.state, catalog)):
+        order, inventory = self._order, (yield from self._checked_inventory())
+        if not (yield from is_source_in_use(self._keeper.state, inventory)):
             raise MigrationError(f"another run has switched {order.name} meanwhile: apply the schema again")
-        if order.is_copy(catalog.classes.get(order.copy)):
+        if order.is_copy(inventory.classes.get(order.copy)):
             yield from schema_calls.delete_class(order.copy)
 
     # After the switch.
@@ -176,7 +176,7 @@ class Gate:
         `rescued` contains the objects of that class that were saved in the copy. If the class has any other content by
         now, it is not deleted.
         """
-        self.own_copy((yield from self._catalog()))
+        self.own_copy((yield from self._checked_inventory()))
         if (yield from evidence.read_all(stray)) == rescued:
             yield from schema_calls.delete_class(self._order.name)
 
@@ -185,9 +185,9 @@ class Gate:
 
         Returns None if the class was deleted, or else a message that explains why it is kept.
         """
-        order, state, catalog = self._order, self._keeper.state, (yield from self._catalog())
-        old, new = catalog.classes[order.source], catalog.classes.get(order.successor)
-        if new is None or catalog.resolve(order.name) != order.successor:
+        order, state, inventory = self._order, self._keeper.state, (yield from self._checked_inventory())
+        old, new = inventory.classes[order.source], inventory.classes.get(order.successor)
+        if new is None or inventory.resolve(order.name) != order.successor:
             return (
                 f"The old class {order.source} is kept, because {order.name} no longer leads to {order.successor}. "
                 "Each may have writes that the other lacks: compare them, then apply the schema again"
@@ -203,7 +203,7 @@ class Gate:
         is_untouched = is_filled and (yield from shard_states.is_read_only(old, self._version))
         if is_untouched and has_tenants(old):
             is_untouched = yield from is_older_than_copy(old, new)
-        if is_untouched or (yield from evidence.is_in(old, new, state, is_filled=is_filled)):
+        if is_untouched or (yield from evidence.is_in_successor(old, new, state, is_filled=is_filled)):
             yield from schema_calls.delete_class(order.source)
             return None
         replaced = (
@@ -212,7 +212,7 @@ class Gate:
         )
         return used if is_filled else replaced
 
-    def objection_to_writes(self) -> str | None:
+    def lost_writes_message(self) -> str | None:
         """Return an error message if other programs wrote while the class was missing or incomplete.
 
         Returns None if no such writes were detected, or if the user accepts "writers".
@@ -231,29 +231,29 @@ class Gate:
 
         Returns None if the copy is gone, or else a message that explains why it is kept.
         """
-        order, state, catalog = self._order, self._keeper.state, (yield from self._catalog())
-        if not order.is_copy(catalog.classes.get(order.copy)):
+        order, state, inventory = self._order, self._keeper.state, (yield from self._checked_inventory())
+        if not order.is_copy(inventory.classes.get(order.copy)):
             return None
-        found = catalog.classes.get(order.name)
+        found = inventory.classes.get(order.name)
         if found is None or not (
             (yield from evidence.is_identified(found, state.refilled_shards))
-            or (yield from evidence.is_refilled(catalog.classes[order.copy], found, state))
+            or (yield from evidence.is_refilled(inventory.classes[order.copy], found, state))
         ):
             return (
                 f"{order.name} is not the class that was filled from {order.copy}, as far as can be proved. "
                 f"{_advice(order.copy, order.name)}, then apply the schema again"
             )
-        if not (objection := self.objection_to_writes()):
+        if not (objection := self.lost_writes_message()):
             yield from schema_calls.delete_class(order.copy)
         return objection
 
     # Deletes that remove no user data.
 
-    def delete_spare_alias(self) -> Flow[None]:
+    def delete_temporary_alias(self) -> Flow[None]:
         """Delete the migration's temporary alias, if it exists and leads to the migrated class or its copy."""
-        order, catalog = self._order, (yield from self._catalog())
-        if catalog.aliases.get(order.spare_alias) in {order.name, order.copy}:
-            yield from schema_calls.delete_alias(order.spare_alias)
+        order, inventory = self._order, (yield from self._checked_inventory())
+        if inventory.aliases.get(order.temporary_alias) in {order.name, order.copy}:
+            yield from schema_calls.delete_alias(order.temporary_alias)
 
     def delete_checkpoint(self) -> Flow[None]:
         """Delete the checkpoint class, which ends the migration. Raises `TakenOverError` if another run owns it."""
@@ -262,20 +262,20 @@ class Gate:
 
     def delete_late_copy(self) -> Flow[None]:
         """Delete the copy that this run created again after another run had finished the migration."""
-        catalog = yield from read_inventory(self._version)
-        if not has_checkpoint_class(self._keeper.name, catalog) and (
-            yield from evidence.is_late_copy(self._order, catalog)
+        inventory = yield from read_inventory(self._version)
+        if not has_checkpoint_class(self._keeper.name, inventory) and (
+            yield from evidence.is_late_copy(self._order, inventory)
         ):
             yield from schema_calls.delete_class(self._order.copy)
 
-    def own_copy(self, catalog: Inventory) -> JsonObject:
+    def own_copy(self, inventory: Inventory) -> JsonObject:
         """Return the definition of the copy. Raises `MigrationError` if it is missing or lacks the migration's mark."""
         name = self._order.copy
-        if not self._order.is_copy(catalog.classes.get(name)):
+        if not self._order.is_copy(inventory.classes.get(name)):
             raise MigrationError(f"the copy {name} was deleted or replaced by another class: apply the schema again")
-        return catalog.classes[name]
+        return inventory.classes[name]
 
-    def _catalog(self) -> Flow[Inventory]:
+    def _checked_inventory(self) -> Flow[Inventory]:
         """Check that this run still owns the migration, then read the server's current classes and aliases."""
         yield from self._keeper.check()
         return (yield from read_inventory(self._version))
@@ -288,15 +288,15 @@ def _advice(kept: str, successor: str) -> str:
     )
 
 
-def delete_empty_checkpoint(name: str, catalog: Inventory) -> Flow[None]:
+def delete_empty_checkpoint(name: str, inventory: Inventory) -> Flow[None]:
     """Delete the checkpoint class of `name` if it is empty, because a run ended before it stored a checkpoint."""
-    if has_checkpoint_class(name, catalog) and not (yield from read_checkpoint(name, catalog)):
+    if has_checkpoint_class(name, inventory) and not (yield from read_checkpoint(name, inventory)):
         yield from schema_calls.delete_class(checkpoint_class(name))
 
 
-def delete_if_half_created(name: str, catalog: Inventory) -> Flow[bool]:
+def delete_if_half_created(name: str, inventory: Inventory) -> Flow[bool]:
     """Delete a class whose creation was interrupted, so that it can't hold objects. Return True if it was deleted."""
-    if is_half_created := (yield from schema_calls.is_half_created(name, catalog)):
+    if is_half_created := (yield from schema_calls.is_half_created(name, inventory)):
         yield from schema_calls.delete_class(name)
     return is_half_created
 

@@ -50,12 +50,12 @@ class NameSwitch:
     def rehearse(self) -> Flow[None]:
         """Create, move and delete a temporary alias, to detect a missing permission before the source is deleted."""
         if not self._order.refills:
-            yield from self._gate.delete_spare_alias()
-            yield from schema_calls.create_alias(self._order.spare_alias, self._order.copy)
-            yield from schema_calls.move_alias(self._order.spare_alias, self._order.copy)
-            yield from self._gate.delete_spare_alias()
+            yield from self._gate.delete_temporary_alias()
+            yield from schema_calls.create_alias(self._order.temporary_alias, self._order.copy)
+            yield from schema_calls.move_alias(self._order.temporary_alias, self._order.copy)
+            yield from self._gate.delete_temporary_alias()
 
-    def check_room(self) -> Flow[None]:
+    def check_collection_limit(self) -> Flow[None]:
         """Raise `MigrationError` if a class is to replace an alias, and the server's collection limit is reached."""
         order = self._order
         if order.refills and order.name != order.source:
@@ -85,16 +85,16 @@ class NameSwitch:
         """
         order, refusal = self._order, None
         for _ in range(_ATTEMPTS):
-            catalog = yield from read_inventory(self._version)
-            copy = self._gate.own_copy(catalog)
-            if (yield from delete_if_half_created(order.name, catalog)):
+            inventory = yield from read_inventory(self._version)
+            copy = self._gate.own_copy(inventory)
+            if (yield from delete_if_half_created(order.name, inventory)):
                 continue
-            found = catalog.classes.get(order.name)
+            found = inventory.classes.get(order.name)
             if found is not None and found.get("description") != REFILL_MARK:
-                yield from self._remove_stray(found, is_hidden=order.name in catalog.aliases)
-            elif found is not None or order.name in catalog.aliases:
+                yield from self._remove_stray(found, is_hidden=order.name in inventory.aliases)
+            elif found is not None or order.name in inventory.aliases:
                 if not (yield from self._has_late_stray()):
-                    yield from self._move_aliases(catalog)
+                    yield from self._move_aliases(inventory)
                     return
             else:
                 refusal = yield from self._claim(copy)
@@ -158,9 +158,9 @@ class NameSwitch:
         """
         name = self._order.name
         if is_hidden:  # the name leads to the copy, so the stray class is read through a temporary alias
-            yield from self._gate.delete_spare_alias()
-            yield from schema_calls.create_alias(self._order.spare_alias, name)
-            stray = stray | {"class": self._order.spare_alias}
+            yield from self._gate.delete_temporary_alias()
+            yield from schema_calls.create_alias(self._order.temporary_alias, name)
+            stray = stray | {"class": self._order.temporary_alias}
         copy, rescued = yield from self._rescue(stray)
         delete = self._gate.delete_stray(stray, rescued)
         yield from delete if is_hidden else self._replace(delete, copy)
@@ -219,17 +219,17 @@ class NameSwitch:
         converter = ObjectConverter(stray, copy, stray_vectors(order, stray, copy), order.renames, order.drops)
         contents, failed = convert_all(converter, objects)
         for uuid, content in contents.items():
-            if stray["class"] == self._order.spare_alias:  # programs already write to the copy: keep newer versions
+            if stray["class"] == self._order.temporary_alias:  # programs already write to the copy: keep newer versions
                 stored = yield from target.read([uuid])
                 if stored and stored[uuid]["lastUpdateTimeUnix"] >= objects[uuid]["lastUpdateTimeUnix"]:
                     continue
             failed |= (yield from target.write_verified({uuid: content}))[1]
         return failed
 
-    def _move_aliases(self, catalog: Inventory) -> Flow[None]:
+    def _move_aliases(self, inventory: Inventory) -> Flow[None]:
         order, successor = self._order, self._order.successor
-        for alias, target in catalog.aliases.items():
-            if alias == self._order.spare_alias:
-                yield from self._gate.delete_spare_alias()
+        for alias, target in inventory.aliases.items():
+            if alias == self._order.temporary_alias:
+                yield from self._gate.delete_temporary_alias()
             elif target == order.source != successor:
                 yield from schema_calls.move_alias(alias, successor)

@@ -40,7 +40,7 @@ if TYPE_CHECKING:
 _PAGE = 500
 _BATCH = 100
 
-_FEW = 20
+_MAX_SINGLE_READS = 20
 """The largest number of objects that `read` fetches with one request each. More objects are read from a list."""
 
 
@@ -119,7 +119,7 @@ class ObjectAccess:
         The uuids should come from a single page.
         """
         found: dict[str, JsonObject] = {}
-        if len(uuids) <= _FEW:
+        if len(uuids) <= _MAX_SINGLE_READS:
             level = "ONE" if self.level else None  # read a single replica, as a list does
             for uuid in uuids:
                 response = yield operations.objects_class_get.build(

@@ -61,12 +61,12 @@ def apply_schema(
 ) -> Steps[MigrationPlan]:
     """Plan a migration, ask for confirmation if `options.confirm` is set, carry out the plan, and return it."""
     patience = Patience(connection, "the schema change")
-    catalog = yield from connection.steps(patience.retry_flow(read_inventory))
-    classes = under_aliases(classes, catalog)
+    inventory = yield from connection.steps(patience.retry_flow(read_inventory))
+    classes = under_aliases(classes, inventory)
     try:
         plan = yield from connection.steps(patience.retry_any_error(partial(read_plan, connection, classes, options)))
     except SERVER_ERRORS as error:
-        if unfinished := ", ".join(each.name for each in classes if has_checkpoint_class(each.name, catalog)):
+        if unfinished := ", ".join(each.name for each in classes if has_checkpoint_class(each.name, inventory)):
             error.add_note(
                 f"Nothing was changed. After the interrupted run, {unfinished} may be read-only, missing or incomplete "
                 "until the schema is applied again."
@@ -83,8 +83,8 @@ def apply_schema(
             PLAN_LOG.warning("%s: %s", each.name, printable(text))
     if not plan:
         return plan
-    catalog = yield from connection.steps(patience.retry_flow(read_inventory))
-    execution = _Execution(connection, patience, classes, options, catalog)
+    inventory = yield from connection.steps(patience.retry_flow(read_inventory))
+    execution = _Execution(connection, patience, classes, options, inventory)
     again = yield from execution.run([each for each in plan.classes if each])
     return plan if again is None else (yield from apply_schema(connection, again, options)) or plan
 
@@ -98,14 +98,14 @@ class _Execution:
         patience: Patience,
         classes: Sequence[WantedClass],
         options: ApplyOptions,
-        catalog: Inventory,
+        inventory: Inventory,
     ) -> None:
         self._connection = connection
         self._patience = patience
         self._wanted = {each.name: each for each in classes}
         self._options = options
-        self._catalog = catalog
-        self._version = catalog.version
+        self._inventory = inventory
+        self._version = inventory.version
         self._unfinished: dict[str, ClassReplacement] = {}
 
     def run(self, plans: Sequence[ClassPlan]) -> Steps[list[WantedClass] | None]:
@@ -199,7 +199,7 @@ class _Execution:
         """Take over the interrupted migration of a class, if there is one, and either resume or discard its copy."""
         if plan.interrupted is None:
             if plan.order is None:
-                yield from gate.delete_empty_checkpoint(plan.name, self._catalog)
+                yield from gate.delete_empty_checkpoint(plan.name, self._inventory)
             return
         keeper = CheckpointKeeper(plan.name, plan.interrupted)
         yield from keeper.take_over()
@@ -213,13 +213,13 @@ class _Execution:
 
     def _begin(self, plan: ClassPlan) -> Flow[None]:
         """Check that the plan for a class is still valid, and store its first checkpoint."""
-        order, catalog = plan.order, (yield from read_inventory(self._version))
+        order, inventory = plan.order, (yield from read_inventory(self._version))
         assert order is not None
-        if order.copy in catalog.classes or catalog.resolve(order.name) != order.source:
+        if order.copy in inventory.classes or inventory.resolve(order.name) != order.source:
             raise MigrationError(f"the classes have changed since the plan for {plan.name}: apply the schema again")
         shards = {} if has_tenants(order.definition) else (yield from schema_calls.read_shards(order.source))
         keeper, name = CheckpointKeeper(plan.name, Checkpoint(order, shards)), checkpoint_class(plan.name)
-        has_class = name in catalog.classes and not (yield from gate.delete_if_half_created(name, catalog))
+        has_class = name in inventory.classes and not (yield from gate.delete_if_half_created(name, inventory))
         yield from keeper.create(has_class=has_class)
         self._unfinished[plan.name] = self._replacement(plan, keeper)
 
@@ -233,7 +233,7 @@ class _Execution:
         If the server rejects a change, stops and returns that wanted class with `refused_index` set.
         """
         for plan in plans:
-            wanted, is_kept = self._wanted[plan.name], plan.order is None and plan.stored_as in self._catalog.classes
+            wanted, is_kept = self._wanted[plan.name], plan.order is None and plan.stored_as in self._inventory.classes
             change = partial(change_indexes, plan.stored_as, wanted.definition)
             if is_kept and (index := (yield from self._patience.retry_flow(change, plan.stored_as))):
                 return replace(wanted, refused_index=index)
@@ -243,7 +243,7 @@ class _Execution:
         """Create the classes that don't exist yet. With `switch=False`, create only those that a copy refers to."""
         needed = referred_classes(*(plan.order.definition for plan in plans if plan.order))
         for plan in plans:
-            is_new = plan.order is None and plan.stored_as not in self._catalog.classes
+            is_new = plan.order is None and plan.stored_as not in self._inventory.classes
             if is_new and (self._options.switch or plan.name in needed):
                 yield from create_without_references(self._wanted[plan.name].definition)
 

@@ -58,13 +58,13 @@ if TYPE_CHECKING:
 
 def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions) -> Flow[MigrationPlan]:
     """Compare the wanted classes with the server's schema, and return the migration plan. Changes nothing."""
-    catalog = yield from read_inventory()
-    classes = under_aliases(classes, catalog)
-    if catalog.version >= FIRST_WITH_ALIASES:  # the list omits aliases that the caller's roles may not read
-        found = yield from resolve_all({each.name for each in classes} - {*catalog.classes, *catalog.aliases})
+    inventory = yield from read_inventory()
+    classes = under_aliases(classes, inventory)
+    if inventory.version >= FIRST_WITH_ALIASES:  # the list omits aliases that the caller's roles may not read
+        found = yield from resolve_all({each.name for each in classes} - {*inventory.classes, *inventory.aliases})
         hidden = {name: stored for name, stored in found.items() if name != stored}
-        catalog = replace(catalog, aliases={**catalog.aliases, **hidden})
-    planner, plans = _Planner(connection, classes, options, catalog), list[ClassPlan]()
+        inventory = replace(inventory, aliases={**inventory.aliases, **hidden})
+    planner, plans = _Planner(connection, classes, options, inventory), list[ClassPlan]()
     for wanted in classes:
         if wanted.definition.get("description") == CHECKPOINT_MARK:
             raise ValueError(
@@ -107,7 +107,7 @@ def _converts_values(order: CopyOrder) -> bool:
     )
 
 
-def under_aliases(classes: Sequence[WantedClass], catalog: Inventory) -> list[WantedClass]:
+def under_aliases(classes: Sequence[WantedClass], inventory: Inventory) -> list[WantedClass]:
     """Rename each wanted class that an earlier migration created, such as `Article_v2`, to its alias `Article`.
 
     `schema.get` returns the stored names. With the alias as its name, the next migration moves the existing alias and
@@ -117,8 +117,8 @@ def under_aliases(classes: Sequence[WantedClass], catalog: Inventory) -> list[Wa
     referenced = referred_classes(*(each.definition for each in classes))
     result: list[WantedClass] = []
     for wanted in classes:
-        alias = marked_alias(catalog.classes.get(wanted.name, {}))
-        is_detached = alias and catalog.resolve(alias) != wanted.name and not has_checkpoint_class(alias, catalog)
+        alias = marked_alias(inventory.classes.get(wanted.name, {}))
+        is_detached = alias and inventory.resolve(alias) != wanted.name and not has_checkpoint_class(alias, inventory)
         keeps_name = is_detached or wanted.name in referenced
         result.append(wanted if keeps_name else replace(wanted, definition=under_alias(wanted.definition)))
     return result
@@ -128,27 +128,29 @@ class _Planner:
     """Plans the changes for each class of one wanted schema."""
 
     def __init__(
-        self, connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, catalog: Inventory
+        self, connection: BaseConnection, classes: Sequence[WantedClass], options: ApplyOptions, inventory: Inventory
     ) -> None:
         self._connection = connection
         self._classes = classes
         self._options = options
-        self._catalog = catalog
-        self._referenced = referred_classes(*catalog.classes.values(), *(each.definition for each in classes))
-        self._taken = {name.lower() for name in (*catalog.classes, *catalog.aliases, *(each.name for each in classes))}
+        self._inventory = inventory
+        self._referenced = referred_classes(*inventory.classes.values(), *(each.definition for each in classes))
+        self._taken = {
+            name.lower() for name in (*inventory.classes, *inventory.aliases, *(each.name for each in classes))
+        }
 
     def plan(self, wanted: WantedClass) -> Flow[ClassPlan]:
         """Return the plan for one class, taking into account an interrupted run. A copy gets estimates and warnings."""
-        catalog = self._catalog
-        checkpoint = yield from read_checkpoint(wanted.name, catalog)
-        if checkpoint is not None and not (yield from is_source_in_use(checkpoint, catalog)):
-            plan = _plan_the_rest(wanted, checkpoint, catalog)
+        inventory = self._inventory
+        checkpoint = yield from read_checkpoint(wanted.name, inventory)
+        if checkpoint is not None and not (yield from is_source_in_use(checkpoint, inventory)):
+            plan = _plan_interrupted_switch(wanted, checkpoint, inventory)
         else:
             plan = yield from _after_interruption(
-                (yield from self._plan_class(wanted, checkpoint)), checkpoint, catalog
+                (yield from self._plan_class(wanted, checkpoint)), checkpoint, inventory
             )
         order = plan.order
-        stored = order and catalog.classes.get(order.copy if plan.is_switched else order.source)
+        stored = order and inventory.classes.get(order.copy if plan.is_switched else order.source)
         if not stored or (checkpoint is not None and checkpoint.phase == "clean up"):
             return plan
         tenants = yield from schema_calls.read_tenants(stored)
@@ -159,13 +161,13 @@ class _Planner:
         return with_effects(plan, stored, tenants, self._options, nodes=nodes)
 
     def _plan_class(self, wanted: WantedClass, checkpoint: Checkpoint | None) -> Flow[ClassPlan]:
-        catalog = self._catalog
-        name, source = wanted.name, catalog.resolve(wanted.name)
-        obstacles = tuple(_wrong_names(wanted, self._classes, catalog))
-        if source not in catalog.classes:
+        inventory = self._inventory
+        name, source = wanted.name, inventory.resolve(wanted.name)
+        obstacles = tuple(_wrong_names(wanted, self._classes, inventory))
+        if source not in inventory.classes:
             return ClassPlan(name, source, (SchemaChange("create the class", "call"),), obstacles=obstacles)
-        stored = catalog.classes[source]
-        difference = compare_class(wanted, stored, catalog.version)
+        stored = inventory.classes[source]
+        difference = compare_class(wanted, stored, inventory.version)
         effects = tuple(_unknown_drops(wanted, stored, is_applied=not difference.changes))
         plan = ClassPlan(name, source, difference.changes, effects=effects, obstacles=obstacles + difference.obstacles)
         if name != source and {name, source} <= self._referenced:
@@ -178,9 +180,9 @@ class _Planner:
             text = f"The server has refused to change {wanted.refused_index} in place."
             plan = replace(plan, effects=(*plan.effects, text), refused_index=wanted.refused_index)
         elif checkpoint is None or checkpoint.order.request != wanted.digest:
-            in_place = compare_class(wanted, stored, catalog.version, in_place=True)
+            in_place = compare_class(wanted, stored, inventory.version, in_place=True)
             if not in_place.taking("copy"):
-                is_possible, notes = yield from can_change_in_place(stored, wanted.definition, catalog.version)
+                is_possible, notes = yield from can_change_in_place(stored, wanted.definition, inventory.version)
                 plan = replace(plan, effects=(*plan.effects, *notes))
                 if is_possible:
                     return replace(plan, changes=in_place.changes)
@@ -204,8 +206,8 @@ class _Planner:
 
         `earlier` is the name of the copy that an interrupted run made for the same request, if any.
         """
-        order, permissions = self._order(wanted, difference), (yield from read_permissions(self._catalog.version))
-        effects, obstacles = list(plan.effects), [*plan.obstacles, *_copy_obstacles(wanted, order, self._catalog)]
+        order, permissions = self._order(wanted, difference), (yield from read_permissions(self._inventory.version))
+        effects, obstacles = list(plan.effects), [*plan.obstacles, *_copy_obstacles(wanted, order, self._inventory)]
         copy = earlier or order.copy
         reason = permissions.reason_to_keep(order.source, copy, has_alias=order.name != order.source)
         if not order.refills and reason:
@@ -222,23 +224,23 @@ class _Planner:
         return replace(plan, order=order, effects=tuple(effects), obstacles=tuple(obstacles))
 
     def _order(self, wanted: WantedClass, difference: ClassDifference) -> CopyOrder:
-        catalog = self._catalog
-        source = catalog.resolve(wanted.name)
+        inventory = self._inventory
+        source = inventory.resolve(wanted.name)
         name, copy = source if source in self._referenced else wanted.name, self._next_name(source)
         # New cross-references are added at the end of the migration, when their target classes exist.
-        existing = {wanted.renames.get(each, each) for each in properties_by_name(catalog.classes[source])}
+        existing = {wanted.renames.get(each, each) for each in properties_by_name(inventory.classes[source])}
         added = reference_targets(difference.definition).keys() - existing
         return CopyOrder(
             request=wanted.digest,
             name=name,
             source=source,
             copy=copy,
-            refills=name in self._referenced or not wanted.may_be_alias or catalog.version < FIRST_WITH_ALIASES,
+            refills=name in self._referenced or not wanted.may_be_alias or inventory.version < FIRST_WITH_ALIASES,
             definition=without_properties(difference.definition, added) | {"class": copy},
             kept_vectors=difference.kept_vectors,
             renames=dict(wanted.renames),
             drops=sorted(wanted.drops),
-            source_definition=catalog.classes[source],
+            source_definition=inventory.classes[source],
         )
 
     def _next_name(self, source: str) -> str:
@@ -264,23 +266,23 @@ def _unknown_drops(wanted: WantedClass, stored: JsonObject, *, is_applied: bool)
                 yield f"There is no {path} to drop.{''.join(hints)}"
 
 
-def _wrong_names(wanted: WantedClass, classes: Sequence[WantedClass], catalog: Inventory) -> Iterator[str]:
+def _wrong_names(wanted: WantedClass, classes: Sequence[WantedClass], inventory: Inventory) -> Iterator[str]:
     """Yield an obstacle for a dangling alias, a class that is wanted twice, and each unknown data type."""
-    source = catalog.resolve(wanted.name)
-    if source != wanted.name and source not in catalog.classes:
+    source = inventory.resolve(wanted.name)
+    if source != wanted.name and source not in inventory.classes:
         yield f"it is an alias of {source}, which does not exist: delete the alias"
     for other in classes:
-        if other is not wanted and catalog.resolve(other.name) == source:
+        if other is not wanted and inventory.resolve(other.name) == source:
             yield f"{other.name} is the same class: remove one of them from the wanted schema"
-    known = {*catalog.classes, *(each.name for each in classes)}
+    known = {*inventory.classes, *(each.name for each in classes)}
     for name, targets in reference_targets(wanted.definition).items():
         for target in sorted(set(targets) - known):
             yield f"{name} has the type {target}, which is no data type or class: correct it, or add that class"
 
 
-def _copy_obstacles(wanted: WantedClass, order: CopyOrder, catalog: Inventory) -> Iterator[str]:
+def _copy_obstacles(wanted: WantedClass, order: CopyOrder, inventory: Inventory) -> Iterator[str]:
     for name, targets in reference_targets(order.definition).items():
-        if not has_path(wanted.definition, name) and (gone := sorted(set(targets) - catalog.classes.keys())):
+        if not has_path(wanted.definition, name) and (gone := sorted(set(targets) - inventory.classes.keys())):
             yield f"{name} refers to {gone[0]}, which was deleted: create that class, or --drop {wanted.name}.{name}"
     ttl = section(order.definition, "objectTtlConfig")
     if ttl.get("enabled") and ttl.get("deleteOn") in wanted.drops:
@@ -288,23 +290,23 @@ def _copy_obstacles(wanted: WantedClass, order: CopyOrder, catalog: Inventory) -
     for name in names_of_hashes(order.source_definition):
         if name not in wanted.drops:
             yield f"{name} can't be copied, because the server has only the hashes of its blobs: drop it"
-    if checkpoint_class(wanted.name) in catalog.classes and not has_checkpoint_class(wanted.name, catalog):
+    if checkpoint_class(wanted.name) in inventory.classes and not has_checkpoint_class(wanted.name, inventory):
         yield f"a class has the name {checkpoint_class(wanted.name)}, which the migration needs for its state"
 
 
-def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, catalog: Inventory) -> Flow[ClassPlan]:
+def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, inventory: Inventory) -> Flow[ClassPlan]:
     """Add a change to a plan that resumes or discards an earlier run which stopped before its switch."""
     if checkpoint is None:
-        if plan.order or not has_checkpoint_class(plan.name, catalog):
+        if plan.order or not has_checkpoint_class(plan.name, inventory):
             return plan
         return replace(plan, changes=(*plan.changes, SchemaChange(f"delete {checkpoint_class(plan.name)}", "call")))
     old, order = checkpoint.order, plan.order
-    is_ours = old.copy not in catalog.classes or old.is_copy(catalog.classes[old.copy])
+    is_ours = old.copy not in inventory.classes or old.is_copy(inventory.classes[old.copy])
     if not is_ours and checkpoint.format < FORMAT:
-        is_ours = yield from is_unmarked_copy(old, catalog, is_switched=False)
+        is_ours = yield from is_unmarked_copy(old, inventory, is_switched=False)
     if not is_ours:
         change = SchemaChange(f"end an unfinished run, and leave {old.copy} alone, which is not its copy", "call")
-    elif order and _can_continue(old, order, catalog):
+    elif order and _can_continue(old, order, inventory):
         order = replace(order, copy=old.copy, definition=order.definition | {"class": old.copy})
         change = SchemaChange(f"continue the unfinished copy {old.copy}", "copy")
         plan = replace(plan, order=order, is_continued=True)
@@ -313,24 +315,24 @@ def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, catalog:
     return replace(plan, changes=(*plan.changes, change), interrupted=checkpoint)
 
 
-def _can_continue(old: CopyOrder, new: CopyOrder, catalog: Inventory) -> bool:
+def _can_continue(old: CopyOrder, new: CopyOrder, inventory: Inventory) -> bool:
     """Return True if the copy of the interrupted order `old` can be reused for the order `new`.
 
     Both orders must be for the same request, and any difference between their definitions must be possible in place.
     """
-    difference = compare_class(WantedClass(new.definition, {}), old.definition, catalog.version)
+    difference = compare_class(WantedClass(new.definition, {}), old.definition, inventory.version)
     return (old.request, old.name, old.refills) == (new.request, new.name, new.refills) and not difference.taking(
         "copy"
     )
 
 
-def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Inventory) -> ClassPlan:
+def _plan_interrupted_switch(wanted: WantedClass, checkpoint: Checkpoint, inventory: Inventory) -> ClassPlan:
     """Return the plan for an interrupted run whose source is no longer in use.
 
     The plan finishes that run's switch. If the switch can't be finished, the plan has an obstacle that says what to do.
     """
     order, name = checkpoint.order, wanted.name
-    if checkpoint.phase == "copy" and catalog.resolve(order.name) == order.copy:
+    if checkpoint.phase == "copy" and inventory.resolve(order.name) == order.copy:
         text = (
             f"the alias was moved to {order.copy} before that was complete, so it and {order.source} may each have "
             f"writes that the other lacks: delete {checkpoint_class(name)} to keep both classes as they are, then "
@@ -342,15 +344,17 @@ def _plan_the_rest(wanted: WantedClass, checkpoint: Checkpoint, catalog: Invento
             f"{order.source} was deleted or replaced while it was copied. To start anew, delete "
             f"{checkpoint_class(name)}. Keep {order.copy} if you need the objects that were copied until then"
         )
-        return ClassPlan(name, catalog.resolve(name), (), obstacles=(text,))
-    if order.copy not in catalog.classes and (checkpoint.phase != "clean up" or order.successor not in catalog.classes):
+        return ClassPlan(name, inventory.resolve(name), (), obstacles=(text,))
+    if order.copy not in inventory.classes and (
+        checkpoint.phase != "clean up" or order.successor not in inventory.classes
+    ):
         text = f"{order.copy} was deleted, so its migration can't be finished: delete {checkpoint_class(name)} too"
-        return ClassPlan(name, catalog.resolve(name), (), obstacles=(text,))
+        return ClassPlan(name, inventory.resolve(name), (), obstacles=(text,))
     later = "" if order.request == wanted.digest else ", then make the wanted changes, by another copy if needed"
     change = SchemaChange(f"finish the interrupted switch to the objects of {order.copy}{later}", "copy")
     return ClassPlan(
         name,
-        catalog.resolve(name),
+        inventory.resolve(name),
         (change,),
         order=order,
         interrupted=checkpoint,
@@ -384,7 +388,7 @@ _ALL = "*"
 
 
 @dataclass(frozen=True)
-class Permissions:
+class RoleAccess:
     """The permissions of the caller (`own`) and of each visible role. `own` is empty on servers without roles."""
 
     own: Sequence[JsonObject]
@@ -429,18 +433,18 @@ class Permissions:
         ]
 
 
-def read_permissions(version: tuple[int, ...]) -> Flow[Permissions]:
+def read_permissions(version: tuple[int, ...]) -> Flow[RoleAccess]:
     """Read the permissions of the caller, and of all roles that the caller may see."""
     if version < _FIRST_WITH_OWN_INFO:
-        return Permissions((), {})
+        return RoleAccess((), {})
     response = yield operations.get_own_info.build()
     if response.status_code in {401, 404, 422}:  # anonymous access, or local mode
-        return Permissions((), {})
+        return RoleAccess((), {})
     roles: list[JsonObject] = decode_object(response, "Get the own roles").get("roles") or []
     own: list[JsonObject] = [item for role in roles for item in role.get("permissions") or ()]
     if own and (response := (yield operations.get_roles.build())).status_code != 403:
         roles += decode_list(response, "Get roles")
-    return Permissions(own, {role["name"]: role.get("permissions") or [] for role in roles})
+    return RoleAccess(own, {role["name"]: role.get("permissions") or [] for role in roles})
 
 
 def _needed(name: str, order: CopyOrder) -> Iterator[tuple[str, str, str]]:

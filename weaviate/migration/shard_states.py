@@ -25,7 +25,7 @@ if TYPE_CHECKING:
 
 _FIRST_PAUSE, _LONGEST_PAUSE = 0.02, 1.0
 
-_PATIENCE_SECONDS = 1_800
+_STALL_SECONDS = 1_800
 """The timeout for a busy shard that shows no progress. It is long because training a compression shows none."""
 
 _START_SECONDS = 60
@@ -69,7 +69,7 @@ def read_compressed(source: JsonObject, planned: JsonObject) -> Flow[list[str]]:
     replicas = yield from read_replicas(source["class"])
     if replicas is None:
         return [tenant or "" for tenant in (yield from schema_calls.active_tenants(source))]
-    return sorted({_part(source, each) for each in replicas} - _uncompressed(source, replicas))
+    return sorted({_tenant_of(source, each) for each in replicas} - _uncompressed(source, replicas))
 
 
 def wait_until_ready(definition: JsonObject, compressed: Collection[str] = ()) -> Flow[None]:
@@ -95,7 +95,7 @@ def wait_until_ready(definition: JsonObject, compressed: Collection[str] = ()) -
             is_started, least = True, math.inf
         elif (left := sum(1 + each.queue for each in busy)) < least:
             least, waited = left, 0.0
-        elif waited > (_PATIENCE_SECONDS if busy else _START_SECONDS):
+        elif waited > (_STALL_SECONDS if busy else _START_SECONDS):
             raise MigrationError(_why_not_ready(name, busy))
         yield Pause(pause)
         waited, pause = waited + pause, min(2 * pause, _LONGEST_PAUSE)
@@ -111,10 +111,10 @@ def _why_not_ready(name: str, busy: Sequence[Replica]) -> str:
 
 
 def _uncompressed(definition: JsonObject, replicas: Sequence[Replica]) -> set[str]:
-    return {_part(definition, each) for each in replicas if not each.is_compressed}
+    return {_tenant_of(definition, each) for each in replicas if not each.is_compressed}
 
 
-def _part(definition: JsonObject, replica: Replica) -> str:
+def _tenant_of(definition: JsonObject, replica: Replica) -> str:
     return replica.shard if has_tenants(definition) else ""
 
 
