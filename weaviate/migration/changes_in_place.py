@@ -70,7 +70,8 @@ def check_settings(wanted: JsonObject, name: str, version: tuple[int, ...]) -> F
     again.
     """
     expected = WantedClass(without_properties(wanted, reference_targets(wanted)), {})
-    if left := compare_class(expected, (yield from schema_calls.read_class(name)), version).taking("call", "copy"):
+    stored = yield from schema_calls.read_class(name)
+    if left := compare_class(expected, stored, version).taking("call", "copy"):
         raise MigrationError(
             f"{wanted['class']}: the server does not {'; '.join(left)}. Remove that setting from the wanted schema"
         )
@@ -134,7 +135,8 @@ def can_change_in_place(
     response = yield from send_when_loaded(name, operations.schema_objects_indexes_get.build(name))
     if expect(response, f"Get the indexes of class {name}", 200, *_REJECTION_STATUSES).status_code != 200:
         return False, ()
-    if set((yield from schema_calls.read_tenants(stored)).values()) - {"HOT"}:
+    tenants = yield from schema_calls.read_tenants(stored)
+    if set(tenants.values()) - {"HOT"}:
         return False, ()
     if not any(_indexes_to_build(old, new) for old, new in _properties(stored, wanted)):
         return True, ()
@@ -147,7 +149,10 @@ def can_change_in_place(
         403: f"You may not update {name}, so the server does not tell if it builds indexes in place. Without "
         "RUNTIME_REINDEX_ENABLED=true, servers after 1.39.0 need a copy.",
     }
-    return status in {403, 404}, (notes[status],) if status in notes else ()
+    # Status 404 means that reindexing is enabled: the server went on to look up the property.
+    is_possible = status in {403, 404}
+    plan_notes = (notes[status],) if status in notes else ()
+    return is_possible, plan_notes
 
 
 def change_indexes(name: str, wanted: JsonObject) -> Flow[str | None]:
@@ -155,14 +160,17 @@ def change_indexes(name: str, wanted: JsonObject) -> Flow[str | None]:
 
     Returns None on success. If the server rejects a change, stops and returns a description of that index.
     """
-    for old, new in _properties((yield from schema_calls.read_class(name)), wanted):
+    stored = yield from schema_calls.read_class(name)
+    for old, new in _properties(stored, wanted):
         key = old["name"]
         for index, body, result in _indexes_to_build(old, new):
             if refused := (yield from _build_index(name, key, index, body, result)):
                 return refused
         for index, flag in _FLAGS.items():
-            if old.get(flag) and not new.get(flag) and not (yield from gate.delete_index(name, key, index)):
-                return f"the {index} index of {name}.{key}"
+            if old.get(flag) and not new.get(flag):
+                is_deleted = yield from gate.delete_index(name, key, index)
+                if not is_deleted:
+                    return f"the {index} index of {name}.{key}"
     return None
 
 
@@ -203,7 +211,8 @@ def _build_index(name: str, key: str, index: IndexName, body: JsonObject, result
     )
     if response.status_code in _REJECTION_STATUSES:
         return f"{title} ({response.status_code} {response.text.strip()})"
-    task, idle_polls = decode_object(response, f"Build {title}").get("taskId"), 0
+    task = decode_object(response, f"Build {title}").get("taskId")
+    idle_polls = 0
     while idle_polls < _IDLE_POLLS:
         report = decode_object((yield operations.schema_objects_indexes_get.build(name)), f"Get {title}")
         indexes: list[JsonObject] = properties_by_name(report).get(key, {}).get("indexes") or []

@@ -107,9 +107,10 @@ class CopyOrder:
         alias.
         """
         name = definition["class"]
-        alias = marked_alias(self.source_definition) or (self.name if self.name == self.source else None)
+        new_alias = self.name if self.name == self.source else None
+        alias = marked_alias(self.source_definition) or new_alias
         marks = [copy_mark(self.request, name)] if name == self.copy else []
-        if alias is not None and name == self.successor != alias:
+        if alias is not None and name == self.successor and self.successor != alias:
             marks.append(alias_mark(alias, name))
         return with_marks(definition, marks)
 
@@ -168,9 +169,9 @@ def has_checkpoint_class(name: str, inventory: Inventory) -> bool:
 
 def read_checkpoint(name: str, inventory: Inventory) -> Flow[Checkpoint | None]:
     """Return the checkpoint of the unfinished migration of a class, or None if no checkpoint is stored."""
-    if not has_checkpoint_class(name, inventory) or (
-        yield from schema_calls.is_half_created(checkpoint_class(name), inventory)
-    ):
+    if not has_checkpoint_class(name, inventory):
+        return None
+    if (yield from schema_calls.is_half_created(checkpoint_class(name), inventory)):
         return None
     stored = yield from _read(checkpoint_class(name))
     return None if stored is None else _decoded(stored["properties"]["state"])
@@ -208,8 +209,10 @@ def is_older_than_copy(found: JsonObject, copy: JsonObject) -> Flow[bool]:
     The proof is an object that `found` had before the same object was written to `copy`. Only the first page of each
     active tenant is read. The result is also True if those pages of the copy are empty.
     """
-    tenants, is_empty = (yield from schema_calls.read_tenants(found)), True
-    for tenant in filter(None, (yield from schema_calls.active_tenants(copy))):
+    tenants = yield from schema_calls.read_tenants(found)
+    copied_tenants = yield from schema_calls.active_tenants(copy)
+    is_empty = True
+    for tenant in filter(None, copied_tenants):
         if tenants.get(tenant, "HOT") != "HOT":
             continue
         copies = yield from ObjectAccess(copy, tenant).page("", vectors=False)
@@ -260,8 +263,10 @@ class CheckpointKeeper:
         The state is then read again, because the previous owner may have changed it since the plan was made.
         """
         stored = yield from _read(self._class_name)
-        yield from self._write({"owner": self._owner} | (_missing_identity(stored) if stored else {}))
-        state = _decoded((yield from self.check())["state"])
+        identity_update = _missing_identity(stored) if stored else {}
+        yield from self._write({"owner": self._owner} | identity_update)
+        properties = yield from self.check()
+        state = _decoded(properties["state"])
         if state.order != self.state.order:
             raise TakenOverError(f"another run has changed the plan for {self.state.order.name}: start again")
         self.state = state

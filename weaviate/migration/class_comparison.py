@@ -125,16 +125,19 @@ class _ClassComparer:
         self._modules_with_new_input: set[str] = set()
 
     def compare(self) -> ClassDifference:
-        stored, wanted = self._stored, with_marks(self._wanted.definition, ())
+        stored = self._stored
+        wanted = with_marks(self._wanted.definition, ())
         if stored.get("vectorizer") in section(wanted, "moduleConfig") and not wanted.get("vectorConfig"):
             wanted = {"vectorizer": stored["vectorizer"], **wanted}
         self._obstacles += self._wrong_renames()
         properties = self._properties(stored, wanted, "")
         before = vectors_by_name(stored)
         vectors = self._vectors(before, vectors_by_name(wanted))
-        old_modules, new_modules = ({*map(module_of, each.values())} for each in (before, vectors))
-        old, new = (_class_settings(each, old_modules | new_modules) for each in (stored, wanted))
-        old, new = self._with_renamed_ttl_property(old), self._with_renamed_ttl_property(new)
+        old_modules = {module_of(vector) for vector in before.values()}
+        new_modules = {module_of(vector) for vector in vectors.values()}
+        vectorizers = old_modules | new_modules
+        old = self._with_renamed_ttl_property(_class_settings(stored, vectorizers))
+        new = self._with_renamed_ttl_property(_class_settings(wanted, vectorizers))
         new = _without_preset_stopwords(old, new)
         settings = self._settings("", _without_replaced_modules(old, new), new, self._class_cost)
         if has_tenants(settings) != has_tenants(stored):
@@ -178,7 +181,8 @@ class _ClassComparer:
         """
         result = dict(old)
         for key, value in new.items():
-            path, before = (*parents, key), old.get(key)
+            path = (*parents, key)
+            before = old.get(key)
             if value is None or key in COMPUTED_SETTINGS or _is_same(before, value):
                 continue
             if key == "skipDefaultQuantization" and before:  # this setting only matters when a class is created
@@ -202,12 +206,15 @@ class _ClassComparer:
             return self._in_place_since(1, 28) if path[1].startswith(("generative-", "reranker-")) else "copy"
         if path == ("replicationConfig", "factor"):
             # Before 1.32, an update can only raise the factor. In 1.32 and later, an update can only lower it.
-            return "call" if (new > old) == (self._version < (1, 32)) else "copy"
+            is_raised = new > old
+            can_only_raise = self._version < (1, 32)
+            return "call" if is_raised == can_only_raise else "copy"
         return "copy" if path[0] == "shardingConfig" or path[-1] in _INDEX_FLAGS else "call"
 
     def _properties(self, stored: JsonObject, wanted: JsonObject, prefix: str) -> list[JsonObject]:
         """Return the merged properties of a class or an object property. `prefix` is "" or a path like "details."."""
-        old, new = properties_by_name(stored), properties_by_name(wanted)
+        old = properties_by_name(stored)
+        new = properties_by_name(wanted)
         result: dict[str, JsonObject] = {}
         for name, item in old.items():
             path = prefix + name
@@ -247,7 +254,8 @@ class _ClassComparer:
             in_place = self._in_place and "." not in path and self._can_index_in_place(old, new)
             result = self._settings(path, old, given, partial(self._property_cost, in_place=in_place))
         else:
-            before, after = _type_text(old), _type_text(new)
+            before = _type_text(old)
+            after = _type_text(new)
             self._note(f"convert {path} from {before} to {after}", "copy", Mismatch("type", path, before, after))
             inherited = old if old["dataType"][0].startswith("text") else omit(old, "indexSearchable")
             result = fitted_to_type(inherited | given | {"dataType": new["dataType"]})
@@ -293,7 +301,8 @@ class _ClassComparer:
                 if new_name in old or new_name in result:
                     self._obstacles.append(f"{vector_title(new_name)} exists already: choose another name")
             is_dropped = (name or "vector") in self._wanted.drops
-            if new_name in new or not (new or is_dropped) or self._keeps(name or "vector", vector_title(name)):
+            is_kept_by_default = not new and not is_dropped  # the wanted class says nothing about vectors
+            if new_name in new or is_kept_by_default or self._keeps(name or "vector", vector_title(name)):
                 result[new_name] = self._vector(name, new_name, vector, new.get(new_name, {}))
         for name, vector in omit(dict(new), *result).items():
             result[name] = NEW_VECTOR | vector
@@ -312,7 +321,8 @@ class _ClassComparer:
 
     def _new_vector_name(self, name: str, old: Mapping[str, JsonObject], new: Mapping[str, JsonObject]) -> str:
         """Return the name that the stored vector `name` has after the migration."""
-        path, added = name or "vector", [each for each in new if each not in old]
+        path = name or "vector"
+        added = [each for each in new if each not in old]
         if name in new or path in self._wanted.drops:
             return name
         if self._wanted.renames.get(path) in new:
@@ -326,7 +336,8 @@ class _ClassComparer:
 
     def _vector(self, name: str, new_name: str, old: JsonObject, new: JsonObject) -> JsonObject:
         """Return the merged definition of a vector, and record the vector as kept if its values can be copied."""
-        title, module = vector_title(new_name), module_of(old)
+        title = vector_title(new_name)
+        module = module_of(old)
         before = {"vectorizer": {module: self._with_new_names(module_settings(old))}}
         after = {"vectorizer": new.get("vectorizer") or before["vectorizer"]}
         if module_of(after) == module:
@@ -343,7 +354,8 @@ class _ClassComparer:
 
     def _with_new_names(self, settings: JsonObject) -> JsonObject:
         """Return the settings of a vectorizer, with renames and drops applied to its lists of property names."""
-        renames, drops = self._wanted.renames, self._wanted.drops
+        renames = self._wanted.renames
+        drops = self._wanted.drops
         lists = [key for key, value in settings.items() if value and (key == "properties" or key.endswith("Fields"))]
         return settings | {
             key: [renames.get(name, name) for name in settings[key] if name not in drops] for key in lists
@@ -352,7 +364,8 @@ class _ClassComparer:
     def _index(self, title: str, old: JsonObject, new: JsonObject) -> JsonObject:
         kind = old.get("vectorIndexType")
         new_kind = new.get("vectorIndexType") or kind
-        before, given = section(old, "vectorIndexConfig"), section(new, "vectorIndexConfig")
+        before = section(old, "vectorIndexConfig")
+        given = section(new, "vectorIndexConfig")
         if new_kind == kind:
             settings = self._settings(title, before, given, partial(_index_cost, kind))
         else:
@@ -407,7 +420,8 @@ def _without_preset_stopwords(old: JsonObject, new: JsonObject) -> JsonObject:
 
     The server removes these words when it stores a class, so they would otherwise always count as a difference.
     """
-    before, after = (section(section(each, "invertedIndexConfig"), "stopwords") for each in (old, new))
+    before = section(section(old, "invertedIndexConfig"), "stopwords")
+    after = section(section(new, "invertedIndexConfig"), "stopwords")
     if not after.get("additions") or after["additions"] == before.get("additions"):
         return new
     preset = STOPWORDS.get((before | after).get("preset") or "en", frozenset[str]())
@@ -418,7 +432,9 @@ def _without_preset_stopwords(old: JsonObject, new: JsonObject) -> JsonObject:
 def _is_same(stored: Any, wanted: Any) -> bool:
     if isinstance(stored, float) and isinstance(wanted, float):  # the server stores some settings as 32-bit floats
         return math.isclose(stored, wanted, rel_tol=1e-6)
-    return wanted in (False, "", []) if stored is None else cast("bool", stored == wanted)
+    if stored is None:
+        return wanted in (False, "", [])
+    return cast("bool", stored == wanted)
 
 
 def _type_text(item: JsonObject) -> str:

@@ -84,9 +84,9 @@ class ClassMirror:
     def is_source_read_only(self, version: tuple[int, ...]) -> Flow[bool]:
         """Return True if the source is read-only, and its active tenants are exactly those that were copied."""
         tenants = yield from schema_calls.active_tenants(self._converter.old)
-        return set(tenants) == self._verified.keys() and (
-            yield from shard_states.is_read_only(self._converter.old, version)
-        )
+        if set(tenants) != self._verified.keys():
+            return False
+        return (yield from shard_states.is_read_only(self._converter.old, version))
 
     def follow_schema(self) -> Flow[list[str | None]]:
         """Give the copy the current properties and tenants of the source, and return the tenants.
@@ -95,12 +95,14 @@ class ClassMirror:
         active tenant can be made read-only.
         """
         yield from self._follow_properties()
-        source, copy = self._converter.old, self._converter.new
+        source = self._converter.old
+        copy = self._converter.new
         if not has_tenants(source):
             return [None]
         tenants = yield from activate_tenants(source, self._keeper)
         yield from schema_calls.set_tenants(copy, tenants, "HOT")
-        if removed := (yield from schema_calls.read_tenants(copy)).keys() - tenants:
+        copied_tenants = yield from schema_calls.read_tenants(copy)
+        if removed := copied_tenants.keys() - tenants:
             yield from self._gate.delete_tenants(sorted(removed))
             self._verified = {name: known for name, known in self._verified.items() if name not in removed}
         return [*tenants]
@@ -115,12 +117,17 @@ class ClassMirror:
     def _follow_objects(self, tenant: str | None, advance: Callable[[int], None]) -> Flow[int]:
         """Synchronize the objects of one tenant, or of a class without tenants. Return the number of changes."""
         if tenant not in self._verified:
-            self._verified[tenant], self._stopped_at[tenant] = {}, ""
-        is_first, known, after = tenant in self._stopped_at, self._verified[tenant], self._stopped_at.get(tenant, "")
-        source, copy = ObjectAccess(self._converter.old, tenant, after), ObjectAccess(self._converter.new, tenant)
+            self._verified[tenant] = {}
+            self._stopped_at[tenant] = ""
+        is_first = tenant in self._stopped_at
+        known = self._verified[tenant]
+        after = self._stopped_at.get(tenant, "")
+        source = ObjectAccess(self._converter.old, tenant, after)
+        copy = ObjectAccess(self._converter.new, tenant)
         changes = int(after != "")  # a resumed round skips objects, so it must not report "no changes"
         while pairs := (yield from source.next_pairs(copy, vectors=is_first)):
-            originals, copies = pairs.originals, pairs.copies
+            originals = pairs.originals
+            copies = pairs.copies
             changed = [
                 uuid
                 for uuid, item in originals.items()
@@ -166,12 +173,13 @@ class ClassMirror:
         unequal = yield from copy.unequal(contents, copies)
         if not self._keeper.state.is_contended and unequal.keys() & copies.keys():
             yield from self._keeper.save(is_contended=True)
-        written, refused = yield from self._write(copy, unequal)
-        failed, copies = failed | refused, copies | written
+        written, rejected = yield from self._write(copy, unequal)
+        failed = failed | rejected
+        copies = copies | written
         for uuid in originals.keys() - failed.keys():
             self._verified[tenant][uuid] = fingerprint(originals[uuid]), fingerprint(copies[uuid])
         self._failed |= {(tenant, uuid): reason for uuid, reason in failed.items()}
-        if len(self._failed) >= _MAX_FAILURES or len(refused) >= _MAX_REJECTIONS:
+        if len(self._failed) >= _MAX_FAILURES or len(rejected) >= _MAX_REJECTIONS:
             _raise_failures(self._order, self._failed, "at least ")
 
     def _write(
@@ -182,19 +190,26 @@ class ClassMirror:
         The count of retries is reset whenever an object is stored. Returns the stored objects, and the reason for each
         object that failed.
         """
-        written, refused, attempts = dict[str, "JsonObject"](), dict[str, str](), Attempts()
+        written: dict[str, JsonObject] = {}
+        rejected: dict[str, str] = {}
+        attempts = Attempts()
         waiting = list(objects)
         while True:
             yield from self._keeper.check()
             stored, failed = yield from copy.write_verified({uuid: objects[uuid] for uuid in waiting})
             if lost := {(copy.tenant, uuid): reason for uuid, reason in failed.items() if lacks_node(reason)}:
                 raise IncompleteError(f"{copy.name} can't be written: check that all nodes are up", lost)
-            written, refused = written | stored, omit(refused, *waiting) | failed
+            written = written | stored
+            rejected = omit(rejected, *waiting) | failed
             if len(failed) < len(waiting):
                 attempts = Attempts()
             waiting = [uuid for uuid, reason in failed.items() if waits_for(reason)]
-            if not waiting or not (yield from self._patience.wait_for(max(map(waits_for, failed.values())), attempts)):
-                return written, refused
+            if not waiting:
+                return written, rejected
+            allowed_waits = max(map(waits_for, failed.values()))
+            should_retry = yield from self._patience.wait_for(allowed_waits, attempts)
+            if not should_retry:
+                return written, rejected
 
 
 def try_conversion(order: CopyOrder) -> Flow[None]:
@@ -207,7 +222,8 @@ def try_conversion(order: CopyOrder) -> Flow[None]:
     for tenant in (yield from schema_calls.active_tenants(converter.old)):
         source = ObjectAccess(converter.old, tenant)
         while page := (yield from source.next_page(vectors=False)):
-            failed |= {(tenant, uuid): reason for uuid, reason in convert_all(converter, page)[1].items()}
+            _, reasons = convert_all(converter, page)
+            failed |= {(tenant, uuid): reason for uuid, reason in reasons.items()}
             if len(failed) >= _MAX_FAILURES:
                 _raise_failures(order, failed, "at least ")
             if len(page) < source.limit:

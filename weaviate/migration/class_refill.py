@@ -76,19 +76,22 @@ class ClassRefill:
         If other programs made writes that the refill may have lost or undone, they are recorded in the checkpoint. The
         gate then keeps the copy.
         """
-        target, writes = (yield from self._read_target()), Writes()
+        target = yield from self._read_target()
+        writes = Writes()
         if self._keeper.state.phase == "refill" and (unplanned := unplanned_settings(self._order, target)):
             raise MigrationError(
                 f"{self._order.name} was changed while it was filled ({unplanned}): undo that, then apply "
                 "the schema again"
             )
-        tenants = {None, *(yield from activate_tenants(target, self._keeper))}
+        activated = yield from activate_tenants(target, self._keeper)
+        tenants = {None, *activated}
         yield from self._replicas.repair(target)
         for tenant in (yield from schema_calls.active_tenants(self._copy)):
             if tenant in tenants:
                 yield from self._count_writes(ObjectAccess(target, tenant), writes)
             else:
-                writes.deleted += len((yield from ObjectAccess(self._copy, tenant).page("", vectors=False)))
+                first_page = yield from ObjectAccess(self._copy, tenant).page("", vectors=False)
+                writes.deleted += len(first_page)
         if (yield from writes.can_be_lost()):
             yield from self._keeper.save(doubt=f"other programs wrote to it while it was filled ({writes})")
         if self._keeper.state.phase == "refill":
@@ -106,7 +109,8 @@ class ClassRefill:
         with suppress(ReplicaError):  # fill the class anyway: `compare` reports replicas that differ
             yield from self._replicas.repair(target)
         if not has_tenants(target) and self._is_at_start:
-            yield from self._keeper.save(refilled_shards=(yield from identify(target)))
+            identity = yield from identify(target)
+            yield from self._keeper.save(refilled_shards=identity)
         if (yield from schema_calls.may_have_several_nodes()):
             return  # on a cluster, an earlier write suggests that other writes were lost, so it must be counted
         for tenant in (yield from schema_calls.active_tenants(target)):
@@ -126,7 +130,8 @@ class ClassRefill:
         checkpoint to the switch and raises `MigrationError`, so that the next run starts the refill over.
         """
         order = self._order
-        found = (yield from read_inventory()).classes.get(order.name)
+        inventory = yield from read_inventory()
+        found = inventory.classes.get(order.name)
         if found is None or (found.get("description") != REFILL_MARK and self._keeper.state.phase != "clean up"):
             yield from self._keeper.save(phase="switch", refilled_to=("", ""), refilled_shards=None)
             raise MigrationError(
@@ -175,10 +180,12 @@ class ClassRefill:
 
     def _save_position(self, target: ObjectAccess, page: Collection[str]) -> Flow[None]:
         """Save the cursor after a page. The first pages of a multi-tenant class also update the class's identity."""
-        identity, self._pages = self._keeper.state.refilled_shards, self._pages + 1
+        identity = self._keeper.state.refilled_shards
+        self._pages += 1
         is_due = target.tenant is not None and self._pages <= _IDENTIFYING_PAGES
         if is_due and (self._is_at_start or (yield from is_identified(self._target, identity))):
-            identity = identify_by((yield from target.read(page)).values()) or identity
+            stored = yield from target.read(page)
+            identity = identify_by(stored.values()) or identity
         yield from self._keeper.save(refilled_to=(target.tenant or "", max(page)), refilled_shards=identity)
 
     def _fill_page(self, objects: Mapping[str, ObjectContent], target: ObjectAccess) -> Flow[None]:
@@ -196,10 +203,12 @@ class ClassRefill:
             created = yield from concurrently(requests, _REQUESTS_AT_ONCE)
             newer |= {uuid for uuid, is_created in zip(missing, created, strict=True) if not is_created}
         else:
-            self._check(target, (yield from target.write(missing)))
+            failed = yield from target.write(missing)
+            self._check(target, failed)
         if self._references:
             stored = yield from target.read(objects.keys() - newer)
-            self._check(target, (yield from target.link(objects, stored)))
+            failed = yield from target.link(objects, stored)
+            self._check(target, failed)
 
     def _link_within(self, tenant: str) -> Flow[None]:
         """Add the cross-references between objects of a refilled tenant that the first pass left out.
@@ -208,10 +217,13 @@ class ClassRefill:
         """
         if self._order.name not in referred_classes(self._copy):
             return
-        copy, target = ObjectAccess(self._copy, tenant), ObjectAccess(self._target, tenant)
+        copy = ObjectAccess(self._copy, tenant)
+        target = ObjectAccess(self._target, tenant)
         while page := (yield from copy.next_page(vectors=False)):
             objects = {uuid: copy.content(item) for uuid, item in page.items()}
-            self._check(target, (yield from target.link(objects, (yield from target.read(objects)))))
+            stored = yield from target.read(objects)
+            failed = yield from target.link(objects, stored)
+            self._check(target, failed)
 
     def _check(self, target: ObjectAccess, failed: Mapping[str, str]) -> None:
         if failed:

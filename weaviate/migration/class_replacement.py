@@ -100,7 +100,8 @@ class ClassReplacement:
         That version did not mark its copies. The class with the copy's name gets the mark if it is recognized as the
         copy.
         """
-        order, state = self.order, self._keeper.state
+        order = self.order
+        state = self._keeper.state
         if state.format == FORMAT:
             return
         inventory = yield from read_inventory(self._version)
@@ -116,7 +117,8 @@ class ClassReplacement:
 
         Catch-up rounds follow until a round finds few changes, or no longer halves the number of changes.
         """
-        order, mirror = self.order, self._mirror
+        order = self.order
+        mirror = self._mirror
         if self._keeper.state.phase == "switch":  # the interrupted run may have sent the delete of the source
             yield from mirror.catch_up("compare")
             yield from self._gate.check_classes()
@@ -131,7 +133,8 @@ class ClassReplacement:
         if not order.refills:
             yield from shard_states.wait_until_ready(copy, compressed)
         while changes > _FEW_CHANGES:
-            before, changes = changes, (yield from mirror.catch_up("catch up"))
+            before = changes
+            changes = yield from mirror.catch_up("catch up")
             if changes > before // 2:
                 break
 
@@ -144,7 +147,8 @@ class ClassReplacement:
 
     def freeze(self) -> Flow[None]:
         """Make the source read-only, and synchronize the copy until the gate has verified that both are equal."""
-        repairs, is_in_process = 0, self._connection.is_in_process
+        repairs = 0
+        is_in_process = self._connection.is_in_process
         for number in range(_ROUNDS):
             yield from self._block_writes()
             if not is_in_process and (number or self._keeper.state.is_contended):
@@ -157,7 +161,8 @@ class ClassReplacement:
                     return
             except ReplicaError:
                 # The last writes may have missed a replica. A read-only replica can't be repaired, so allow writes.
-                if (repairs := repairs + 1) > _REPAIRS:
+                repairs += 1
+                if repairs > _REPAIRS:
                     raise
                 yield from self._allow_writes()
                 yield from self._replicas.repair(self.order.source_definition)
@@ -172,7 +177,8 @@ class ClassReplacement:
             yield from self._switch.check_collection_limit()
         if self.is_in_use or (self._condition == "switching" and (yield from self._is_source_in_use())):
             copy = yield from self._pass_gate()
-            condition, self._condition = self._condition, "switching"
+            condition = self._condition
+            self._condition = "switching"
             try:
                 yield from self._switch.begin(copy)
             except UnexpectedStatusCodeException as error:
@@ -215,19 +221,24 @@ class ClassReplacement:
         The leftover class is the old class behind an alias, or the copy after a refill. Raises `MigrationError` if the
         gate keeps that class, or if writes of other programs may have been lost.
         """
-        order, inventory = self.order, (yield from read_inventory(self._version))
+        order = self.order
+        inventory = yield from read_inventory(self._version)
         has_old = order.source in inventory.classes and order.source not in {order.name, order.successor}
         is_wanted = self._keeper.state.keeps_source or self._options.keep_old
         if has_old:  # the gate can only compare active tenants
             yield from activate_tenants(inventory.classes[order.source], self._keeper)
         if has_old or order.refills:
             yield from activate_tenants(inventory.classes[order.successor], self._keeper)
-        why_kept = (yield from self._gate.delete_old_class()) if has_old and not is_wanted else None
+        why_kept = None
+        if has_old and not is_wanted:
+            why_kept = yield from self._gate.delete_old_class()
         is_kept = has_old and (is_wanted or why_kept is not None)
         if is_kept and (yield from has_shards(inventory.classes[order.source], self._keeper.state.shards)):
             yield from self._keep_old_class(inventory.classes[order.source])
-        gate = self._gate
-        objection = (yield from gate.delete_refilled_copy()) if order.refills else gate.lost_writes_message()
+        if order.refills:
+            objection = yield from self._gate.delete_refilled_copy()
+        else:
+            objection = self._gate.lost_writes_message()
         yield from self._restore_statuses(inventory.classes[order.successor])
         if objection:
             raise MigrationError(objection)
@@ -244,7 +255,8 @@ class ClassReplacement:
         yield from self._allow_writes()
         if self._keeper.state.inactive_tenants:
             yield from self._deactivate_tenants(self.order.source)
-            if self.order.is_copy((yield from read_inventory(self._version)).classes.get(self.order.copy)):
+            inventory = yield from read_inventory(self._version)
+            if self.order.is_copy(inventory.classes.get(self.order.copy)):
                 yield from self._deactivate_tenants(self.order.copy)
             yield from self._keeper.save(inactive_tenants=())
 
@@ -286,7 +298,9 @@ class ClassReplacement:
 
     def describe(self) -> str:
         """Return a message for the user that says in which state the run leaves the class, and what to do next."""
-        name, copy, state = self.order.name, self.order.copy, self._keeper.state
+        name = self.order.name
+        copy = self.order.copy
+        state = self._keeper.state
         texts: dict[_Condition, str] = {
             "writable": (
                 f"{name} has its old schema and takes writes. The copy {copy} stays for the next run, and requests "
@@ -311,15 +325,19 @@ class ClassReplacement:
         return f"{text} Tenants that were inactive are active until then." if text and state.inactive_tenants else text
 
     def _is_source_in_use(self) -> Flow[bool]:
-        return (yield from is_source_in_use(self._keeper.state, (yield from read_inventory(self._version))))
+        state = self._keeper.state
+        inventory = yield from read_inventory(self._version)
+        return (yield from is_source_in_use(state, inventory))
 
     def create_copy(self, wanted: JsonObject) -> Flow[None]:
         """Create the class for the copy unless it exists, and check that the switch will be possible.
 
         If the server rejects or ignores part of the definition of a new copy, the copy and the checkpoint are deleted.
         """
-        order, inventory = self.order, (yield from read_inventory(self._version))
-        is_new = (yield from delete_if_half_created(order.copy, inventory)) or order.copy not in inventory.classes
+        order = self.order
+        inventory = yield from read_inventory(self._version)
+        was_half_created = yield from delete_if_half_created(order.copy, inventory)
+        is_new = was_half_created or order.copy not in inventory.classes
         if is_new and not (yield from is_source_in_use(self._keeper.state, inventory)):
             yield from self._gate.delete_checkpoint()
             self._condition = "unknown"
@@ -329,8 +347,10 @@ class ClassReplacement:
             if is_new:
                 yield from self._keeper.check()
                 yield from schema_calls.create_class(definition)
-            stored = self._gate.own_copy((yield from read_inventory(self._version)))
-            if (uncompressed := without_default_compression(definition, stored)) != definition:
+            inventory = yield from read_inventory(self._version)
+            stored = self._gate.own_copy(inventory)
+            uncompressed = without_default_compression(definition, stored)
+            if uncompressed != definition:
                 yield from self._gate.discard_copy()
                 yield from schema_calls.create_class(uncompressed)
             yield from schema_calls.add_vectors(order.copy, definition)
@@ -367,8 +387,10 @@ class ClassReplacement:
 
     def _set_shards(self, status: str) -> Flow[None]:
         """Set the status of the source's shards. Shards that were read-only before the migration stay read-only."""
-        state, source = self._keeper.state, self.order.definition | {"class": self.order.source}
-        shards = [*state.shards, *filter(None, (yield from schema_calls.active_tenants(source)))]
+        state = self._keeper.state
+        source = self.order.definition | {"class": self.order.source}
+        tenants = yield from schema_calls.active_tenants(source)
+        shards = [*state.shards, *filter(None, tenants)]
         chosen = [name for name in shards if status == "READONLY" or name not in state.read_only_shards]
         yield from schema_calls.set_shards(self.order.source, chosen, status)
 
@@ -383,7 +405,8 @@ class ClassReplacement:
         )
 
     def _refill(self) -> Flow[None]:
-        state, inventory = self._keeper.state, (yield from read_inventory(self._version))
+        state = self._keeper.state
+        inventory = yield from read_inventory(self._version)
         is_compared = state.doubt and self.order.name in inventory.classes
         if state.phase == "clean up" and (
             is_compared or not self.order.is_copy(inventory.classes.get(self.order.copy))

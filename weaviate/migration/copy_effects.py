@@ -51,15 +51,15 @@ def with_effects(
         read_only_seconds=fixed + plan.objects // _COMPARED_PER_SECOND,
         unavailable_seconds=refill_seconds if order.refills else int(order.name == order.source),
     )
+    if order.refills:
+        switch_effects = _refill_effects(order, refill_seconds)
+    else:
+        switch_effects = _alias_effects(order, nodes, keep_old=options.keep_old)
     effects = [
         *plan.effects,
         f"The objects are copied to {order.copy}, and get new creation and update times.",
         f"Writes are refused during the last comparison, for up to about {_duration(plan.read_only_seconds)}.",
-        *(
-            _refill_effects(order, refill_seconds)
-            if order.refills
-            else _alias_effects(order, nodes, keep_old=options.keep_old)
-        ),
+        *switch_effects,
         *_property_effects(order, stored),
         *_vector_effects(order, stored),
         *(_tenant_effects(order, tenants) if has_tenants(stored) else ()),
@@ -83,7 +83,9 @@ def with_effects(
         if status not in {"HOT", "COLD"}
     ]
     ttl = section(order.definition, "objectTtlConfig")
-    if ttl.get("enabled") and ttl.get("deleteOn", "").startswith("_") and (plan.objects or "COLD" in tenants.values()):
+    expires_by_timestamp = ttl.get("enabled") and ttl.get("deleteOn", "").startswith("_")
+    may_have_objects = plan.objects > 0 or "COLD" in tenants.values()
+    if expires_by_timestamp and may_have_objects:
         if "ttl" in options.accept or plan.is_switched:
             effects.append("The time to live (TTL) of each object starts again.")
         else:
@@ -96,7 +98,8 @@ def with_effects(
 
 def _alias_effects(order: CopyOrder, nodes: Nodes, *, keep_old: bool) -> Iterator[str]:
     """Yield the warnings for a switch that creates or moves an alias."""
-    name, copy = order.name, order.copy
+    name = order.name
+    copy = order.copy
     if name != order.source:
         fate = "kept" if keep_old else "deleted"
         yield f"The alias {name} moves to {copy}, and {order.source} is {fate}. Queries go on."
@@ -132,7 +135,8 @@ def _refill_effects(order: CopyOrder, seconds: int) -> Iterator[str]:
 
 def _property_effects(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
     """Yield the warnings for properties that are retyped, renamed or dropped."""
-    old, new = properties_by_name(stored), properties_by_name(order.definition)
+    old = properties_by_name(stored)
+    new = properties_by_name(order.definition)
     for name, item in old.items():
         changed = new.get(order.renames.get(name, name), item)
         if changed["dataType"] != item["dataType"]:
@@ -147,7 +151,8 @@ def _vector_effects(order: CopyOrder, stored: JsonObject) -> Iterator[str]:
         if module_of(vector) == "none" and name not in order.kept_vectors.values():
             yield f"The values that you stored in {vector_title(name)} are discarded. Only a backup keeps them."
     for name, vector in vectors_by_name(order.definition).items():
-        module, is_kept = module_of(vector), name in order.kept_vectors
+        module = module_of(vector)
+        is_kept = name in order.kept_vectors
         if is_kept and order.kept_vectors[name] != name:
             yield f"From the switch on, programs have to read and write {vector_title(name)} under its new name."
         if module == "none":
@@ -176,4 +181,6 @@ def _tenant_effects(order: CopyOrder, tenants: Mapping[str, str]) -> Iterator[st
 def _duration(seconds: int) -> str:
     if seconds < 120:
         return f"{seconds} seconds"
-    return f"{math.ceil(seconds / 60)} minutes" if seconds < 7200 else f"{math.ceil(seconds / 3600)} hours"
+    if seconds < 7200:
+        return f"{math.ceil(seconds / 60)} minutes"
+    return f"{math.ceil(seconds / 3600)} hours"

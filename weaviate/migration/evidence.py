@@ -49,7 +49,11 @@ class Writes:
         New objects are at risk only on a cluster. A node retries a write that another node rejected. If a new class has
         the name by then, the write is acknowledged and lost.
         """
-        return bool(self.changed or self.deleted or (self.added and (yield from schema_calls.may_have_several_nodes())))
+        if self.changed or self.deleted:
+            return True
+        if not self.added:
+            return False
+        return (yield from schema_calls.may_have_several_nodes())
 
     def __str__(self) -> str:
         return f"objects: {self.added:,} added, {self.changed:,} changed, {self.deleted:,} deleted"
@@ -121,7 +125,8 @@ def unplanned_settings(order: CopyOrder, stored: JsonObject) -> str:
 
 def read_all(definition: JsonObject) -> Flow[dict[str, JsonObject]]:
     """Return all objects of a small class without tenants, with their vectors, by uuid."""
-    access, objects = ObjectAccess(definition, None), dict[str, "JsonObject"]()
+    access = ObjectAccess(definition, None)
+    objects: dict[str, JsonObject] = {}
     while page := (yield from access.next_page(vectors=True)):
         objects |= page
     return objects
@@ -135,7 +140,8 @@ def is_in_successor(old: JsonObject, new: JsonObject, state: Checkpoint, *, is_f
     """
     order = state.order
     converter = ObjectConverter(old, new, order.kept_vectors, order.renames, order.drops)
-    return (yield from _is_contained(converter, accepts_newer=_accepts_newer(state, new, is_filled=is_filled)))
+    accepts_newer = _accepts_newer(state, new, is_filled=is_filled)
+    return (yield from _is_contained(converter, accepts_newer=accepts_newer))
 
 
 def is_refilled(copy: JsonObject, refilled: JsonObject, state: Checkpoint) -> Flow[bool]:
@@ -144,7 +150,8 @@ def is_refilled(copy: JsonObject, refilled: JsonObject, state: Checkpoint) -> Fl
     `_accepts_newer` decides whether a newer version of an object counts too.
     """
     converter = ObjectConverter(copy, refilled, {name: name for name in vectors_by_name(copy)}, {})
-    return (yield from _is_contained(converter, accepts_newer=_accepts_newer(state, refilled, is_filled=False)))
+    accepts_newer = _accepts_newer(state, refilled, is_filled=False)
+    return (yield from _is_contained(converter, accepts_newer=accepts_newer))
 
 
 def _accepts_newer(state: Checkpoint, successor: JsonObject, *, is_filled: bool) -> bool:
@@ -163,12 +170,14 @@ def is_late_copy(order: CopyOrder, inventory: Inventory) -> Flow[bool]:
     The copy must have been created by a migration or by auto-schema, no alias may lead to it, and the refilled class
     must contain all of its objects.
     """
-    copy, refilled = inventory.classes.get(order.copy), inventory.classes.get(order.name)
+    copy = inventory.classes.get(order.copy)
+    refilled = inventory.classes.get(order.name)
     if copy is None or refilled is None or order.copy in inventory.aliases.values():
         return False
     if not order.is_copy(copy) and "auto-schema" not in copy.get("description", ""):
         return False
-    return (yield from _is_contained(ObjectConverter(copy, refilled, stray_vectors(order, copy, refilled), {})))
+    converter = ObjectConverter(copy, refilled, stray_vectors(order, copy, refilled), {})
+    return (yield from _is_contained(converter))
 
 
 def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict[str, str]:
@@ -177,10 +186,13 @@ def stray_vectors(order: CopyOrder, stray: JsonObject, copy: JsonObject) -> dict
     Auto-schema gives a class a single vector with the server's default name and vectorizer, so the names in the plan
     may not apply. That vector is not copied if both classes compute their vectors with a vectorizer.
     """
-    kept, found, wanted = order.kept_vectors, vectors_by_name(stray), vectors_by_name(copy)
+    kept = order.kept_vectors
+    found = vectors_by_name(stray)
+    wanted = vectors_by_name(copy)
     if len(kept) != 1 or len(found) != 1:
         return kept
-    (new,), (old,) = kept, found
+    (new,) = kept
+    (old,) = found
     return {new: old} if "none" in {module_of(found[old]), module_of(wanted[new])} else {}
 
 
@@ -193,13 +205,15 @@ def is_unmarked_copy(order: CopyOrder, inventory: Inventory, *, is_switched: boo
     """
     copy = inventory.classes[order.copy]
     found = mismatches(order.definition, copy)
-    if has_tenants(copy) != has_tenants(order.definition) or any(
-        each.kind in {"missing property", "type"} for each in found
-    ):
+    if has_tenants(copy) != has_tenants(order.definition):
+        return False
+    if any(each.kind in {"missing property", "type"} for each in found):
         return False
     if is_switched or (yield from schema_calls.is_half_created(order.copy, inventory)):
         return True
-    source, newest_shared, newest_other = inventory.classes[order.source], 0, 0
+    source = inventory.classes[order.source]
+    newest_shared = 0
+    newest_other = 0
     tenants = yield from schema_calls.active_tenants(source)
     for tenant in (yield from schema_calls.active_tenants(copy)):
         ours = ObjectAccess(copy, tenant)
@@ -219,10 +233,14 @@ def _is_contained(converter: ObjectConverter, *, accepts_newer: bool = False) ->
     if has_tenants(converter.old) != has_tenants(converter.new):
         return False
     tenants = yield from schema_calls.read_tenants(converter.old)
-    if set(tenants.values()) - {"HOT"} or tenants.keys() - set((yield from schema_calls.active_tenants(converter.new))):
+    if set(tenants.values()) - {"HOT"}:
+        return False
+    new_tenants = yield from schema_calls.active_tenants(converter.new)
+    if tenants.keys() - set(new_tenants):
         return False
     for tenant in (yield from schema_calls.active_tenants(converter.old)):
-        old, new = ObjectAccess(converter.old, tenant), ObjectAccess(converter.new, tenant)
+        old = ObjectAccess(converter.old, tenant)
+        new = ObjectAccess(converter.new, tenant)
         while pairs := (yield from old.next_pairs(new, vectors=True)):
             contents, failed = convert_all(converter, pairs.originals)
             unequal = yield from new.unequal(contents, pairs.copies)

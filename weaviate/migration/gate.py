@@ -72,7 +72,8 @@ class Gate:
         The source must be in use and unchanged. The copy must have this migration's mark and the planned settings. No
         class may refer to a source whose class name will disappear.
         """
-        order, inventory = self._order, (yield from self._checked_inventory())
+        order = self._order
+        inventory = yield from self._checked_inventory()
         if not (yield from is_source_in_use(self._keeper.state, inventory)):
             raise MigrationError(f"{order.source} was replaced while it was copied: apply the schema again")
         copy = self.own_copy(inventory)
@@ -92,7 +93,9 @@ class Gate:
 
         The check is skipped if the user accepts "writers".
         """
-        if self._order.refills and "writers" not in self._accept and (yield from mirror.writes.can_be_lost()):
+        if not self._order.refills or "writers" in self._accept:
+            return
+        if (yield from mirror.writes.can_be_lost()):
             raise MigrationError(
                 f"other programs write to {self._order.name} ({mirror.writes}). It has to be deleted and filled again, "
                 "which can lose writes and undo deletes. Pause them and apply the schema again, or --accept writers"
@@ -104,7 +107,8 @@ class Gate:
         Returns True if the gate is now open, and False if the caller should try again. `is_alone` is True if no other
         program can reach the source, which then does not have to be read-only.
         """
-        self._is_open, self._is_alone = False, is_alone
+        self._is_open = False
+        self._is_alone = is_alone
         copy = yield from self.check_classes()
         was_read_only = is_alone or (yield from mirror.is_source_read_only(self._version))
         if was_read_only:
@@ -126,7 +130,8 @@ class Gate:
         copy = yield from self.check_classes()
         if self._is_open and self.copy_identity:  # a multi-tenant class without objects has no identity
             self._is_open = yield from evidence.is_identified(copy, self.copy_identity)
-        self._is_open = self._is_open and (self._is_alone or (yield from mirror.is_source_read_only(self._version)))
+        if self._is_open and not self._is_alone:
+            self._is_open = yield from mirror.is_source_read_only(self._version)
         return self._is_open
 
     def free_name(self) -> Flow[None]:
@@ -137,11 +142,10 @@ class Gate:
         order = self._order
         if not self._is_open:
             raise MigrationError(f"{order.source} is not proved to be in {order.copy}: apply the schema again")
-        yield from (
-            schema_calls.delete_class(order.name)
-            if order.name == order.source
-            else schema_calls.delete_alias(order.name)
-        )
+        if order.name == order.source:
+            yield from schema_calls.delete_class(order.name)
+        else:
+            yield from schema_calls.delete_alias(order.name)
 
     def delete_objects(self, copy: ObjectAccess, uuids: Iterable[str]) -> Flow[None]:
         """Delete objects from the copy that were deleted from the source."""
@@ -154,15 +158,18 @@ class Gate:
 
     def delete_tenants(self, tenants: list[str]) -> Flow[None]:
         """Delete tenants from the copy that were deleted from the source."""
-        name = (yield from self.check_classes())["class"]
-        expect((yield operations.tenants_delete.build(name, body=tenants)), f"Remove tenants of class {name}", 200)
+        copy = yield from self.check_classes()
+        name = copy["class"]
+        response = yield operations.tenants_delete.build(name, body=tenants)
+        expect(response, f"Remove tenants of class {name}", 200)
 
     def discard_copy(self) -> Flow[None]:
         """Delete the copy of an abandoned migration. A class without this migration's mark is not deleted.
 
         Raises `MigrationError` if the source is no longer in use, because the copy may then have the only data.
         """
-        order, inventory = self._order, (yield from self._checked_inventory())
+        order = self._order
+        inventory = yield from self._checked_inventory()
         if not (yield from is_source_in_use(self._keeper.state, inventory)):
             raise MigrationError(f"another run has switched {order.name} meanwhile: apply the schema again")
         if order.is_copy(inventory.classes.get(order.copy)):
@@ -176,8 +183,10 @@ class Gate:
         `rescued` contains the objects of that class that were saved in the copy. If the class has any other content by
         now, it is not deleted.
         """
-        self.own_copy((yield from self._checked_inventory()))
-        if (yield from evidence.read_all(stray)) == rescued:
+        inventory = yield from self._checked_inventory()
+        self.own_copy(inventory)  # raises if the copy with the rescued objects is gone
+        objects = yield from evidence.read_all(stray)
+        if objects == rescued:
             yield from schema_calls.delete_class(self._order.name)
 
     def delete_old_class(self) -> Flow[str | None]:
@@ -185,8 +194,11 @@ class Gate:
 
         Returns None if the class was deleted, or else a message that explains why it is kept.
         """
-        order, state, inventory = self._order, self._keeper.state, (yield from self._checked_inventory())
-        old, new = inventory.classes[order.source], inventory.classes.get(order.successor)
+        order = self._order
+        state = self._keeper.state
+        inventory = yield from self._checked_inventory()
+        old = inventory.classes[order.source]
+        new = inventory.classes.get(order.successor)
         if new is None or inventory.resolve(order.name) != order.successor:
             return (
                 f"The old class {order.source} is kept, because {order.name} no longer leads to {order.successor}. "
@@ -217,7 +229,8 @@ class Gate:
 
         Returns None if no such writes were detected, or if the user accepts "writers".
         """
-        order, writes = self._order, self._keeper.state.doubt
+        order = self._order
+        writes = self._keeper.state.doubt
         if not writes or "writers" in self._accept:
             return None
         kept = f" {order.copy} is kept until then, with the objects from before." if order.refills else ""
@@ -231,19 +244,24 @@ class Gate:
 
         Returns None if the copy is gone, or else a message that explains why it is kept.
         """
-        order, state, inventory = self._order, self._keeper.state, (yield from self._checked_inventory())
+        order = self._order
+        state = self._keeper.state
+        inventory = yield from self._checked_inventory()
         if not order.is_copy(inventory.classes.get(order.copy)):
             return None
         found = inventory.classes.get(order.name)
-        if found is None or not (
-            (yield from evidence.is_identified(found, state.refilled_shards))
-            or (yield from evidence.is_refilled(inventory.classes[order.copy], found, state))
-        ):
+        is_proved = False
+        if found is not None:
+            is_proved = yield from evidence.is_identified(found, state.refilled_shards)
+            if not is_proved:
+                is_proved = yield from evidence.is_refilled(inventory.classes[order.copy], found, state)
+        if not is_proved:
             return (
                 f"{order.name} is not the class that was filled from {order.copy}, as far as can be proved. "
                 f"{_advice(order.copy, order.name)}, then apply the schema again"
             )
-        if not (objection := self.lost_writes_message()):
+        objection = self.lost_writes_message()
+        if not objection:
             yield from schema_calls.delete_class(order.copy)
         return objection
 
@@ -251,7 +269,8 @@ class Gate:
 
     def delete_temporary_alias(self) -> Flow[None]:
         """Delete the migration's temporary alias, if it exists and leads to the migrated class or its copy."""
-        order, inventory = self._order, (yield from self._checked_inventory())
+        order = self._order
+        inventory = yield from self._checked_inventory()
         if inventory.aliases.get(order.temporary_alias) in {order.name, order.copy}:
             yield from schema_calls.delete_alias(order.temporary_alias)
 
@@ -263,9 +282,9 @@ class Gate:
     def delete_late_copy(self) -> Flow[None]:
         """Delete the copy that this run created again after another run had finished the migration."""
         inventory = yield from read_inventory(self._version)
-        if not has_checkpoint_class(self._keeper.name, inventory) and (
-            yield from evidence.is_late_copy(self._order, inventory)
-        ):
+        if has_checkpoint_class(self._keeper.name, inventory):
+            return
+        if (yield from evidence.is_late_copy(self._order, inventory)):
             yield from schema_calls.delete_class(self._order.copy)
 
     def own_copy(self, inventory: Inventory) -> JsonObject:
@@ -296,7 +315,8 @@ def delete_empty_checkpoint(name: str, inventory: Inventory) -> Flow[None]:
 
 def delete_if_half_created(name: str, inventory: Inventory) -> Flow[bool]:
     """Delete a class whose creation was interrupted, so that it can't hold objects. Return True if it was deleted."""
-    if is_half_created := (yield from schema_calls.is_half_created(name, inventory)):
+    is_half_created = yield from schema_calls.is_half_created(name, inventory)
+    if is_half_created:
         yield from schema_calls.delete_class(name)
     return is_half_created
 

@@ -129,7 +129,10 @@ class MigrationPlan:
         return any(self.classes)
 
     def __str__(self) -> str:
-        return "\n".join([*map(str, self.classes), *([] if self else ["Nothing to change."])])
+        lines = [str(each) for each in self.classes]
+        if not self:
+            lines.append("Nothing to change.")
+        return "\n".join(lines)
 
 
 def check_unasked(plan: MigrationPlan) -> None:

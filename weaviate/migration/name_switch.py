@@ -83,7 +83,8 @@ class NameSwitch:
 
         A stray class that has taken the name is merged into the copy and deleted.
         """
-        order, refusal = self._order, None
+        order = self._order
+        rejection = None
         for _ in range(_ATTEMPTS):
             inventory = yield from read_inventory(self._version)
             copy = self._gate.own_copy(inventory)
@@ -97,8 +98,8 @@ class NameSwitch:
                     yield from self._move_aliases(inventory)
                     return
             else:
-                refusal = yield from self._claim(copy)
-        reason = refusal or "other programs create it again and again by writing to it. Pause them"
+                rejection = yield from self._claim(copy)
+        reason = rejection or "other programs create it again and again by writing to it. Pause them"
         raise IncompleteError(
             f"{order.name} is not available: {reason}. Its objects are safe in {order.copy}: apply the schema again"
         )
@@ -149,7 +150,8 @@ class NameSwitch:
             return False
         # This request changes nothing, but returns only after the queued schema changes are applied.
         yield from schema_calls.move_alias(order.name, order.copy)
-        return order.name in (yield from read_inventory(self._version)).classes
+        inventory = yield from read_inventory(self._version)
+        return order.name in inventory.classes
 
     def _remove_stray(self, stray: JsonObject, *, is_hidden: bool) -> Flow[None]:
         """Save the objects of a stray class in the copy, then delete the stray class.
@@ -163,15 +165,20 @@ class NameSwitch:
             stray = stray | {"class": self._order.temporary_alias}
         copy, rescued = yield from self._rescue(stray)
         delete = self._gate.delete_stray(stray, rescued)
-        yield from delete if is_hidden else self._replace(delete, copy)
+        if is_hidden:
+            yield from delete
+        else:
+            yield from self._replace(delete, copy)
 
     def _rescue(self, stray: JsonObject) -> Flow[tuple[JsonObject, dict[str, JsonObject]]]:
         """Make a stray class read-only, and write its objects to the copy.
 
         Returns the definition of the copy, and the objects of the stray class by uuid.
         """
-        order, vectors = self._order, vectors_by_name(stray).keys()
-        if has_tenants(stray) or (len(vectors) > 1 and vectors - {*order.kept_vectors.values(), *order.drops}):
+        order = self._order
+        vectors = vectors_by_name(stray).keys()
+        unplanned_vectors = vectors - {*order.kept_vectors.values(), *order.drops}
+        if has_tenants(stray) or (len(vectors) > 1 and unplanned_vectors):
             raise MigrationError(
                 f"another program has created {order.name} during the switch. The old objects are safe in "
                 f"{order.copy}, and only {order.name} has the later writes: pause its writers and export it. With "
@@ -185,7 +192,8 @@ class NameSwitch:
         rescued: dict[str, JsonObject] = {}
         while True:
             yield from self._keeper.check()
-            stray = (yield from schema_calls.read_class(stray["class"])) | {"class": stray["class"]}
+            definition = yield from schema_calls.read_class(stray["class"])
+            stray = definition | {"class": stray["class"]}  # keep the name, which may be the temporary alias
             copy = yield from adopt_properties(stray, order)
             objects = yield from read_all(stray)
             changed = {uuid: item for uuid, item in objects.items() if rescued.get(uuid) != item}
@@ -215,7 +223,8 @@ class NameSwitch:
 
     def _merge(self, objects: dict[str, JsonObject], stray: JsonObject, copy: JsonObject) -> Flow[dict[str, str]]:
         """Convert objects of a stray class and write them to the copy. Return the reason for each uuid that failed."""
-        order, target = self._order, ObjectAccess(copy, None)
+        order = self._order
+        target = ObjectAccess(copy, None)
         converter = ObjectConverter(stray, copy, stray_vectors(order, stray, copy), order.renames, order.drops)
         contents, failed = convert_all(converter, objects)
         for uuid, content in contents.items():
@@ -223,13 +232,15 @@ class NameSwitch:
                 stored = yield from target.read([uuid])
                 if stored and stored[uuid]["lastUpdateTimeUnix"] >= objects[uuid]["lastUpdateTimeUnix"]:
                     continue
-            failed |= (yield from target.write_verified({uuid: content}))[1]
+            _, rejected = yield from target.write_verified({uuid: content})
+            failed |= rejected
         return failed
 
     def _move_aliases(self, inventory: Inventory) -> Flow[None]:
-        order, successor = self._order, self._order.successor
+        order = self._order
+        successor = self._order.successor
         for alias, target in inventory.aliases.items():
             if alias == self._order.temporary_alias:
                 yield from self._gate.delete_temporary_alias()
-            elif target == order.source != successor:
+            elif target == order.source and order.source != successor:
                 yield from schema_calls.move_alias(alias, successor)

@@ -66,7 +66,8 @@ class Pairs(NamedTuple):
             return None
         last = min(ends)
         first, second = ({uuid: item for uuid, item in page.items() if uuid <= last} for page in (originals, copies))
-        return cls(first, second, last, last == max(ends) and max(len(originals), len(copies)) < limit)
+        is_end = last == max(ends) and max(len(originals), len(copies)) < limit
+        return cls(first, second, last, is_end)
 
     @property
     def surplus(self) -> list[str]:
@@ -97,11 +98,13 @@ class ObjectAccess:
 
     def page(self, after: str, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
         """Return the page of objects after the uuid `after`, keyed and sorted by uuid. Pass "" for the first page."""
-        return {item["id"]: item for item in (yield from self._pager.page(after, "vector" if vectors else None))}
+        items = yield from self._pager.page(after, "vector" if vectors else None)
+        return {item["id"]: item for item in items}
 
     def next_page(self, *, vectors: bool) -> Flow[dict[str, JsonObject]]:
         """Return the next page of objects and advance the cursor. An empty page means that all objects were read."""
-        return {item["id"]: item for item in (yield from self._pager.next_page("vector" if vectors else None))}
+        items = yield from self._pager.next_page("vector" if vectors else None)
+        return {item["id"]: item for item in items}
 
     def next_pairs(self, copy: ObjectAccess, *, vectors: bool) -> Flow[Pairs | None]:
         """Return the next objects of this class, paired with the objects of `copy` in the same range of uuids.
@@ -109,7 +112,8 @@ class ObjectAccess:
         Returns None when both classes have been read to the end.
         """
         originals = yield from self.page(self._pager.after, vectors=vectors)
-        if pairs := Pairs.of(originals, (yield from copy.page(self._pager.after, vectors=vectors)), self.limit):
+        copies = yield from copy.page(self._pager.after, vectors=vectors)
+        if pairs := Pairs.of(originals, copies, self.limit):
             self._pager.after = pairs.last
         return pairs
 
@@ -131,7 +135,8 @@ class ObjectAccess:
                 found[uuid] = decode_object(response, f"Get object {uuid} of class {self.name}")
             else:
                 return found
-        return {item["id"]: item for item in (yield from self._pager.listed(sorted(uuids), "vector"))}
+        items = yield from self._pager.listed(sorted(uuids), "vector")
+        return {item["id"]: item for item in items}
 
     def content(self, item: JsonObject) -> ObjectContent:
         """Return the properties and vectors of an object of this class, normalized for comparing and writing."""
@@ -144,7 +149,8 @@ class ObjectAccess:
             return set()
         names = differences(wanted, stored, self._definition)
         # For a copy, an empty list is equal to a missing property.
-        old, new = stored.properties, wanted.properties
+        old = stored.properties
+        new = wanted.properties
         return names - {name for name in old | new if old.get(name, []) == new.get(name, []) == []}
 
     def unequal(
@@ -158,7 +164,8 @@ class ObjectAccess:
         for uuid, content in objects.items():
             names = self.differences(stored[uuid], content) if uuid in stored else {"id"}
             if names and self.tenant is not None and names <= self._references.keys():
-                names = self.differences(stored[uuid], (yield from self._without_dangling(content, stored[uuid])))
+                storable = yield from self._without_dangling(content, stored[uuid])
+                names = self.differences(stored[uuid], storable)
             if names:
                 found[uuid] = content
         return found
@@ -182,12 +189,13 @@ class ObjectAccess:
         """
         failed = yield from self.write(objects)
         stored = yield from self.read(objects.keys() - failed.keys())
-        if self._references and (
-            unlinked := {uuid: item for uuid, item in stored.items() if self.differences(item, objects[uuid])}
-        ):
-            failed |= yield from self.link(objects, unlinked)
-            stored |= yield from self.read(unlinked)
-        for uuid, content in (yield from self.unequal(objects, stored)).items():
+        if self._references:
+            unlinked = {uuid: item for uuid, item in stored.items() if self.differences(item, objects[uuid])}
+            if unlinked:
+                failed |= yield from self.link(objects, unlinked)
+                stored |= yield from self.read(unlinked)
+        unequal = yield from self.unequal(objects, stored)
+        for uuid, content in unequal.items():
             names = ", ".join(sorted(self.differences(stored[uuid], content))) if uuid in stored else ""
             failed.setdefault(
                 uuid, f"the server stored another value for {names}" if names else "it is missing after it was written"
@@ -227,8 +235,10 @@ class ObjectAccess:
         failed = yield from self._add_references(missing)
         for uuid, item in (yield from self.read(unlinked)).items():
             for name in self._references:
-                wanted, found = _beacons(objects[uuid], name), _beacons(self.content(item), name)
-                ordered = _without(wanted, _without(wanted, found))
+                wanted = _beacons(objects[uuid], name)
+                found = _beacons(self.content(item), name)
+                absent = _without(wanted, found)
+                ordered = _without(wanted, absent)
                 if ordered != found and len(ordered) == len(found):
                     failed |= yield from self._replace_references(uuid, name, ordered)
         return failed
@@ -293,15 +303,21 @@ class ObjectAccess:
         for start in range(0, len(bodies), _BATCH):
             failed |= yield from self._write_batch(bodies[start : start + _BATCH])
         if cause := next((reason for reason in failed.values() if not concerns_one_item(reason)), None):
-            silent = {uuid: content for uuid, content in objects.items() if uuid not in failed}
-            failed |= dict.fromkeys((yield from self.unequal(silent, (yield from self.read(silent)))), cause)
+            # The error is not about a single object, so the objects without an error may not be stored either.
+            unconfirmed = {uuid: content for uuid, content in objects.items() if uuid not in failed}
+            stored = yield from self.read(unconfirmed)
+            unequal = yield from self.unequal(unconfirmed, stored)
+            failed |= dict.fromkeys(unequal, cause)
         return failed
 
     def _write_batch(self, bodies: list[JsonObject]) -> Flow[dict[str, str]]:
         body = operations.encoded(orjson.dumps({"objects": bodies}))
         response = yield operations.batch_objects_create.build(body=body, consistency_level=self.level)
-        if response.status_code == 413 and (half := len(bodies) // 2):
-            return (yield from self._write_batch(bodies[:half])) | (yield from self._write_batch(bodies[half:]))
+        if response.status_code == 413 and len(bodies) > 1:
+            half = len(bodies) // 2
+            first_failures = yield from self._write_batch(bodies[:half])
+            second_failures = yield from self._write_batch(bodies[half:])
+            return first_failures | second_failures
         errors = map(item_error, decode_list(response, f"Write objects to class {self.name}"))
         return {item["id"]: error for item, error in zip(bodies, errors, strict=True) if error}
 
@@ -337,7 +353,8 @@ def _without(beacons: list[str], removed: list[str]) -> list[str]:
 
     For example, `_without(["a", "b", "a"], ["a"])` is `["b", "a"]`.
     """
-    left, rest = Counter(removed), list[str]()
+    left = Counter(removed)
+    rest = list[str]()
     for beacon in beacons:
         left[beacon] -= 1
         if left[beacon] < 0:

@@ -86,7 +86,10 @@ def apply_schema(
     inventory = yield from connection.steps(patience.retry_flow(read_inventory))
     execution = _Execution(connection, patience, classes, options, inventory)
     again = yield from execution.run([each for each in plan.classes if each])
-    return plan if again is None else (yield from apply_schema(connection, again, options)) or plan
+    if again is None:
+        return plan
+    next_plan = yield from apply_schema(connection, again, options)
+    return next_plan or plan
 
 
 class _Execution:
@@ -121,7 +124,8 @@ class _Execution:
         except BaseException as error:
             with suppress(*SERVER_ERRORS):  # the original error is more useful than an error of the cleanup
                 waits = isinstance(error, Exception)  # after Ctrl-C or a cancellation, don't wait for the server
-                yield from self._connection.steps(self._patience.retry_any_error(self._stop) if waits else self._stop())
+                stop = self._patience.retry_any_error(self._stop) if waits else self._stop()
+                yield from self._connection.steps(stop)
             notes = [note for each in self._unfinished.values() if (note := each.describe())]
             if isinstance(error, MigrationError) and notes:
                 raise MigrationError(" ".join([f"{error.args[0].rstrip('.')}.", *notes]), error.failed) from None
@@ -142,9 +146,11 @@ class _Execution:
         copied = [plan for plan in plans if plan.order and not plan.is_switched]
         for order in filter(None, (plan.order for plan in copied)):
             yield from patience.retry_any_error(partial(try_conversion, order))
-        if self._options.switch and (refused := (yield from self._change_indexes(plans))):
-            yield from patience.retry_any_error(self._stop)
-            return list((self._wanted | {refused.name: refused}).values())
+        if self._options.switch:
+            rejected = yield from self._change_indexes(plans)
+            if rejected:
+                yield from patience.retry_any_error(self._stop)
+                return list((self._wanted | {rejected.name: rejected}).values())
         yield from patience.retry_requests(self._create_classes(plans))
         yield from self._replace(copied)
         if self._options.switch:
@@ -157,7 +163,8 @@ class _Execution:
         for plan in plans:
             if plan.name not in self._unfinished:
                 yield from patience.retry_flow(partial(self._begin, plan), plan.stored_as)
-            replacement, wanted = self._unfinished[plan.name], self._wanted[plan.name].definition
+            replacement = self._unfinished[plan.name]
+            wanted = self._wanted[plan.name].definition
             # In `_begin` and `create_copy`, status 422 means an invalid definition. Retry only transient errors.
             yield from patience.retry_flow(partial(replacement.create_copy, wanted), plan.stored_as)
             yield from patience.retry_any_error(replacement.copy)
@@ -213,12 +220,14 @@ class _Execution:
 
     def _begin(self, plan: ClassPlan) -> Flow[None]:
         """Check that the plan for a class is still valid, and store its first checkpoint."""
-        order, inventory = plan.order, (yield from read_inventory(self._version))
+        order = plan.order
+        inventory = yield from read_inventory(self._version)
         assert order is not None
         if order.copy in inventory.classes or inventory.resolve(order.name) != order.source:
             raise MigrationError(f"the classes have changed since the plan for {plan.name}: apply the schema again")
         shards = {} if has_tenants(order.definition) else (yield from schema_calls.read_shards(order.source))
-        keeper, name = CheckpointKeeper(plan.name, Checkpoint(order, shards)), checkpoint_class(plan.name)
+        keeper = CheckpointKeeper(plan.name, Checkpoint(order, shards))
+        name = checkpoint_class(plan.name)
         has_class = name in inventory.classes and not (yield from gate.delete_if_half_created(name, inventory))
         yield from keeper.create(has_class=has_class)
         self._unfinished[plan.name] = self._replacement(plan, keeper)
@@ -233,10 +242,13 @@ class _Execution:
         If the server rejects a change, stops and returns that wanted class with `refused_index` set.
         """
         for plan in plans:
-            wanted, is_kept = self._wanted[plan.name], plan.order is None and plan.stored_as in self._inventory.classes
+            wanted = self._wanted[plan.name]
+            is_kept = plan.order is None and plan.stored_as in self._inventory.classes
             change = partial(change_indexes, plan.stored_as, wanted.definition)
-            if is_kept and (index := (yield from self._patience.retry_flow(change, plan.stored_as))):
-                return replace(wanted, refused_index=index)
+            if is_kept:
+                rejected_index = yield from self._patience.retry_flow(change, plan.stored_as)
+                if rejected_index:
+                    return replace(wanted, refused_index=rejected_index)
         return None
 
     def _create_classes(self, plans: Sequence[ClassPlan]) -> Flow[None]:
@@ -297,7 +309,8 @@ def write_backup(path: Path, orders: Sequence[CopyOrder]) -> Flow[None]:
     Only active tenants are saved. An existing file is never replaced: the new file gets a number, as in `old.2.jsonl`.
     """
     target = yield from blocking(_unused_path, path)
-    part, schema = Path(f"{target}.part"), target.with_suffix(".schema.json")
+    part = Path(f"{target}.part")
+    schema = target.with_suffix(".schema.json")
     definitions: list[JsonObject] = []
     try:
         yield from blocking(part.write_bytes, b"")

@@ -64,7 +64,8 @@ def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], option
         found = yield from resolve_all({each.name for each in classes} - {*inventory.classes, *inventory.aliases})
         hidden = {name: stored for name, stored in found.items() if name != stored}
         inventory = replace(inventory, aliases={**inventory.aliases, **hidden})
-    planner, plans = _Planner(connection, classes, options, inventory), list[ClassPlan]()
+    planner = _Planner(connection, classes, options, inventory)
+    plans: list[ClassPlan] = []
     for wanted in classes:
         if wanted.definition.get("description") == CHECKPOINT_MARK:
             raise ValueError(
@@ -73,7 +74,8 @@ def read_plan(connection: BaseConnection, classes: Sequence[WantedClass], option
         plan = yield from planner.plan(wanted)
         if plan.changes or plan.obstacles or plan.effects:
             plans.append(plan)
-    if len(copied := [plan for plan in plans if plan.order]) > 1:
+    copied = [plan for plan in plans if plan.order]
+    if len(copied) > 1:
         seconds = sum(plan.read_only_seconds + plan.unavailable_seconds for plan in copied)
         text = f"All copied classes are read-only together, and are switched in turn: up to about {seconds:,} seconds."
         plans = [replace(plan, effects=(*plan.effects, text)) if plan.order else plan for plan in plans]
@@ -100,7 +102,8 @@ def with_unfit_values(plan: MigrationPlan) -> Flow[MigrationPlan]:
 
 
 def _converts_values(order: CopyOrder) -> bool:
-    old, new = properties_by_name(order.source_definition), properties_by_name(order.definition)
+    old = properties_by_name(order.source_definition)
+    new = properties_by_name(order.definition)
     keys = "dataType", "nestedProperties"
     return bool(order.renames) or any(
         old[name].get(key) != new[name].get(key) for name in old.keys() & new.keys() for key in keys
@@ -146,15 +149,15 @@ class _Planner:
         if checkpoint is not None and not (yield from is_source_in_use(checkpoint, inventory)):
             plan = _plan_interrupted_switch(wanted, checkpoint, inventory)
         else:
-            plan = yield from _after_interruption(
-                (yield from self._plan_class(wanted, checkpoint)), checkpoint, inventory
-            )
+            plan = yield from self._plan_class(wanted, checkpoint)
+            plan = yield from _after_interruption(plan, checkpoint, inventory)
         order = plan.order
         stored = order and inventory.classes.get(order.copy if plan.is_switched else order.source)
         if not stored or (checkpoint is not None and checkpoint.phase == "clean up"):
             return plan
         tenants = yield from schema_calls.read_tenants(stored)
-        plan = replace(plan, objects=(yield from _count(self._connection, stored)))
+        objects = yield from _count(self._connection, stored)
+        plan = replace(plan, objects=objects)
         nodes: Nodes = "in process" if self._connection.is_in_process else "one"
         if (yield from schema_calls.may_have_several_nodes()):
             nodes = "several"
@@ -162,7 +165,8 @@ class _Planner:
 
     def _plan_class(self, wanted: WantedClass, checkpoint: Checkpoint | None) -> Flow[ClassPlan]:
         inventory = self._inventory
-        name, source = wanted.name, inventory.resolve(wanted.name)
+        name = wanted.name
+        source = inventory.resolve(wanted.name)
         obstacles = tuple(_wrong_names(wanted, self._classes, inventory))
         if source not in inventory.classes:
             return ClassPlan(name, source, (SchemaChange("create the class", "call"),), obstacles=obstacles)
@@ -191,7 +195,8 @@ class _Planner:
 
     def _reason_to_end_alias(self, wanted: WantedClass, stored: JsonObject) -> str | None:
         """Return the description of a change that turns an alias back into a class, or None if that is not needed."""
-        name, source = wanted.name, stored["class"]
+        name = wanted.name
+        source = stored["class"]
         if name == source or source in self._referenced:
             return None
         if name in self._referenced:
@@ -206,8 +211,10 @@ class _Planner:
 
         `earlier` is the name of the copy that an interrupted run made for the same request, if any.
         """
-        order, permissions = self._order(wanted, difference), (yield from read_permissions(self._inventory.version))
-        effects, obstacles = list(plan.effects), [*plan.obstacles, *_copy_obstacles(wanted, order, self._inventory)]
+        order = self._order(wanted, difference)
+        permissions = yield from read_permissions(self._inventory.version)
+        effects = list(plan.effects)
+        obstacles = [*plan.obstacles, *_copy_obstacles(wanted, order, self._inventory)]
         copy = earlier or order.copy
         reason = permissions.reason_to_keep(order.source, copy, has_alias=order.name != order.source)
         if not order.refills and reason:
@@ -226,7 +233,8 @@ class _Planner:
     def _order(self, wanted: WantedClass, difference: ClassDifference) -> CopyOrder:
         inventory = self._inventory
         source = inventory.resolve(wanted.name)
-        name, copy = source if source in self._referenced else wanted.name, self._next_name(source)
+        name = source if source in self._referenced else wanted.name
+        copy = self._next_name(source)
         # New cross-references are added at the end of the migration, when their target classes exist.
         existing = {wanted.renames.get(each, each) for each in properties_by_name(inventory.classes[source])}
         added = reference_targets(difference.definition).keys() - existing
@@ -300,7 +308,8 @@ def _after_interruption(plan: ClassPlan, checkpoint: Checkpoint | None, inventor
         if plan.order or not has_checkpoint_class(plan.name, inventory):
             return plan
         return replace(plan, changes=(*plan.changes, SchemaChange(f"delete {checkpoint_class(plan.name)}", "call")))
-    old, order = checkpoint.order, plan.order
+    old = checkpoint.order
+    order = plan.order
     is_ours = old.copy not in inventory.classes or old.is_copy(inventory.classes[old.copy])
     if not is_ours and checkpoint.format < FORMAT:
         is_ours = yield from is_unmarked_copy(old, inventory, is_switched=False)
@@ -321,9 +330,8 @@ def _can_continue(old: CopyOrder, new: CopyOrder, inventory: Inventory) -> bool:
     Both orders must be for the same request, and any difference between their definitions must be possible in place.
     """
     difference = compare_class(WantedClass(new.definition, {}), old.definition, inventory.version)
-    return (old.request, old.name, old.refills) == (new.request, new.name, new.refills) and not difference.taking(
-        "copy"
-    )
+    is_same_request = (old.request, old.name, old.refills) == (new.request, new.name, new.refills)
+    return is_same_request and not difference.taking("copy")
 
 
 def _plan_interrupted_switch(wanted: WantedClass, checkpoint: Checkpoint, inventory: Inventory) -> ClassPlan:
@@ -331,7 +339,8 @@ def _plan_interrupted_switch(wanted: WantedClass, checkpoint: Checkpoint, invent
 
     The plan finishes that run's switch. If the switch can't be finished, the plan has an obstacle that says what to do.
     """
-    order, name = checkpoint.order, wanted.name
+    order = checkpoint.order
+    name = wanted.name
     if checkpoint.phase == "copy" and inventory.resolve(order.name) == order.copy:
         text = (
             f"the alias was moved to {order.copy} before that was complete, so it and {order.source} may each have "
@@ -442,8 +451,10 @@ def read_permissions(version: tuple[int, ...]) -> Flow[RoleAccess]:
         return RoleAccess((), {})
     roles: list[JsonObject] = decode_object(response, "Get the own roles").get("roles") or []
     own: list[JsonObject] = [item for role in roles for item in role.get("permissions") or ()]
-    if own and (response := (yield operations.get_roles.build())).status_code != 403:
-        roles += decode_list(response, "Get roles")
+    if own:
+        response = yield operations.get_roles.build()
+        if response.status_code != 403:
+            roles += decode_list(response, "Get roles")
     return RoleAccess(own, {role["name"]: role.get("permissions") or [] for role in roles})
 
 
@@ -452,8 +463,12 @@ def _needed(name: str, order: CopyOrder) -> Iterator[tuple[str, str, str]]:
     for owner in (order.source, order.copy, checkpoint_class(name)):
         if owner != order.copy or order.refills:
             yield "delete_collections", owner, _ALL
-    for kind in ("collections", "data", "tenants") if has_tenants(order.definition) else ("collections", "data"):
-        yield from ((f"{verb}_{kind}", order.successor, _ALL) for verb in ("create", "read", "update"))
+    kinds = ["collections", "data"]
+    if has_tenants(order.definition):
+        kinds.append("tenants")
+    for kind in kinds:
+        for verb in ("create", "read", "update"):
+            yield f"{verb}_{kind}", order.successor, _ALL
     if not order.refills:
         yield "update_aliases", order.copy, order.name
     if not order.refills and order.name == order.source:
@@ -476,7 +491,5 @@ def _matches(pattern: str | None, name: str) -> bool:
 
 def _reads_all_roles(permission: JsonObject) -> bool:
     scope = section(permission, "roles")
-    return permission["action"] in {"read_roles", "manage_roles"} and (scope.get("role"), scope.get("scope")) == (
-        "*",
-        "all",
-    )
+    may_read = permission["action"] in {"read_roles", "manage_roles"}
+    return may_read and scope.get("role") == "*" and scope.get("scope") == "all"

@@ -23,7 +23,8 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-_FIRST_PAUSE, _LONGEST_PAUSE = 0.02, 1.0
+_FIRST_PAUSE = 0.02
+_LONGEST_PAUSE = 1.0
 
 _STALL_SECONDS = 1_800
 """The timeout for a busy shard that shows no progress. It is long because training a compression shows none."""
@@ -37,13 +38,15 @@ def is_read_only(definition: JsonObject, version: tuple[int, ...]) -> Flow[bool]
 
     The result is False if a tenant is inactive, because that tenant would accept writes once it is activated.
     """
-    if set((yield from schema_calls.read_tenants(definition)).values()) - {"HOT"}:
+    tenants = yield from schema_calls.read_tenants(definition)
+    if set(tenants.values()) - {"HOT"}:
         return False
     shards = yield from schema_calls.read_shards(definition["class"])
     # Servers before 1.25 set the status on one replica only, so the other replicas are not checked. These servers have
     # no aliases and always need a refill, for which the gate stops if it sees writes.
     replicas = (yield from read_replicas(definition["class"])) if version >= (1, 25) else None
-    return {*shards.values(), *(each.status for each in replicas or ())} <= {"READONLY"}
+    statuses = {*shards.values(), *(each.status for each in replicas or ())}
+    return statuses <= {"READONLY"}
 
 
 def compressions(definition: JsonObject) -> set[tuple[str, str]]:
@@ -77,28 +80,36 @@ def wait_until_ready(definition: JsonObject, compressed: Collection[str] = ()) -
 
     In `compressed`, "" stands for a class without tenants. Raises `MigrationError` if the server stops making progress.
     """
-    name, is_started = definition["class"], False
-    least, waited, pause = math.inf, 0.0, _FIRST_PAUSE
+    name = definition["class"]
+    is_started = False
+    smallest_backlog = math.inf
+    waited = 0.0
+    pause = _FIRST_PAUSE
     while True:
         replicas = yield from read_replicas(name)
         if replicas is None:
             shards = yield from schema_calls.read_shards(name)
             replicas = [Replica(shard, status, is_compressed=is_started) for shard, status in shards.items()]
         busy = [each for each in replicas if each.status in {"INDEXING", "LOADING", "READONLY"} or each.queue]
+        backlog = sum(1 + each.queue for each in busy)
         if not busy and _uncompressed(definition, replicas).isdisjoint(compressed):
             return
         if not busy and not is_started:
             # Without ASYNC_INDEXING, the server starts the training only when a class with objects is updated. So send
             # an update that changes nothing.
             # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/vector/hnsw/config_update.go#L137-L149
-            yield from schema_calls.update_class((yield from schema_calls.read_class(name)))
-            is_started, least = True, math.inf
-        elif (left := sum(1 + each.queue for each in busy)) < least:
-            least, waited = left, 0.0
+            stored = yield from schema_calls.read_class(name)
+            yield from schema_calls.update_class(stored)
+            is_started = True
+            smallest_backlog = math.inf
+        elif backlog < smallest_backlog:
+            smallest_backlog = backlog
+            waited = 0.0
         elif waited > (_STALL_SECONDS if busy else _START_SECONDS):
             raise MigrationError(_why_not_ready(name, busy))
         yield Pause(pause)
-        waited, pause = waited + pause, min(2 * pause, _LONGEST_PAUSE)
+        waited = waited + pause
+        pause = min(2 * pause, _LONGEST_PAUSE)
 
 
 def _why_not_ready(name: str, busy: Sequence[Replica]) -> str:

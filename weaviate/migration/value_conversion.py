@@ -52,7 +52,8 @@ class ObjectConverter:
         return ObjectContent(self._properties(section(item, "properties"), self.old, self.new, ""), vectors)
 
     def _properties(self, values: JsonObject, old_owner: JsonObject, new_owner: JsonObject, prefix: str) -> JsonObject:
-        old, new = properties_by_name(old_owner), properties_by_name(new_owner)
+        old = properties_by_name(old_owner)
+        new = properties_by_name(new_owner)
         result: JsonObject = {}
         nulls: JsonObject = {}
         for name, value in values.items():
@@ -80,7 +81,8 @@ class ObjectConverter:
 
     def _item(self, value: Any, old: JsonObject, new: JsonObject, path: str) -> Any:
         """Convert a single value, or one item of a list, to the new data type. Return None if that would lose data."""
-        before, after = old["dataType"][0].removesuffix("[]"), new["dataType"][0].removesuffix("[]")
+        before = old["dataType"][0].removesuffix("[]")
+        after = new["dataType"][0].removesuffix("[]")
         if after not in PRIMITIVE_TYPES:
             return None if before in PRIMITIVE_TYPES else _reference(value, old["dataType"], new["dataType"])
         if before != after:
@@ -92,7 +94,9 @@ class ObjectConverter:
             return max(-(2**63), min(int(value), 2**63 - 1))
         if after == "phoneNumber":  # the server computes the other fields
             return {key: value[key] for key in ("input", "defaultCountry") if value.get(key)}
-        return (stored_date(value) or value) if after == "date" else value
+        if after == "date":
+            return stored_date(value) or value
+        return value
 
 
 def convert_all(
