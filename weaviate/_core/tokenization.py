@@ -7,7 +7,7 @@ import unicodedata
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any
 
-from weaviate._core.definitions import STOPWORDS
+from weaviate._core.definitions import STOPWORDS, section
 
 if TYPE_CHECKING:
     from collections.abc import Callable, Mapping
@@ -19,6 +19,12 @@ SEPARATOR, EMPTY_TOKEN = b"\xff", b"\xfe"
 WORD_BYTES = bytes(code if code > 127 or chr(code).isalnum() else SEPARATOR[0] for code in range(256))
 DECORATED_LETTER = re.compile(r"LATIN (?:SMALL|CAPITAL) LETTER ([A-Z]) WITH .*(?:STROKE|HOOK)")
 SPELLED_OUT = {"æ": "ae", "œ": "oe", "ß": "ss", "ð": "d", "þ": "th", "\N{LATIN SMALL LETTER DOTLESS I}": "i"}
+
+
+class Words(str):
+    """The text of a `has_words` filter. It is compared by words, also under `exact=True`."""
+
+    __slots__ = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,8 +84,9 @@ def stopwords_of(definition: Mapping[str, Any], inverted_index: Mapping[str, Any
     """Return the stopwords of a property: those of its own preset, or of its class."""
     if preset := definition.get("textAnalyzer", {}).get("stopwordPreset"):
         return frozenset(inverted_index.get("stopwordPresets", {}).get(preset) or STOPWORDS[preset])
-    settings: Mapping[str, Any] = inverted_index["stopwords"]
-    return (STOPWORDS[settings["preset"]] | set(settings["additions"] or ())) - set(settings["removals"] or ())
+    settings = section(inverted_index, "stopwords")
+    words = STOPWORDS[settings.get("preset") or "en"] | set(settings.get("additions") or ())
+    return words - set(settings.get("removals") or ())
 
 
 def lower_case(text: str) -> str:

@@ -47,6 +47,8 @@ class ClassRequest:
     """The uuids of all objects that a "Write" can match, if they are known."""
     is_provisional: bool = False
     """True if the filter may match objects that are written after it was made, although the user's does not."""
+    checks_texts: bool = False
+    """True if a "Write" should warn of matches whose texts differ from those of its filter."""
 
     @property
     def class_name(self) -> str:

@@ -6,7 +6,7 @@ Look-ups are free and have no effect. They are sent as they are written here, wi
 from __future__ import annotations
 
 from contextlib import suppress
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.definitions import expiry_filter, has_several_shards, has_tenants, properties_by_name, section
 from weaviate._query.conditions import METADATA, is_name, listed, sort_key
@@ -87,6 +87,15 @@ class LookUps:
         with suppress(LookUpError):
             return (yield from self.definition(*needed, fresh=fresh))
         return {}
+
+    def recent_class(self, name: str) -> StageFlow[JsonObject]:
+        """Return any class for a warning, from the cache also for a write. It is empty if the lookup fails."""
+        known = self._catalog.recall(name)
+        if known.is_current:
+            return cast("JsonObject", known.value)
+        if name == self._class_name:
+            return (yield from self.definition_if_known())
+        return (yield from LookUps(self._query, "Write", name, self._tenant).definition_if_known())
 
     def has_several_shards(self) -> StageFlow[bool]:
         """Return True if the class has several shards.

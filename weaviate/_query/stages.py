@@ -23,7 +23,7 @@ from weaviate._query.workarounds.null_filters import NullFilter
 from weaviate._query.workarounds.pages import PageOfShards, RangePage
 from weaviate._query.workarounds.sorts import AscendingSort, DescendingSort, SortOfShards, TiesOfShards
 from weaviate._query.workarounds.vector_searches import BoostThreshold, HybridAggregate, OpenDistance
-from weaviate._query.workarounds.writes import OldWords, SparedUuids, StaleNullState, UnindexedLength
+from weaviate._query.workarounds.writes import OldWords, OtherTexts, SparedUuids, StaleNullState, UnindexedLength
 from weaviate._server.catalog import Catalog
 from weaviate._server.error_texts import lower_limit
 from weaviate.exceptions import WeaviateGraphQLError
@@ -50,6 +50,7 @@ FOR_EACH_CLASS = ForEachClass(
     ManyGroups,
     CountByUuids,
     OldWords,
+    OtherTexts,
     # These decide which objects match.
     KeywordAggregate,
     SparedUuids,
@@ -135,13 +136,22 @@ class QueryApi:
         return self._right_filter(ClassRequest("Read", field_node(name), {"where": where, "tenant": tenant}))
 
     def write_filter(
-        self, name: str, tenant: str | None, where: JsonObject, among: Sequence[str] | None = None
+        self,
+        name: str,
+        tenant: str | None,
+        where: JsonObject,
+        among: Sequence[str] | None = None,
+        *,
+        warns: bool = False,
     ) -> Flow[RightFilter]:
-        """Return the filter for a delete or an update. With `among`, it is for these objects, and not provisional."""
+        """Return the filter for a delete or an update. With `among`, it is for these objects, and not provisional.
+
+        `warns`: warn if the filter matches texts that differ from the given ones. One call does that only once.
+        """
         if among is not None:
             where = combined("And", where, by_uuids(among))
         arguments = {"where": where, "tenant": tenant}
-        return self._right_filter(ClassRequest("Write", field_node(name), arguments, among=among))
+        return self._right_filter(ClassRequest("Write", field_node(name), arguments, among=among, checks_texts=warns))
 
     def _right_filter(self, request: ClassRequest) -> Flow[RightFilter]:
         if not FOR_EACH_CLASS.applies_to_filter(request.kind, request.where, self._connection):

@@ -6,7 +6,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TYPE_CHECKING, Any, Self, Unpack, cast, overload
+from typing import TYPE_CHECKING, Any, Literal, Self, Unpack, cast, overload
 
 from weaviate._core.arguments import check_type, class_name_of, get_valid_uuid, stored_class_name
 from weaviate._core.uuids import random_uuid
@@ -41,7 +41,7 @@ if TYPE_CHECKING:
     from weaviate.batch.items import Kind
     from weaviate.batch.results import ImportResult, UpdateResult
     from weaviate.batch.settings import Callback
-    from weaviate.classes.expressions import Condition, Selectable
+    from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
     from weaviate.classes.record import A, Model, Typed
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import AsyncConnection
@@ -290,12 +290,49 @@ class AsyncBatch(BatchState[TaskEngine]):
         )
         return await import_objects_async(engine, BulkImport(engine, objects, request, progress, total))
 
+    @overload
     async def update_objects(
         self,
         class_name: str | type[A],
         changes: AnyDict | A | AsyncObjects,
         *,
         where: Where | AnyDict | Condition[A] | None = None,
+        exact: bool = False,
+        all_objects: bool = False,
+        uuid: UuidSource | Selectable[A] = None,
+        vector: VectorSource = None,
+        upsert: bool = False,
+        tenant: str | None = None,
+        dry_run: bool = False,
+        parallel: int = 8,
+        progress: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> UpdateResult: ...
+    @overload
+    async def update_objects(
+        self,
+        class_name: str | type[A],
+        changes: AnyDict | A | AsyncObjects,
+        *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None,
+        exact: Literal[True],
+        all_objects: bool = False,
+        uuid: UuidSource | Selectable[A] = None,
+        vector: VectorSource = None,
+        upsert: bool = False,
+        tenant: str | None = None,
+        dry_run: bool = False,
+        parallel: int = 8,
+        progress: bool | None = None,
+        **options: Unpack[FileOptions],
+    ) -> UpdateResult: ...
+    async def update_objects(
+        self,
+        class_name: str | type[A],
+        changes: AnyDict | A | AsyncObjects,
+        *,
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization] | None = None,
+        exact: bool = False,
         all_objects: bool = False,
         uuid: UuidSource | Selectable[A] = None,
         vector: VectorSource = None,
@@ -314,6 +351,7 @@ class AsyncBatch(BatchState[TaskEngine]):
         `changes`: one dict of new values, for the matches of `where` or for `all_objects`. Or rows, each with a key
         and its own values: whatever `import_objects` takes, or changed objects of a typed class. None removes a
         property, an empty cell leaves it as it is, and a list of references replaces the old ones.
+        `exact`: compare the texts of `where` as whole values, as in `delete_objects`.
         `uuid`, `vector`, `options`: as in `import_objects`.
         `upsert`: create the objects of rows that don't exist.
         `dry_run`: change nothing, and return what would happen.
@@ -322,10 +360,11 @@ class AsyncBatch(BatchState[TaskEngine]):
         """
         from weaviate.files.updates import UpdateArguments, update_objects_async
 
-        which = class_name, changes, where, all_objects, uuid, vector, upsert, tenant
+        which = class_name, changes, where, exact, all_objects, uuid, vector, upsert, tenant
         arguments = UpdateArguments(*which, dry_run, parallel, progress, self.consistency_level, self.settings, options)
         return await update_objects_async(self._connection, arguments)
 
+    @overload
     async def delete_objects(
         self,
         class_name: str | type[A],
@@ -335,17 +374,44 @@ class AsyncBatch(BatchState[TaskEngine]):
         tenant: str | None = None,
         *,
         all: bool = False,
+        exact: bool = False,
+    ) -> responses.BatchDeleteResponse: ...
+    @overload
+    async def delete_objects(
+        self,
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        output: str = "minimal",
+        dry_run: bool = False,
+        tenant: str | None = None,
+        *,
+        all: bool = False,
+        exact: Literal[True],
+    ) -> responses.BatchDeleteResponse: ...
+    async def delete_objects(
+        self,
+        class_name: str | type[A],
+        where: Where | AnyDict | Condition[A, UseHasWordsOrFieldTokenization],
+        output: str = "minimal",
+        dry_run: bool = False,
+        tenant: str | None = None,
+        *,
+        all: bool = False,
+        exact: bool = False,
     ) -> responses.BatchDeleteResponse:
         """Delete the objects that match a filter, and return how many matched and how many were deleted.
 
         The server deletes at most 10,000 objects at once (its setting QUERY_MAXIMUM_RESULTS). `all=True` repeats the
         request until no object matches, and returns the totals. `where` is a filter as in queries. `output="verbose"`
         also lists the objects, and `dry_run=True` deletes nothing.
+
+        The server compares texts by their words, so `Equal "a.pdf"` also matches "b.pdf", and a warning says so. With
+        `exact=True`, Equal, NotEqual and the Contains operators compare whole texts, as Python's `==` does.
         """
         tenant = tenant_of(tenant, self._connection.tenant, class_name)
         name, level = class_name_of(class_name), self.consistency_level
         flow = maintenance.Deletion(self._connection, name, where, output, tenant, level).run(
-            dry_run=dry_run, repeat=all
+            dry_run=dry_run, repeat=all, exact=exact
         )
         return cast("responses.BatchDeleteResponse", await self._connection.run(flow))
 

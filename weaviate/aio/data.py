@@ -13,7 +13,15 @@ from weaviate._server.objects import get_object, object_exists
 from weaviate.connect import operations
 from weaviate.connect.json_source import json_object_async
 from weaviate.data import object_origin, objects
-from weaviate.data.crud_data import ExportOptions, ListOptions, PageOptions, ReadOptions, WriteOptions
+from weaviate.data.crud_data import (
+    ExactExportOptions,
+    ExactPageOptions,
+    ExportOptions,
+    ListOptions,
+    PageOptions,
+    ReadOptions,
+    WriteOptions,
+)
 from weaviate.data.object_origin import tenant_of
 from weaviate.data.objects import change_references
 from weaviate.data.references.crud_references import _beacons, _source
@@ -26,7 +34,7 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
-    from weaviate.classes.expressions import Condition
+    from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
     from weaviate.classes.record import A, Model
     from weaviate.classes.relations import ReferenceExpression
     from weaviate.connect.connection import AsyncConnection
@@ -340,12 +348,18 @@ class AsyncDataObject:
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> AsyncIterator[A]: ...
     @overload
+    def iterate(self, class_name: type[A], **options: Unpack[ExactPageOptions]) -> AsyncIterator[A]: ...
+    @overload
+    def iterate(self, class_name: str, **options: Unpack[ExactPageOptions]) -> AsyncIterator[JsonObject]: ...
+    @overload
     def iterate(self, class_name: str, **options: Unpack[PageOptions]) -> AsyncIterator[JsonObject]: ...
     def iterate(
         self,
         class_name: ClassName,
         *,
-        where: Where | AnyDict | Condition[Any] | None = None,
+        where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None,
         tenant: str | None = None,
         include: Sequence[str] | None = None,
         batch_size: int | Literal["auto"] = "auto",
@@ -356,7 +370,7 @@ class AsyncDataObject:
 
         Each request reads `batch_size` of them. "auto" starts with 100, and grows to 2,000 or about 4 MB.
         `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
-        `consistency_level` is that of `export`.
+        `properties` reads only these properties. `exact` and `consistency_level` are those of `export`.
         """
         from weaviate.data.object_reader import Cursor
 
@@ -364,6 +378,8 @@ class AsyncDataObject:
             self._connection,
             class_name,
             where=where,
+            exact=exact,
+            properties=properties,
             tenant=object_origin.tenant_of(tenant, self._connection.tenant, class_name),
             consistency_level=consistency_value(consistency_level),
             batch_size=batch_size,
@@ -374,19 +390,24 @@ class AsyncDataObject:
 
     async def _iterate(self, cursor: Cursor) -> AsyncIterator[Any]:
         while page := await self._connection.run(cursor.next_objects()):
-            for item in object_origin.typed_page(cursor.class_name, page, cursor.tenant, arrays=cursor.returns_arrays):
+            for item in cursor.typed(page):
                 yield item
 
     @overload
     def export(self, class_name: type[A], **options: Unpack[ExportOptions]) -> AsyncExport[A]: ...
+    @overload
+    def export(self, class_name: type[A], **options: Unpack[ExactExportOptions]) -> AsyncExport[A]: ...
+    @overload
+    def export(self, class_name: str, **options: Unpack[ExactExportOptions]) -> AsyncExport[JsonObject]: ...
     @overload
     def export(self, class_name: str, **options: Unpack[ExportOptions]) -> AsyncExport[JsonObject]: ...
     def export(
         self,
         class_name: ClassName,
         *,
-        where: Where | AnyDict | Condition[Any] | None = None,
-        properties: Sequence[str] | None = None,
+        where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None,
         vectors: bool | Sequence[str] = False,
         tenant: str | None = None,
         parallel: int = 4,
@@ -401,6 +422,8 @@ class AsyncDataObject:
         Objects come in no order. Each object that exists during the whole export comes exactly once. With a filter,
         that is not certain for objects that are changed meanwhile.
 
+        `exact`: compare the texts of `where` as whole values, as Python's `==` does. The server compares their words.
+        `properties`: read only these properties, given by name or as properties of a typed class.
         `vectors`: True for all vectors, or a list of the names of vectors.
         `parallel`: the number of requests at the same time.
         `batch_size`: the largest number of objects in a batch.
@@ -416,6 +439,7 @@ class AsyncDataObject:
             self._connection,
             class_name,
             where=where,
+            exact=exact,
             tenant=object_origin.tenant_of(tenant, self._connection.tenant, class_name),
             consistency_level=consistency_value(consistency_level),
             batch_size=check_type(batch_size, int, "batch_size"),

@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import math
 import time
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import TYPE_CHECKING, Any, cast
 
 from weaviate._core.arguments import check_type, class_name_of
@@ -37,6 +39,7 @@ if TYPE_CHECKING:
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.transport import Response
+    from weaviate.data.object_reader import WriteTargets
     from weaviate.types import JsonObject
 
 POLL_SECONDS = 0.25
@@ -70,8 +73,10 @@ class Deletion:
     output: str
     tenant: str | None
     consistency_level: str | None
+    warns: bool = True
+    """False if the texts of the matches need no check, because they were checked or are compared exactly."""
 
-    def run(self, *, dry_run: bool, repeat: bool) -> Flow[JsonObject]:
+    def run(self, *, dry_run: bool, repeat: bool, exact: bool) -> Flow[JsonObject]:
         """Check the arguments, and delete the objects that match. `repeat` goes on until none is left."""
         from weaviate.gql.where import refuse_misspelled_keys, rest_where  # imports of objects need no graphql-core
 
@@ -80,6 +85,10 @@ class Deletion:
         if check_type(self.output, str, "output") not in ("minimal", "verbose"):
             raise ValueError(f'output must be "minimal" or "verbose", {self.output!r} was given')
         given = replace(self, where=rest_where(self.where))
+        if check_type(exact, bool, "exact"):
+            answer = yield from given._exactly(dry_run=dry_run, repeat=repeat)
+            if answer is not None:
+                return answer
         if dry_run:
             right, _ = yield from given._with_right_filter()
             return given._as_given((yield from right._request(dry_run=True)), right)
@@ -96,14 +105,64 @@ class Deletion:
         answer = yield from checked._send()
         return self._as_given(_with_unlisted(answer, preview), checked)
 
+    def _exactly(self, *, dry_run: bool, repeat: bool) -> Flow[JsonObject | None]:
+        """Delete the objects whose whole texts match, page by page. Return None if the filter compares no text."""
+        from weaviate._query.conditions import no_object
+        from weaviate.data.object_reader import WriteTargets
+        from weaviate.search.thresholds import MOST_RESULTS
+
+        patience = Patience(self.connection, "the deletion", needs_response=not repeat)
+        # This request deletes nothing. It has the server's limit, and the usual errors for a class or tenant.
+        nothing = replace(self, where=no_object())
+        answer = yield from patience.retry_flow(partial(nothing._request, dry_run=dry_run), self.class_name)
+        targets = WriteTargets(
+            self.connection,
+            self.class_name,
+            where=_without_array_keys(self.where),
+            exact=True,
+            tenant=self.tenant,
+            consistency_level=self.consistency_level or "QUORUM",  # the server's default for a deletion
+            patience=patience,
+        )
+        if (yield from patience.retry_flow(targets.exact_filter, self.class_name)) is None:
+            return None
+        most = math.inf if repeat and not dry_run else _count(answer, "limit") or MOST_RESULTS
+        totals = {"failed": 0, "matches": 0, "successful": 0}
+        objects: list[JsonObject] = []
+        while uuids := (yield from targets.next_uuids()):
+            room = int(min(len(uuids), most - totals["matches"]))
+            totals["matches"] += len(uuids)
+            if room > 0:
+                send = partial(self._delete_targets, targets, uuids[:room], dry_run=dry_run)
+                page = yield from patience.retry_flow(send, self.class_name)
+                totals["failed"] += _count(page, "failed")
+                totals["successful"] += _count(page, "successful")
+                objects += _objects(page)
+        results = section(answer, "results") | totals | {"objects": objects or None}
+        return self._as_given(answer | {"results": results}, nothing)
+
+    def _delete_targets(self, targets: WriteTargets, uuids: list[str], *, dry_run: bool) -> Flow[JsonObject]:
+        """Delete some exact matches. The wider filter spares those that another program has changed meanwhile."""
+        from weaviate._query.conditions import by_uuids
+        from weaviate.gql.where import rest_where
+
+        # Behind a reference, the wider filter may depend on an object of an earlier page, which is deleted now.
+        wider = None if targets.reads_ahead else targets.candidates
+        if wider is None:
+            deletion = replace(self, where=rest_where(by_uuids(uuids)))
+        else:
+            deletion, _ = yield from replace(self, where=wider, warns=False)._with_right_filter(among=uuids)
+        return (yield from deletion._request(dry_run=True) if dry_run else deletion._send())
+
     def _with_right_filter(self, among: Sequence[str] | None = None) -> Flow[tuple[Deletion, bool]]:
         """Return a deletion that matches the right objects despite faults of the server, and `is_provisional`."""
         from weaviate._query.stages import QueryApi
         from weaviate.gql.where import rest_where
 
         where = _without_array_keys(self.where)
+        queries, warns = QueryApi(self.connection), self.warns and among is None
         try:
-            right = yield from QueryApi(self.connection).write_filter(self.class_name, self.tenant, where, among)
+            right = yield from queries.write_filter(self.class_name, self.tenant, where, among, warns=warns)
         except QueryValueError:
             yield from self._request(dry_run=True)  # raises the usual error for an unknown class or a wrong filter
             raise
@@ -185,8 +244,10 @@ class Deletion:
         """Delete until no object matches, or until none of them can be deleted. Returns the totals."""
         deleted: list[JsonObject] = []
         number, patience = 0, Patience(self.connection, "the deletion")
+        deletion = self
         while True:
-            answer = yield from patience.retry_flow(self.once, self.class_name)
+            answer = yield from patience.retry_flow(deletion.once, self.class_name)
+            deletion = replace(self, warns=False)
             if not 0 < _count(answer, "successful") < _count(answer, "matches"):
                 return _with_deleted(_with_rest_failed(answer), number, deleted)
             number += _count(answer, "successful")

@@ -14,6 +14,7 @@ import uuid
 from decimal import Decimal
 from typing import TYPE_CHECKING, Any, Generic, Literal, NoReturn, Protocol, TypeAlias, TypeVar, overload
 
+from weaviate._core.tokenization import Words
 from weaviate.classes.metrics import METRICS, BooleanMetrics, DateMetrics, IntMetrics, NumberMetrics, TextMetrics
 from weaviate.classes.metrics import Metric as Metric
 from weaviate.classes.metrics import Metrics as Metrics
@@ -182,6 +183,11 @@ class UuidExpression(Comparable[R, uuid.UUID | str], Sortable[R]):
         def _value(self) -> uuid.UUID: ...
 
 
+def _words(text: Any) -> Any:
+    """Mark a text as words. Other values stay as they are, for the checks of the filter."""
+    return Words(str.__str__(text)) if isinstance(text, str) else text
+
+
 class TextExpression(Comparable[R, str], Sortable[R], Sized[R]):
     """A text in a query."""
 
@@ -194,9 +200,10 @@ class TextExpression(Comparable[R, str], Sortable[R], Sized[R]):
     def has_words(self, text: str) -> Condition[R]:
         """Match texts that have all words of `text`, in any order. The tokenization says what a word is.
 
-        This is what servers do for `==`. With the tokenization "field", the whole value is one word.
+        This is what servers do for `==`. With the tokenization "field", the whole value is one word. Unlike
+        `==`, it also compares words in a call with `exact=True`.
         """
-        return self._compare("Equal", text)
+        return self._compare("Equal", _words(text))
 
     def contains_all(self, values: SequenceNotStr[str]) -> Condition[R]:
         """Match texts that have all of these words."""
@@ -303,7 +310,7 @@ class ListExpression(Sized[R], Generic[R, T]):
 
     def has_words(self: ListExpression[R, str], text: str) -> Condition[R]:
         """Match lists whose texts have all words of `text` between them. The tokenization says what a word is."""
-        return self._condition("Equal", "valueText", text)
+        return self._condition("Equal", "valueText", _words(text))
 
     def boost(self: ListExpression[R, str], factor: float) -> Boosted:
         """Return the property for `with_bm25` and `with_hybrid`, with its score multiplied by `factor`."""

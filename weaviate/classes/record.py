@@ -29,7 +29,7 @@ from weaviate.classes.web_json import core_schema, json_schema, to_json
 from weaviate.types import TypedClass, is_list
 
 if TYPE_CHECKING:
-    from collections.abc import Iterable
+    from collections.abc import Iterable, Sequence
 
     from weaviate.classes import checks
     from weaviate.classes.additional import Additional
@@ -366,12 +366,29 @@ def from_row(kind: type[K], data: JsonObject, *, complete: bool = False, origin:
     return row
 
 
-def from_stored(model: type[A], stored: JsonObject, tenant: str | None = None) -> A:
-    """Create an object from the JSON of the REST API."""
+def from_stored(
+    model: type[A], stored: JsonObject, tenant: str | None = None, selected: Sequence[str] | None = None
+) -> A:
+    """Create an object from the JSON of the REST API. With `selected`, it has only these properties."""
     data: JsonObject = dict(stored.get("properties") or {})
+    if selected is not None:
+        data = _with_nulls(model, data, selected)
     extra = {name: value for name, value in stored.items() if name not in {"class", "properties", "additional"}}
     data["_additional"] = extra | (stored.get("additional") or {})
-    return from_row(model, data, complete=True, origin=Origin(stored.get("tenant") or tenant, was_read=True))
+    origin = Origin(stored.get("tenant") or tenant, was_read=True)
+    return from_row(model, data, complete=selected is None, origin=origin)
+
+
+def _with_nulls(kind: type[Record], data: JsonObject, names: Iterable[str]) -> JsonObject:
+    """Return some properties with None for those without a value, also in nested objects. The REST API omits these."""
+    filled = dict.fromkeys(names) | data
+    for name, value in data.items():
+        nested: type[Record] | None = getattr(kind._properties.get(name), "kind", None)
+        if nested is not None and is_list(value):
+            filled[name] = [_with_nulls(nested, item, nested._properties) for item in value]
+        elif nested is not None and value is not None:
+            filled[name] = _with_nulls(nested, value, nested._properties)
+    return filled
 
 
 def origin_of(record: Record) -> Origin:

@@ -23,7 +23,7 @@ from weaviate.classes import checked_queries as queries
 from weaviate.classes import selected_queries as selected
 from weaviate.classes.checked_rest import AsyncRest, Rest
 from weaviate.classes.computed import COMPUTED, BuiltDict, BuiltNames, Computed
-from weaviate.classes.expressions import Condition, Selectable
+from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
 from weaviate.classes.queries import Selection
 from weaviate.classes.record import A, Model, Typed, WithVectorNames
 from weaviate.classes.relations import ReferenceExpression
@@ -117,6 +117,7 @@ __all__ = [
     "TimeoutConfig",
     "Typed",
     "UpdateResult",
+    "UseHasWordsOrFieldTokenization",
     "UuidSource",
     "VectorInput",
     "VectorSource",

@@ -14,7 +14,8 @@ if TYPE_CHECKING:
 class UseHasWordsOrFieldTokenization:
     """In a `--strict` module, marks a filter with `==` or `!=` on a text that the server compares by words.
 
-    Write `has_words(...)` if you mean that. To compare whole values, give the property `"tokenization": "field"`.
+    Write `has_words(...)` if you mean that. To compare whole values, give the property `"tokenization": "field"`,
+    or pass `exact=True` to `delete_objects`, `update_objects`, `iterate` or `export`.
     """
 
 

@@ -167,6 +167,7 @@ def _add_export(parser: argparse.ArgumentParser) -> None:
         help="a file in .parquet, .jsonl, .csv or .xlsx, or - for JSON lines to stdout",
     )
     parser.add_argument("--where", metavar="JSON", help="export only objects that match this filter")
+    parser.add_argument("--exact", action="store_true", help="compare the texts of --where as whole values")
     parser.add_argument("--vectors", action="store_true", help="add the vectors")
     parser.add_argument("--tenant", metavar="TENANT", help="the tenant whose objects are exported")
     parser.add_argument(
@@ -194,13 +195,17 @@ def _export(args: Namespace) -> int:
         raise UsageError("--schema needs the name of a file if the objects go to standard output")
     if args.schema and Path(args.schema).resolve() == Path(args.out).resolve():
         raise UsageError("--schema must not be the file of the objects")
+    if args.exact and args.where is None:
+        raise UsageError("--exact is for the texts of a filter: add --where")
     where = None if args.where is None else _filter(args.where)
     with connect(args.url, args, must_exist=True) as client, RunReport("exported") as report:
         (definition,) = _as_programs_know(client, [client.schema.get(str(args.class_name))])
         name, columns = definition["class"], columns_of(definition, vectors=args.vectors)
         if len(set(columns)) < len(columns):
             raise UsageError(f"--vectors: {name} has a property called vector, which would have the same column")
-        export = client.data_object.export(name, where=where, vectors=args.vectors, tenant=args.tenant, progress=False)
+        export = client.data_object.export(
+            name, where=where, exact=args.exact, vectors=args.vectors, tenant=args.tenant, progress=False
+        )
         with export:
             run = FileExport(client, definition, export, columns, report)
             run.write(args.out, for_spreadsheets=args.spreadsheet)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Any, Literal, TypedDict, cast, overload
+from typing import TYPE_CHECKING, Any, Literal, Required, TypedDict, cast, overload
 
 from weaviate._core.arguments import check_minimum, check_type, class_name_of, get_valid_uuid
 from weaviate._server.objects import get_object, object_exists
@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     from typing import Unpack
 
     from weaviate import responses
-    from weaviate.classes.expressions import Condition
+    from weaviate.classes.expressions import Condition, Selectable, UseHasWordsOrFieldTokenization
     from weaviate.classes.record import A, Model
     from weaviate.connect.connection import Connection
     from weaviate.data.export import Export
@@ -55,10 +55,20 @@ class ListOptions(ReadOptions, total=False):
     sort: AnyDict | None
 
 
-class PageOptions(TypedDict, total=False):
-    """The arguments of `iterate`."""
-
+class _Filter(TypedDict, total=False):
     where: Where | AnyDict | Condition[Any] | None
+    exact: bool
+
+
+class _ExactFilter(TypedDict, total=False):
+    """With `exact=True`, `==` on a text compares whole values, so a `--strict` module allows it."""
+
+    where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None
+    exact: Required[Literal[True]]
+
+
+class _Pages(TypedDict, total=False):
+    properties: Sequence[str | Selectable[Any]] | None
     consistency_level: ConsistencyLevel | str | None
     tenant: str | None
     include: Sequence[str] | None
@@ -66,11 +76,16 @@ class PageOptions(TypedDict, total=False):
     after: UUID | None
 
 
-class ExportOptions(TypedDict, total=False):
-    """The arguments of `export`."""
+class PageOptions(_Pages, _Filter, total=False):
+    """The arguments of `iterate`."""
 
-    where: Where | AnyDict | Condition[Any] | None
-    properties: Sequence[str] | None
+
+class ExactPageOptions(_Pages, _ExactFilter, total=False):
+    """The arguments of `iterate` with `exact=True`."""
+
+
+class _Batches(TypedDict, total=False):
+    properties: Sequence[str | Selectable[Any]] | None
     vectors: bool | Sequence[str]
     tenant: str | None
     parallel: int
@@ -78,6 +93,14 @@ class ExportOptions(TypedDict, total=False):
     consistency_level: ConsistencyLevel | str | None
     resume: str | None
     progress: bool | None
+
+
+class ExportOptions(_Batches, _Filter, total=False):
+    """The arguments of `export`."""
+
+
+class ExactExportOptions(_Batches, _ExactFilter, total=False):
+    """The arguments of `export` with `exact=True`."""
 
 
 class DataObject:
@@ -337,12 +360,18 @@ class DataObject:
     @overload
     def iterate(self, class_name: type[A], **options: Unpack[PageOptions]) -> Iterator[A]: ...
     @overload
+    def iterate(self, class_name: type[A], **options: Unpack[ExactPageOptions]) -> Iterator[A]: ...
+    @overload
+    def iterate(self, class_name: str, **options: Unpack[ExactPageOptions]) -> Iterator[JsonObject]: ...
+    @overload
     def iterate(self, class_name: str, **options: Unpack[PageOptions]) -> Iterator[JsonObject]: ...
     def iterate(
         self,
         class_name: ClassName,
         *,
-        where: Where | AnyDict | Condition[Any] | None = None,
+        where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None,
         tenant: str | None = None,
         include: Sequence[str] | None = None,
         batch_size: int | Literal["auto"] = "auto",
@@ -353,7 +382,7 @@ class DataObject:
 
         Each request reads `batch_size` of them. "auto" starts with 100, and grows to 2,000 or about 4 MB.
         `include=["vector"]` adds the vectors. To resume an iteration, pass the uuid of the last object as `after`.
-        `consistency_level` is that of `export`.
+        `properties` reads only these properties. `exact` and `consistency_level` are those of `export`.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -368,6 +397,8 @@ class DataObject:
             self._connection,
             class_name,
             where=where,
+            exact=exact,
+            properties=properties,
             tenant=object_origin.tenant_of(tenant, self._connection.tenant, class_name),
             consistency_level=consistency_value(consistency_level),
             batch_size=batch_size,
@@ -378,18 +409,23 @@ class DataObject:
 
     def _iterate(self, cursor: Cursor) -> Iterator[Any]:
         while page := self._connection.run(cursor.next_objects()):
-            yield from object_origin.typed_page(cursor.class_name, page, cursor.tenant, arrays=cursor.returns_arrays)
+            yield from cursor.typed(page)
 
     @overload
     def export(self, class_name: type[A], **options: Unpack[ExportOptions]) -> Export[A]: ...
+    @overload
+    def export(self, class_name: type[A], **options: Unpack[ExactExportOptions]) -> Export[A]: ...
+    @overload
+    def export(self, class_name: str, **options: Unpack[ExactExportOptions]) -> Export[JsonObject]: ...
     @overload
     def export(self, class_name: str, **options: Unpack[ExportOptions]) -> Export[JsonObject]: ...
     def export(
         self,
         class_name: ClassName,
         *,
-        where: Where | AnyDict | Condition[Any] | None = None,
-        properties: Sequence[str] | None = None,
+        where: Where | AnyDict | Condition[Any, UseHasWordsOrFieldTokenization] | None = None,
+        exact: bool = False,
+        properties: Sequence[str | Selectable[Any]] | None = None,
         vectors: bool | Sequence[str] = False,
         tenant: str | None = None,
         parallel: int = 4,
@@ -404,6 +440,8 @@ class DataObject:
         Objects come in no order. Each object that exists during the whole export comes exactly once. With a filter,
         that is not certain for objects that are changed meanwhile.
 
+        `exact`: compare the texts of `where` as whole values, as Python's `==` does. The server compares their words.
+        `properties`: read only these properties, given by name or as properties of a typed class.
         `vectors`: True for all vectors, or a list of the names of vectors.
         `parallel`: the number of requests at the same time.
         `batch_size`: the largest number of objects in a batch.
@@ -427,6 +465,7 @@ class DataObject:
             self._connection,
             class_name,
             where=where,
+            exact=exact,
             tenant=object_origin.tenant_of(tenant, self._connection.tenant, class_name),
             consistency_level=consistency_value(consistency_level),
             batch_size=check_type(batch_size, int, "batch_size"),

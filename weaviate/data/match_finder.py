@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 from weaviate._core.definitions import expiry_filter, properties_by_name
 from weaviate._core.uuids import in_both_cases, uuid_number
 from weaviate._query.conditions import combined, condition, narrowed
-from weaviate._query.stages import QueryApi
+from weaviate._query.stages import QueryApi, RightFilter
 from weaviate._server.catalog import look_up_class
 from weaviate.data.range_scan import RangeScan
 from weaviate.data.uuid_ranges import END, UuidRange, boundary, prefixes
@@ -16,9 +16,9 @@ from weaviate.exceptions import UnexpectedStatusCodeException, WeaviateGraphQLEr
 from weaviate.warnings import warn_caller
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Sequence
+    from collections.abc import Callable, Mapping, Sequence
 
-    from weaviate._query.stages import RightFilter
+    from weaviate._query.exact_texts import ExactFilter
     from weaviate.connect.base_connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.types import JsonObject
@@ -44,21 +44,32 @@ class Matches(NamedTuple):
     `objects` has their uuids as keys. A value is None if the object was not read whole.
     """
 
-    objects: dict[str, JsonObject | None]
+    objects: Mapping[str, JsonObject | None]
     end: int
     step: int
 
 
 class MatchFinder:
-    """Finds the matches of a checked filter. With `writes`, they are about to be changed."""
+    """Finds the matches of a checked filter. With `writes`, they are about to be changed.
+
+    With `exact`, `where` is its wider filter, and None stands for all objects.
+    """
 
     def __init__(
-        self, connection: BaseConnection, name: str, tenant: str | None, where: JsonObject, *, writes: bool
+        self,
+        connection: BaseConnection,
+        name: str,
+        tenant: str | None,
+        where: JsonObject | None,
+        exact: ExactFilter | None,
+        *,
+        writes: bool,
     ) -> None:
         self._queries = QueryApi(connection)
         self._name = name
         self._tenant = tenant
         self._where = where
+        self._exact = exact
         self._writes = writes
         self._may_scan = connection.repairs and not connection.apis.is_local_mode
         self._right: RightFilter | None = None
@@ -72,20 +83,43 @@ class MatchFinder:
         """Return the first matches of a range of uuids, at most `limit`. Pass the class if it was just read."""
         if (right := self._right) is None:
             self._definition = definition or (yield from self._read_class())
-            find_filter = self._queries.write_filter if self._writes else self._queries.read_filter
-            right = self._right = yield from find_filter(self._name, self._tenant, self._where)
-        matches = yield from self._find(right.where, part, limit, read_objects)
+            right = self._right = yield from self._right_filter()
+        matches = yield from self._find(right.where or None, part, limit, read_objects)
         if right.warning:
             self._right = right._replace(warning="")
             warn_caller(right.warning, UserWarning)
-        if self._writes and right.is_provisional and matches.objects:
-            uuids = list(matches.objects)
-            checked = yield from self._queries.write_filter(self._name, self._tenant, self._where, uuids)
-            if checked.warning:
-                warn_caller(checked.warning, UserWarning)
-            found = yield from self._queries.find(self._name, self._tenant, checked.where, len(uuids))
+        if self._where is not None and self._writes and right.is_provisional and matches.objects:
+            found = yield from self._find_among(self._where, list(matches.objects))
             return matches._replace(objects=dict.fromkeys(found))
         return matches
+
+    def _right_filter(self) -> Flow[RightFilter]:
+        """Return the filter with its workarounds. Its `where` is empty if all objects are candidates."""
+        if self._where is None:
+            return RightFilter({})
+        if not self._writes:
+            return (yield from self._queries.read_filter(self._name, self._tenant, self._where))
+        means_words = self._exact is None
+        return (yield from self._queries.write_filter(self._name, self._tenant, self._where, warns=means_words))
+
+    def _find_among(self, where: JsonObject, uuids: list[str]) -> Flow[list[str]]:
+        """Return the uuids, of those given, that match a filter. For a read, the filter itself must name them."""
+        if self._writes:
+            right = yield from self._queries.write_filter(self._name, self._tenant, where, uuids)
+        else:
+            right = yield from self._queries.read_filter(self._name, self._tenant, where)
+        if right.warning:
+            warn_caller(right.warning, UserWarning)
+        return list((yield from self._queries.find(self._name, self._tenant, right.where, len(uuids))))
+
+    def _exact_matches(self, rows: dict[str, JsonObject]) -> Flow[dict[str, JsonObject | None]]:
+        """Return the candidates that match with whole texts as keys. Without `exact`, all candidates match."""
+        if self._exact is None:
+            return dict.fromkeys(rows)
+        matching, question = self._exact.decide(rows)
+        if question is not None:
+            matching += yield from self._find_among(question, list(rows))
+        return dict.fromkeys(matching)
 
     def _read_class(self) -> Flow[JsonObject | None]:
         """Return the class, or None if it is unknown. It is empty if it does not exist, which the query will say."""
@@ -95,31 +129,37 @@ class MatchFinder:
             return None
         return found.definition if found.may_exist else {}
 
-    def _find(self, where: JsonObject, part: UuidRange, limit: int, read_objects: ReadObjects) -> Flow[Matches]:
+    def _find(self, where: JsonObject | None, part: UuidRange, limit: int, read_objects: ReadObjects) -> Flow[Matches]:
         end = _expected_end(part)
         attempt = 0
         while (scan := self._scan) is None:
-            objects, is_complete = yield from self._read_range(where, part.start, end, limit, read_objects)
+            within = yield from self._within(where, part.start, end)
+            objects = yield from self._read_whole(within, limit, read_objects)
+            if objects is None:
+                rows, is_complete = yield from self._read_rows(within, limit, ())
+                is_complete = is_complete or end - part.start == 1
+            else:
+                rows, is_complete = objects, len(objects) <= limit
             if is_complete:
-                return Matches(objects, end, _step(len(objects), end - part.start, limit))
-            if self._may_scan:
+                found = (yield from self._exact_matches(rows)) if objects is None else objects
+                return Matches(found, end, _step(len(rows), end - part.start, limit))
+            if self._may_scan and where is not None:
                 self._may_scan = False
                 self._scan = yield from self._cheaper_scan(where, part, limit)
             attempt += 1
-            end = _earlier_end(list(objects), part.start, end, attempt)
+            end = _earlier_end(list(rows), part.start, end, attempt)
         rows, end = yield from self._read_candidates(scan, part, limit)
-        matching = [uuid for uuid, row in rows.items() if scan.matches(row)]
-        return Matches(dict.fromkeys(matching), end, _step(len(rows), end - part.start, limit))
+        found = yield from self._exact_matches({uuid: row for uuid, row in rows.items() if scan.matches(row)})
+        return Matches(found, end, _step(len(rows), end - part.start, limit))
 
-    def _read_range(
-        self, where: JsonObject, start: int, end: int, limit: int, read_objects: ReadObjects
-    ) -> Flow[tuple[dict[str, JsonObject | None], bool]]:
-        """Return some matches of a range, and True if these are all and at most `limit`."""
-        within = (yield from self._within(where, start, end)) or where
-        if not self._may_expire and (objects := (yield from read_objects(within, limit + 1))) is not None:
-            return {item["id"]: item for item in objects}, len(objects) <= limit
-        rows, is_complete = yield from self._read_rows(within, limit, ())
-        return dict.fromkeys(rows), is_complete or end - start == 1
+    def _read_whole(
+        self, where: JsonObject | None, limit: int, read_objects: ReadObjects
+    ) -> Flow[dict[str, JsonObject] | None]:
+        """Return at most `limit + 1` matches as whole objects. None if they have to be read as rows first."""
+        if where is None or self._exact is not None or self._may_expire:
+            return None
+        objects = yield from read_objects(where, limit + 1)
+        return None if objects is None else {item["id"]: item for item in objects}
 
     def _read_candidates(self, scan: RangeScan, part: UuidRange, limit: int) -> Flow[tuple[dict[str, JsonObject], int]]:
         """Return the first objects that match the rest of a scan's filter, and the end of their range."""
@@ -138,6 +178,8 @@ class MatchFinder:
     ) -> Flow[tuple[dict[str, JsonObject], bool]]:
         """Return some matches with some properties, and True if these are all and at most `limit`."""
         number = 0
+        if self._exact is not None:
+            properties = [*properties, *self._exact.selection]
         if self._may_expire:
             # Queries drop the expired objects from a finished page, but counts include them.
             number = yield from self._queries.count(self._name, self._tenant, where, as_written=True)

@@ -14,7 +14,7 @@ from weaviate.types import TypedClass, is_object
 from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
-    from collections.abc import Callable, Iterable
+    from collections.abc import Callable, Iterable, Sequence
 
     from weaviate.classes.record import Model
     from weaviate.connect.connection import BaseConnection
@@ -139,13 +139,21 @@ def list_as(
 
 
 def typed_page(
-    class_name: ClassName | None, page: list[JsonObject], tenant: str | None, *, arrays: bool = False
+    class_name: ClassName | None,
+    page: list[JsonObject],
+    tenant: str | None,
+    *,
+    arrays: bool = False,
+    selected: Sequence[str] | None = None,
 ) -> list[Any]:
-    """Return the objects of a page, as objects of `class_name` if that is a typed class. `arrays` is for vectors."""
+    """Return the objects of a page, as objects of `class_name` if that is a typed class.
+
+    `arrays` is for vectors. `selected` names the properties that were read, if these are not all.
+    """
     if arrays:
         page = [with_each_vector(item, as_array) for item in page]
     if not isinstance(class_name, type):
         return page
     from weaviate.classes.record import from_stored
 
-    return [from_stored(cast("type[Model]", class_name), item, tenant) for item in page]
+    return [from_stored(cast("type[Model]", class_name), item, tenant, selected) for item in page]

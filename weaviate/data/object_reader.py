@@ -2,8 +2,9 @@
 
 from __future__ import annotations
 
+from collections import deque
 from functools import cached_property, partial
-from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeVar, Unpack
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple, TypeVar, Unpack, cast
 
 from weaviate._core.arguments import check_minimum, check_type, class_name_of
 from weaviate._core.definitions import (
@@ -20,7 +21,7 @@ from weaviate.connect.fallback import Fallback
 from weaviate.connect.message_api import RefusedCall
 from weaviate.data.arrow_columns import ArrowColumns, unpacked
 from weaviate.data.object_messages import can_search, search_objects
-from weaviate.data.object_origin import page_with_default_vectors, with_tenant
+from weaviate.data.object_origin import page_with_default_vectors, typed_page, with_tenant
 from weaviate.data.tenant_list import TenantPager
 from weaviate.data.uuid_ranges import END, UuidRange
 from weaviate.exceptions import (
@@ -32,7 +33,8 @@ from weaviate.search.filters import filter_message, uuid_filter
 if TYPE_CHECKING:
     from collections.abc import Callable, Collection, Sequence
 
-    from weaviate.classes.expressions import Condition
+    from weaviate._query.exact_texts import ExactFilter
+    from weaviate.classes.expressions import Condition, Selectable
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.connect.protobuf import messages
@@ -47,6 +49,9 @@ _MOST_OBJECTS = 9_999
 """Servers return at most 10,000 objects by default (QUERY_MAXIMUM_RESULTS). The matches of a filter take one more."""
 
 _MATCHES_PER_PAGE = 1000
+
+_UUIDS_PER_PAGE = 10_000
+"""Uuids are small, and after an import each range costs the server much time."""
 
 
 class Page(NamedTuple):
@@ -65,6 +70,7 @@ class ObjectReader:
     references, so that the REST API lists the objects of classes with references, and a message adds their vectors.
 
     At the consistency levels QUORUM and ALL, the replicas are made equal before the first page.
+    With `exact`, the texts of the filter are compared as whole values.
     """
 
     job = "the export"
@@ -74,11 +80,12 @@ class ObjectReader:
         connection: BaseConnection,
         class_name: ClassName,
         *,
-        where: Where | AnyDict | Condition[Any] | None,
+        where: Where | AnyDict | Condition[Any, Any] | None,
+        exact: bool,
         tenant: str | None,
         consistency_level: str | None,
         batch_size: int | Literal["auto"],
-        properties: Sequence[str] | None = None,
+        properties: Sequence[str | Selectable[Any]] | None = None,
         vectors: bool | Sequence[str] = False,
         patience: Patience | None = None,
     ) -> None:
@@ -93,9 +100,11 @@ class ObjectReader:
             from weaviate.gql.where import plain_where
 
             self._where = plain_where(where)
+        self._is_exact = check_type(exact, bool, "exact")
+        self._exact: ExactFilter | None = None
         self._definition: JsonObject | None = None
         self._writes = False
-        self._properties = None if properties is None else _names(properties, "properties")
+        self._properties = None if properties is None else _property_names(properties)
         self._vectors = vectors if isinstance(vectors, bool) else _names(vectors, "vectors")
         self._has_only_uuids = False
         self.tenant = tenant
@@ -104,13 +113,7 @@ class ObjectReader:
         page_size = batch_size if where is None else self._batch_size
         self._pager = TenantPager(connection, self.name, tenant, page_size, self._properties)
         self.patience = patience or Patience(connection, self.job, needs_response=True)
-        self._reconciliation: Reconciliation | None = None
-        if consistency_level is not None and consistency_level != "ONE":
-            from weaviate.data import reconciliation
-
-            self._reconciliation = reconciliation.Reconciliation(
-                connection, self.name, tenant, self._where, consistency_level
-            )
+        self._level = consistency_level
         self._rest = UuidRange()
 
     def include_vectors(self) -> None:
@@ -118,9 +121,8 @@ class ObjectReader:
         if self.columns is None:
             self._vectors = self._vectors or True
 
-    def read_only_uuids(self, *, for_writes: bool = False) -> None:
-        """Read only `id`, which can do without the definition of the class. Pass `for_writes` to change the objects."""
-        self._writes = for_writes
+    def read_only_uuids(self) -> None:
+        """Read only `id`, which can do without the definition of the class."""
         self.columns, self._has_only_uuids = ArrowColumns([], []), True
 
     def read(self, part: UuidRange) -> Flow[Page]:
@@ -140,7 +142,28 @@ class ObjectReader:
         if self.columns is None:
             self.columns = yield from self._read_columns()
             self.patience.saw_response()
+        yield from self.exact_filter()
         return (yield from self._reconciled(partial(self._read, part, self.columns)))
+
+    def exact_filter(self) -> Flow[ExactFilter | None]:
+        """Return the filter that compares whole texts. None without `exact`, or if the filter compares no text."""
+        if self._is_exact and self._exact is None and self._where is not None:
+            from weaviate._query.exact_texts import ExactFilter, compared_clauses, owner_of
+
+            classes = {} if self._definition is None else {self.name: self._definition}
+            for name in sorted({owner_of(each, self.name) for each in compared_clauses(self._where)} - classes.keys()):
+                classes[name] = yield from read_class(name)
+            exact = ExactFilter(self._where, self.name, classes)
+            if exact.texts:
+                self._exact = exact
+            else:
+                self._is_exact = False
+        return self._exact
+
+    @property
+    def candidates(self) -> JsonObject | None:
+        """The filter that the server gets, None for all objects. With `exact`, call `exact_filter` first."""
+        return self._where if self._exact is None else self._exact.wider(self._connection.apis.release)
 
     def _read(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page]:
         size = self._batch_size
@@ -166,6 +189,8 @@ class ObjectReader:
         """Return the number of objects, None if the server doesn't tell."""
         from weaviate._query.stages import QueryApi  # without a filter, reading needs no graphql-core
 
+        if self._is_exact and self._where is not None:
+            return None  # the server can count only the candidates
         try:
             return (yield from QueryApi(self._connection).count(self.name, self.tenant, self._where))
         except WeaviateGraphQLError:
@@ -177,7 +202,15 @@ class ObjectReader:
             return None
         from weaviate.data.match_finder import MatchFinder
 
-        return MatchFinder(self._connection, self.name, self.tenant, self._where, writes=self._writes)
+        return MatchFinder(self._connection, self.name, self.tenant, self.candidates, self._exact, writes=self._writes)
+
+    @cached_property
+    def _reconciliation(self) -> Reconciliation | None:
+        if self._level is None or self._level == "ONE":
+            return None
+        from weaviate.data.reconciliation import Reconciliation
+
+        return Reconciliation(self._connection, self.name, self.tenant, self.candidates, self._level)
 
     def _reconciled(self, read_page: Callable[[], Flow[T]]) -> Flow[T]:
         return read_page() if self._reconciliation is None else self._reconciliation.read(read_page)
@@ -204,9 +237,13 @@ class ObjectReader:
                 raise ValueError(f"{self.name} has no {kind} {name!r}, it has {', '.join(known) or 'none'}")
 
     def _read_all(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page]:
+        if self._properties is not None and not self._has_only_uuids:
+            page = yield from self._read_chosen(part, columns)
+            if page is not None:
+                return page
         # Without vectors, JSON takes less CPU time. A message can't begin with the first uuid of all.
         whole, after = None, uuid_before(part.start)
-        if columns.vectors and part.start and not expiry_filter(self._definition or {}):
+        if columns.vectors and self._properties is None and part.start and not expiry_filter(self._definition or {}):
             whole = yield from self._search(columns, limit=self._batch_size, after=after)
         # Messages drop expired objects from a finished page. So only the list can show that a page is the last one.
         if whole is not None and len(whole) < self._batch_size:
@@ -221,6 +258,23 @@ class ObjectReader:
         if whole is None:
             objects = yield from self._complete(objects, columns, include)
         return Page(objects, end, end - part.start)
+
+    def _read_chosen(self, part: UuidRange, columns: ArrowColumns) -> Flow[Page | None]:
+        """Return the first objects of a range by a message, which has only the chosen properties.
+
+        None if messages can't be used or find nothing. Only the list of the class shows that no object is left.
+        """
+        if expiry_filter(self._definition or {}):  # messages drop expired objects from a finished page
+            return None
+        first = uuid_text(0)
+        objects = yield from self._search(columns, limit=self._batch_size, after=uuid_before(part.start) or first)
+        if objects and not part.start:  # a message can only begin behind a uuid
+            before = yield from self._search(columns, limit=1, filters=uuid_filter([first]))
+            objects = None if before is None else [*before, *objects][: self._batch_size]
+        if not objects:
+            return None
+        end = min(part.end, uuid_number(objects[-1]["id"]) + 1)
+        return Page([item for item in objects if uuid_number(item["id"]) < end], end, end - part.start)
 
     def _read_matches(self, part: UuidRange, finder: MatchFinder, columns: ArrowColumns) -> Flow[Page]:
         read_objects = partial(self._search_by_filter, columns)
@@ -294,6 +348,60 @@ def _names(values: Any, argument: str) -> list[str]:
     return [check_type(name, str, f"each of {argument}") for name in values]
 
 
+def _property_names(properties: Any) -> list[str]:
+    """Return the names of properties, which are given as names or as properties of a typed class."""
+    check_type(properties, (list, tuple, set), "properties")
+    if all(isinstance(each, str) for each in properties):
+        return list(properties)
+    from weaviate.classes.expressions import Selectable, own_name
+
+    names = [own_name(cast("Any", each), "properties") if isinstance(each, Selectable) else each for each in properties]
+    return _names(names, "properties")
+
+
+class WriteTargets(ObjectReader):
+    """Reads the uuids of the objects that a delete or an update is about to change, in their order.
+
+    Each range of uuids is read once, before its objects change. So it does not matter whether they still match.
+    """
+
+    def __init__(
+        self,
+        connection: BaseConnection,
+        class_name: str,
+        *,
+        where: JsonObject | None,
+        exact: bool,
+        tenant: str | None,
+        consistency_level: str | None,
+        patience: Patience,
+    ) -> None:
+        from weaviate._query.conditions import conditions
+
+        super().__init__(
+            connection,
+            class_name,
+            where=where,
+            exact=exact,
+            tenant=tenant,
+            consistency_level=consistency_level,
+            batch_size=_UUIDS_PER_PAGE,
+            properties=[],
+            patience=patience,
+        )
+        self.read_only_uuids()
+        self._writes = True
+        self.reads_ahead = any(len(each["path"]) > 1 for each in conditions(self._where))
+        """True if all uuids are read first. Through a reference, a change of one object can make another one match."""
+        self._pages = deque[str]()
+
+    def next_uuids(self) -> Flow[list[str]]:
+        """Return the next uuids, and none at the end."""
+        while (self.reads_ahead or not self._pages) and (page := (yield from self.next_page())):
+            self._pages.append(" ".join(item["id"] for item in page))
+        return self._pages.popleft().split() if self._pages else []
+
+
 # The pages of `data_object.iterate`: the objects of a class or of a filter, in the order of their uuids.
 
 
@@ -307,7 +415,9 @@ class Cursor(ObjectReader):
         connection: BaseConnection,
         class_name: ClassName,
         *,
-        where: Where | AnyDict | Condition[Any] | None,
+        where: Where | AnyDict | Condition[Any, Any] | None,
+        exact: bool,
+        properties: Sequence[str | Selectable[Any]] | None,
         tenant: str | None,
         consistency_level: str | None,
         batch_size: int | Literal["auto"],
@@ -319,6 +429,8 @@ class Cursor(ObjectReader):
             connection,
             class_name,
             where=where,
+            exact=exact,
+            properties=properties,
             tenant=tenant,
             consistency_level=consistency_level,
             batch_size=batch_size,
@@ -326,21 +438,44 @@ class Cursor(ObjectReader):
         )
         self._pager.after, self._parts = after, include
         self._rest = UuidRange(uuid_number(after) + 1 if after else 0)
+        self._uses_list: bool | None = None
         if include not in {None, "vector"}:  # only the REST API has the other parts
             self.read_only_uuids()
 
     def next_objects(self) -> Flow[list[JsonObject]]:
         """Return the next objects, and none at the end."""
-        if self._where is None:
+        if self._uses_list is None:
+            self._uses_list = yield from self._choose_list()
+        if self._uses_list:
             listed = partial(self._reconciled, partial(self._list, self._pager.after))
             page = yield from self.patience.retry_flow(listed, self.name)
         else:
             page = yield from self._next_matches()
+        if self._properties is not None:
+            page = [self._selected(item) for item in page]
         if self._parts is not None:
             page = yield from self.patience.retry_flow(
                 partial(page_with_default_vectors, page, self._connection), self.name
             )
         return with_tenant(page, self.tenant, self._connection)
+
+    def typed(self, page: list[JsonObject]) -> list[Any]:
+        """Return a page as the iteration yields it: as dicts, or as objects of a typed class."""
+        return typed_page(self.class_name, page, self.tenant, arrays=self.returns_arrays, selected=self._properties)
+
+    def _choose_list(self) -> Flow[bool]:
+        """Check the names of the chosen properties. Return True if the pages are those of the list of the class."""
+        if self._properties is not None:
+            try:
+                columns = yield from self.patience.retry_flow(self._read_columns, self.name)
+            except UnexpectedStatusCodeException as error:
+                if not is_hidden(error):
+                    raise
+            else:
+                self.columns = self.columns or columns
+                if not self._has_only_uuids and can_search(self._connection.apis, columns):
+                    return False
+        return self._where is None
 
     def _list(self, after: str) -> Flow[list[JsonObject]]:
         self._pager.after = after  # the page may be read again

@@ -10,21 +10,18 @@
 
 from __future__ import annotations
 
-from collections import deque
 from dataclasses import replace
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from weaviate._core.definitions import ABOUT, UNNAMED, has_only_default_vector, omit, properties_by_name, section
 from weaviate._core.hints import did_you_mean
 from weaviate._core.objects import ColumnVector, vector_fields, vectors_of
-from weaviate._query.conditions import conditions
 from weaviate._server.catalog import ClassNotLoadedError
 from weaviate._server.error_texts import is_tenant_missing
 from weaviate.connect import operations
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.operations import expect
 from weaviate.data import object_origin, objects
-from weaviate.data.object_reader import ObjectReader
 from weaviate.data.user_models import is_pydantic, model_properties
 from weaviate.exceptions import ObjectAlreadyExistsException, UnexpectedStatusCodeException
 from weaviate.files.column_names import ALL_NAMED
@@ -39,19 +36,13 @@ from weaviate.types import is_list_or_tuple, is_mapping
 if TYPE_CHECKING:
     from collections.abc import Iterator, Mapping
 
-    from weaviate._server.patience import Patience
     from weaviate.classes.record import Model
-    from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Flow
     from weaviate.exceptions import HasStatusAndBody
     from weaviate.files.row_import import RowImport
     from weaviate.files.row_reader import ReadPart
     from weaviate.files.uuid_look_up import UuidLookUp
     from weaviate.types import JsonObject
-
-
-_UUIDS_PER_PAGE = 10_000
-"""Uuids are small, and after an import each range costs the server much time."""
 
 
 class Change(NamedTuple):
@@ -289,40 +280,3 @@ def _beacons(name: str, items: Any) -> list[JsonObject]:
                 "or leave the property out to keep its references"
             )
     return [{"beacon": beacon} for beacon in beacons]
-
-
-class Matches:
-    """The objects that get the same change, in the order of their uuids.
-
-    Each range of uuids is read once, before its objects change. So it does not matter whether they still match.
-    """
-
-    def __init__(
-        self,
-        connection: BaseConnection,
-        where: JsonObject | None,
-        change: Change,
-        level: str | None,
-        patience: Patience,
-    ) -> None:
-        self.change, name, tenant = change, change.body["class"], change.body.get("tenant")
-        self.reader = ObjectReader(
-            connection,
-            name,
-            where=where,
-            tenant=tenant,
-            consistency_level=level,
-            batch_size=_UUIDS_PER_PAGE,
-            properties=[],
-            patience=patience,
-        )
-        self.reader.read_only_uuids(for_writes=True)
-        # Through a reference, the change of one object can decide whether another one matches.
-        self._reads_ahead = any(len(each["path"]) > 1 for each in conditions(where))
-        self._pages = deque[str]()
-
-    def next_uuids(self) -> Flow[list[str]]:
-        """Return the next uuids, and none at the end."""
-        while (self._reads_ahead or not self._pages) and (page := (yield from self.reader.next_page())):
-            self._pages.append(" ".join(item["id"] for item in page))
-        return self._pages.popleft().split() if self._pages else []

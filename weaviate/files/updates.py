@@ -24,6 +24,7 @@ from weaviate.batch.sizing import Pacer
 from weaviate.connect.encoding import encode_json
 from weaviate.connect.flow import BackgroundTasks, BackgroundThreads, Pause
 from weaviate.data.object_origin import tenant_of
+from weaviate.data.object_reader import WriteTargets
 from weaviate.data.objects import class_and_properties, typed_object
 from weaviate.exceptions import BatchError, UnauthorizedException, WeaviateBaseError
 from weaviate.files.bulk import read_rows, read_rows_async, start_rows, start_rows_async
@@ -32,7 +33,7 @@ from weaviate.files.kept_vectors import ReadRefusedError
 from weaviate.files.row_import import RowImport
 from weaviate.files.row_reader import ReadPart
 from weaviate.files.sources import ROW_ERRORS, FileOptions, size_of
-from weaviate.files.update_changes import Changes, Matches
+from weaviate.files.update_changes import Changes
 from weaviate.files.uuid_look_up import UuidLookUp
 from weaviate.gql.argument_checker import default_checker
 from weaviate.gql.where import plain_where, where_node
@@ -71,6 +72,7 @@ class UpdateArguments:
     class_name: ClassName
     changes: Any
     where: Any
+    exact: bool
     all_objects: bool
     uuid: UuidSource | Selectable[Any]
     vector: VectorSource
@@ -84,7 +86,7 @@ class UpdateArguments:
     options: FileOptions
 
     def __post_init__(self) -> None:
-        for name in ("all_objects", "upsert", "dry_run"):
+        for name in ("exact", "all_objects", "upsert", "dry_run"):
             check_type(getattr(self, name), bool, name)
         check_minimum(self.parallel, "parallel", 1)
         check_type(self.tenant, str | None, "tenant")
@@ -102,6 +104,8 @@ class UpdateArguments:
             raise TypeError(f"with where or all_objects, changes must be one dict of new values, {kind} was given")
         if is_one and (self.upsert or self.uuid is not None):
             raise TypeError("upsert and uuid are for rows: a filter finds only objects that exist")
+        if self.exact and self.has_rows:
+            raise TypeError("exact=True is for the texts of where: rows find their objects by uuid")
         if isinstance(self.changes, bytes):
             raise TypeError(f"changes must be a dict, rows, a dataframe or a path, {kind} was given")
 
@@ -194,12 +198,12 @@ def _any_uuid(_: object) -> str:
     return random_uuid()
 
 
-def _uuids(connection: Connection, matches: Matches) -> Iterator[str]:
+def _uuids(connection: Connection, matches: WriteTargets) -> Iterator[str]:
     while uuids := connection.run(matches.next_uuids()):
         yield from uuids
 
 
-async def _async_uuids(connection: AsyncConnection, matches: Matches) -> AsyncIterator[str]:
+async def _async_uuids(connection: AsyncConnection, matches: WriteTargets) -> AsyncIterator[str]:
     while uuids := await connection.run(matches.next_uuids()):
         for uuid in uuids:
             yield uuid
@@ -235,7 +239,8 @@ class _Update:
         start: Callable[[_Lane, Steps[None]], None],
         patience: Patience,
     ) -> None:
-        self.matches: Matches | None = None
+        self.matches: WriteTargets | None = None
+        self._change_of_matches: Change | None = None
         self.total = rows.source.count
         self.size = 1 if rows.source.is_stream else None
         """The rows of a generator don't wait for later ones."""
@@ -281,8 +286,17 @@ class _Update:
         encode_json(change.whole_body, "changes")
         self._changes.vectors.warn(change.body)
         where = None if arguments.where is None else plain_where(arguments.where)
-        self.matches = Matches(self._connection, where, change, arguments.consistency_level, self._patience)
-        self.total = (yield from self.matches.reader.count()) if is_shown(arguments.progress) else None
+        self._change_of_matches = change
+        self.matches = WriteTargets(
+            self._connection,
+            change.body["class"],
+            where=where,
+            exact=arguments.exact,
+            tenant=change.body.get("tenant"),
+            consistency_level=arguments.consistency_level,
+            patience=self._patience,
+        )
+        self.total = (yield from self.matches.count()) if is_shown(arguments.progress) else None
 
     def add(self, item: ReadPart | str) -> int:
         """Queue some rows, or the uuid of a match. Return the number of those that need no request."""
@@ -293,11 +307,11 @@ class _Update:
                     self._changes.vectors.warn(change.body)
             return sum(self._add_row(change._replace(size=size_of(change.body))) for change in changes)
         self._read += 1
-        if self.matches is None or self._arguments.dry_run:
+        shared = self._change_of_matches
+        if shared is None or self._arguments.dry_run:
             self._updated += 1
             return 1
-        change = self.matches.change
-        self._queue(change._replace(number=self._read - 1, body={**change.body, "id": item}))
+        self._queue(shared._replace(number=self._read - 1, body={**shared.body, "id": item}))
         return 0
 
     def _add_row(self, change: Change) -> bool:

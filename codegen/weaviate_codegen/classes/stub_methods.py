@@ -31,6 +31,9 @@ _ROUGH_STRING, _ROUGH_DICT = "queries.Rough", "queries.Either | queries.Or"
 _GUARDS = tuple(Parameter("_" * n, "_Computed_", "_COMPUTED_", is_keyword=True) for n in (1, 2, 3))
 """See `computed.pyi`. pyright reports the overload with the fewest wrong arguments, so with three it picks another."""
 
+_BY_WORDS = "_UseHasWordsOrFieldTokenization_"
+"""The kind of a filter that compares a text by `==` in a `--strict` module."""
+
 _VECTORS = "dicts.Vectors[_KnownVector] | None"
 _ENUMS = {
     "backend": "dicts.Backend",
@@ -82,7 +85,8 @@ class Methods:
         }
         if not (writer := writers.get(f"{self._resource}.{definitions[0].name}")):
             return []
-        method, by_name = _strict(definitions[-1]), definitions[-1].typed(definitions[-2:][0].returns)
+        implementation = definitions[-1].replaced(f", {_BY_WORDS}]", "]")  # `_with_exact` allows it again
+        method, by_name = _strict(implementation), implementation.typed(definitions[-2:][0].returns)
         dicts = ("data_object", "vector") if method.type_of("data_object") else ("where", "properties")
         computed = list(_computed(by_name, *dicts))
         first = [each for each in computed if each.type_of("class_name") == "_Computed_"]  # `unchecked(name)` fits all
@@ -175,7 +179,8 @@ class Methods:
                 yield from self._of_class(page.typed(f"dicts.Page[{self._name(item, 'Object')}] | None"), item)
 
     def _many(self, method: Signature) -> Iterator[Signature]:
-        yield from self._of_typed_class(_for_typed_class(method))
+        for form in self._with_exact(_for_typed_class(method)):
+            yield from self._of_typed_class(form)
         for item in self._classes:
             types = {
                 "where": self._name(item, "Where") + " | None" * method.type_of("where").endswith("None"),
@@ -186,9 +191,16 @@ class Methods:
                 method.typed(method.returns.replace("typing.Any", self._name(item, "Object")), **types), item
             )
 
+    def _with_exact(self, method: Signature) -> Iterator[Signature]:
+        """Yield a method for a typed class. For a `--strict` module, also yield its form for `exact=True`."""
+        yield method
+        if any(item.is_strict for item in self._classes):
+            where = method.type_of("where").replace("_Condition_[_SameClass]", f"_Condition_[_SameClass, {_BY_WORDS}]")
+            yield method.typed(where=where).required_keyword("exact", "typing.Literal[True]")
+
     def _updates(self, method: Signature) -> Iterator[Signature]:
         """Typed objects may know their tenant, so the call needs none."""
-        yield _for_typed_class(method)
+        yield from self._with_exact(_for_typed_class(method))
         changes = method.type_of("changes").replace("_A_", "wv.Model")
         method = method.typed(uuid=method.type_of("uuid").replace("_A_", "typing.Any"))
         for item in self._classes:
@@ -250,6 +262,8 @@ class Methods:
 def _for_typed_class(method: Signature) -> Signature:
     types = {each.name: each.type.replace("_A_", "_SameClass") for each in method.parameters}
     types["where"] = types.get("where", "").replace("_Condition_[typing.Any]", "_Condition_[_SameClass]")
+    if "properties" in types:
+        types["properties"] = types["properties"].replace("_Selectable_[typing.Any]", "_Selectable_[_SameClass]")
     return method.typed(
         method.returns.replace("typing.Any", "_SameClass"), **types | {"class_name": "type[_SameClass]"}
     )
@@ -297,7 +311,7 @@ def _computed(method: Signature, *dicts: str) -> Iterator[Signature]:
             continue
         kind = "_BuiltDict_[_Computed_]" if item.name in dicts else "_Computed_"
         if item.name == "properties" or item.type.startswith("_Sequence_"):
-            kind = "_BuiltNames_[_Computed_]" + " | _Computed_" * (method.name != "export")
+            kind = "_BuiltNames_[_Computed_]" + " | _Computed_" * (method.name not in {"export", "iterate"})
         form = method.required(item.name, kind)
         if item.name == "data_object":  # an empty dict fits, though it is not computed
             form = form.typed(vector=_VECTORS)

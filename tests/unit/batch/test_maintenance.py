@@ -67,7 +67,7 @@ def test_filters_get_the_form_of_the_rest_api(given, sent):
     batch.delete_objects("Article", where)
 
     operands = [{"path": ["p"], **sent}] * 2
-    assert json.loads(server.requests[0].content)["match"]["where"] == {"operator": "Or", "operands": operands}
+    assert json.loads(server.requests[-1].content)["match"]["where"] == {"operator": "Or", "operands": operands}
     assert repr(where) == before
 
 

@@ -23,11 +23,15 @@ from weaviate._query.conditions import (
     replaced,
     signed_conditions,
 )
-from weaviate._query.look_ups import UUID, LookUpError, uuids_of
+from weaviate._query.exact_texts import OPERATORS, POSITIVE_OPERATORS, ExactFilter, compared_clauses, owner_of
+from weaviate._query.look_ups import FEW, UUID, LookUpError, uuids_of
 from weaviate._query.workarounds.null_filters import find_exceptions, null_conditions
+from weaviate.exceptions import WeaviateBaseError, WeaviateQueryError
+from weaviate.warnings import Warnings
 
 if TYPE_CHECKING:
     from weaviate._query.class_request import ClassRequest, WorkaroundFlow
+    from weaviate._query.exact_texts import TextCondition
     from weaviate._query.staged_query import StageFlow
     from weaviate.types import JsonObject
 
@@ -225,3 +229,69 @@ class OldWords(Workaround):
             if clause["operator"] in self.triggers and clause.keys() & {"valueString", "valueText"}
         ]
         return [name for name in dict.fromkeys(names) if name is not None and name not in METADATA]
+
+
+class OtherTexts(Workaround):
+    """Warn before a write by Equal or Contains reaches objects whose texts differ from the given ones.
+
+    Symptom: the server compares the words of a text, and leaves out stop words. So `Equal "a.pdf"` matches "b.pdf".
+    Remedy: none, because v3 programs rely on that. The warning names `exact=True`.
+    Cost: the cached class. Unless the tokenization is "field", also the texts of one page of matches.
+    https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/repos/db/inverted/searcher.go#L869-L942
+    """
+
+    name = "texts that only have the same words"
+    fault = None
+    kinds = frozenset({"Write"})
+    triggers = OPERATORS
+
+    def applies(self, request: ClassRequest) -> bool:
+        return request.checks_texts and bool(_selecting_texts(request.where))
+
+    def run(self, request: ClassRequest) -> WorkaroundFlow:
+        classes: dict[str, JsonObject] = {}
+        for name in dict.fromkeys(owner_of(clause, request.class_name) for clause in compared_clauses(request.where)):
+            classes[name] = yield from self.server.recent_class(name)
+        try:
+            yield from self._check(request, ExactFilter(request.where, request.class_name, classes))
+        except WeaviateQueryError:
+            pass  # `exact=True` rejects this filter, so the warning would have no advice
+        except (LookUpError, WeaviateBaseError) as error:  # the write does not depend on this check
+            self.server.skipped[self.name] = str(error)
+        return (yield from rows_of(request))
+
+    def _check(self, request: ClassRequest, exact: ExactFilter) -> StageFlow[None]:
+        selecting = _selecting_texts(request.where)
+        by_words = [
+            text for text in exact.texts if text.definition.get("tokenization") != "field" and text.clause in selecting
+        ]
+        if not by_words:
+            return
+        page, _ = yield from self.server.first_rows(" ".join([*exact.selection, UUID]), FEW, where=request.where)
+        rows = dict(zip(uuids_of(page), page, strict=True))
+        matching, question = exact.decide(rows)
+        if question is not None:
+            matching += uuids_of((yield from self.server.rows(UUID, where=question, limit=len(rows))))
+        for uuid in sorted(rows.keys() - set(matching)):
+            for text in by_words:
+                if (other := _other_text(text, rows[uuid])) is not None:
+                    given = ", ".join(map(repr, sorted(text.values)))
+                    Warnings.other_texts(request.class_name, ".".join(text.path), given, other)
+                    return
+
+
+def _selecting_texts(where: JsonObject) -> list[JsonObject]:
+    """Return the conditions that may select objects by a text. A condition that excludes words only spares more."""
+    compared = compared_clauses(where)
+    return [
+        clause
+        for clause, is_negated in signed_conditions(where)
+        if clause in compared and (clause["operator"] in POSITIVE_OPERATORS) != is_negated
+    ]
+
+
+def _other_text(text: TextCondition, row: JsonObject) -> str | None:
+    """Return a text of a row that keeps it from matching a selecting condition exactly. None if there is none."""
+    if text.matches(row) == (text.clause["operator"] in POSITIVE_OPERATORS):
+        return None
+    return next((each for each in text.texts(row) if each not in text.values), None)

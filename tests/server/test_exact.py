@@ -1,0 +1,186 @@
+"""`exact=True` compares texts as whole values, and a write without it warns of texts that differ."""
+
+from uuid import UUID
+
+import pytest
+
+import weaviate
+from weaviate import classes as wv
+
+TEXTS = ["a.pdf", "b.pdf", "A.pdf", " a.pdf", "pdf a", "the", "The", "?", "!", "", " ", "ab", "größe", "東京", None]
+TOKENIZATIONS = ["word", "lowercase", "whitespace", "field", "trigram"]
+SOURCE = {"name": "source", "dataType": ["text"]}
+NUMBER = {"name": "number", "dataType": ["int"]}
+FILES = ["a.pdf", "b.pdf", "report.pdf", "a.pdf"]
+
+
+def text(operator, value, *path):
+    return {"path": list(path or ["source"]), "operator": operator, "valueText": value}
+
+
+def joined(operator, *operands):
+    return {"operator": operator, "operands": list(operands)}
+
+
+def below(number):
+    return {"path": ["number"], "operator": "LessThan", "valueInt": number}
+
+
+def fill(client, name, rows):
+    client.batch.import_objects(
+        [{"id": UUID(int=number), "number": number, **row} for number, row in enumerate(rows)], name
+    )
+    return name
+
+
+def numbers(client, name, where=None, **options):
+    found = client.data_object.iterate(name, where=where, exact=True, **options)
+    return [each["properties"]["number"] for each in found]
+
+
+@pytest.fixture
+def files(client, make_class):
+    return fill(client, make_class(SOURCE, NUMBER), [{"source": source} for source in FILES])
+
+
+def test_a_text_equals_only_itself_in_every_tokenization(client, make_class):
+    properties = [{"name": name, "dataType": ["text"], "tokenization": name} for name in TOKENIZATIONS]
+    name = fill(client, make_class(NUMBER, *properties), [dict.fromkeys(TOKENIZATIONS, each) for each in TEXTS])
+    wanted = ["a.pdf", "the", "?", "", "ab", "東京"]
+
+    found = {
+        (path, each): numbers(client, name, text("Equal", each, path)) for path in TOKENIZATIONS for each in wanted
+    }
+
+    assert found == {(path, each): [TEXTS.index(each)] for path in TOKENIZATIONS for each in wanted}
+
+
+def test_lists_are_compared_by_their_items_and_negations_match_missing_values(client, make_class):
+    lists = [["a b", "the"], ["b a"], ["a b"], [""], [], None]
+    name = make_class(NUMBER, {"name": "source", "dataType": ["text[]"]})
+    fill(client, name, [{"source": each} for each in lists])
+
+    assert numbers(client, name, text("Equal", "a b")) == [0, 2]
+    assert numbers(client, name, text("NotEqual", "a b")) == [1, 3, 4, 5]
+    assert numbers(client, name, text("ContainsAny", ["b a", ""])) == [1, 3]
+    assert numbers(client, name, text("ContainsAll", ["a b", "the"])) == [0]
+    assert numbers(client, name, text("ContainsNone", ["the", "b a"])) == [2, 3, 4, 5]
+
+
+def test_the_server_decides_the_other_conditions(client, files):
+    is_a = text("Equal", "a.pdf")
+
+    assert numbers(client, files, joined("And", is_a, below(2)), batch_size=2) == [0]
+    assert numbers(client, files, joined("Or", is_a, below(2)), batch_size=2) == [0, 1, 3]
+    assert numbers(client, files, joined("Or", joined("Not", is_a), below(1))) == [0, 1, 2]
+    assert numbers(client, files, joined("And", text("NotEqual", "b.pdf"), text("Like", "rep*"))) == [2]
+
+
+def test_a_text_behind_a_reference_is_compared(client, make_class, files):
+    name = make_class(NUMBER, {"name": "file", "dataType": [files]})
+    targets = [[0], [1], [0, 1], []]
+    beacons = [[{"beacon": f"weaviate://localhost/{files}/{UUID(int=each)}"} for each in some] for some in targets]
+    fill(client, name, [{"file": each or None} for each in beacons])
+    path = "file", files, "source"
+
+    assert numbers(client, name, text("Equal", "a.pdf", *path)) == [0, 2]
+    assert numbers(client, name, text("NotEqual", "a.pdf", *path)) == [1, 2]
+    assert numbers(client, name, text("ContainsAll", ["a.pdf", "b.pdf"], *path)) == [2]
+    assert numbers(client, name, text("ContainsNone", ["a.pdf"], *path)) == [1, 3]
+    assert client.batch.delete_objects(name, text("Equal", "b.pdf", *path), exact=True)["results"]["successful"] == 2
+
+
+def test_an_exact_deletion_answers_as_a_plain_one(client, files):
+    where, same = text("Equal", "a.pdf"), text("ContainsAny", [str(UUID(int=0)), str(UUID(int=3))], "id")
+    plain = client.batch.delete_objects(files, same, "verbose", dry_run=True)
+
+    preview = client.batch.delete_objects(files, where, "verbose", dry_run=True, exact=True)
+    answer = client.batch.delete_objects(files, where, exact=True)
+
+    for each in plain, preview:
+        each["results"]["objects"].sort(key=lambda item: item["id"])
+    assert preview == plain | {"match": {"class": files, "where": where}}
+    assert answer["results"] == plain["results"] | {"successful": 2, "objects": None}
+    assert (answer["dryRun"], numbers(client, files)) == (False, [1, 2])
+
+
+def test_an_update_and_an_export_compare_whole_texts(client, files):
+    result = client.batch.update_objects(files, {"source": "the"}, where=text("Equal", "a.pdf"), exact=True)
+    exported = client.data_object.export(files, where=text("Equal", "the"), exact=True).to_dicts()
+
+    assert (result.updated, sorted(each["properties"]["number"] for each in exported)) == (2, [0, 3])
+
+
+def test_has_words_means_words_also_in_an_exact_call(client, files):
+    class File(wv.Model):
+        __collection__ = files
+        source = wv.Text("source")
+        number = wv.Int("number")
+
+    whole = client.data_object.iterate(File, where=File.source == "a.pdf", exact=True)
+    assert [each.number for each in whole] == [0, 3]
+    where = File.source.has_words("pdf") & (File.source != "b.pdf")
+    assert client.batch.delete_objects(File, where, exact=True)["results"]["successful"] == 3
+    assert client.batch.delete_objects(File, File.source.has_words("pdf"))["results"]["successful"] == 1
+
+
+def test_a_write_by_words_warns_before_it_changes_other_texts(client, files):
+    warning = r"source is 'b\.pdf', although the filter has 'a\.pdf'.*exact=True.*\"tokenization\": \"field\""
+
+    with pytest.raises(UserWarning, match=warning):  # the tests turn warnings into errors
+        client.batch.delete_objects(files, text("Equal", "a.pdf"))
+    with pytest.raises(UserWarning, match=warning):
+        client.batch.update_objects(files, {"number": 9}, where=text("ContainsAny", ["a.pdf"]))
+
+    assert numbers(client, files) == [0, 1, 2, 3]
+
+
+def test_a_write_is_silent_if_no_other_text_decides_a_match(client, files):
+    def matches(where, sender=client):
+        return sender.batch.delete_objects(files, where, dry_run=True)["results"]["matches"]
+
+    assert matches(text("Equal", "report.pdf")) == 1
+    assert matches(joined("Or", text("Equal", "a.pdf"), below(3))) == 4
+    assert matches(text("Equal", "a.pdf"), client.with_options(repairs=False)) == 4
+
+
+@pytest.mark.parametrize("where", [None, below(3)], ids=["all", "matches"])
+@pytest.mark.parametrize("include", [None, ["vector"], ["classification"]], ids=str)
+def test_an_iteration_has_only_the_chosen_properties(client, files, where, include):
+    whole = list(client.data_object.iterate(files, where=where, include=include))
+
+    chosen = client.data_object.iterate(files, where=where, include=include, properties=["source"], batch_size=2)
+
+    assert list(chosen) == [each | {"properties": {"source": each["properties"]["source"]}} for each in whole]
+    with pytest.raises(ValueError, match="has no property 'sorce'"):
+        next(client.data_object.iterate(files, where=where, include=include, properties=["sorce"]))
+
+
+def test_a_typed_object_with_chosen_properties_is_like_the_result_of_a_query(client, make_class):
+    name = make_class(SOURCE, NUMBER, {"name": "meta", "dataType": ["object"], "nestedProperties": [SOURCE, NUMBER]})
+    fill(client, name, [{"meta": {"number": 7}}])
+
+    class Meta(wv.Nested):
+        source = wv.Text("source")
+        number = wv.Int("number")
+
+    class File(wv.Model):
+        __collection__ = name
+        source = wv.Text("source")
+        number = wv.Int("number")
+        meta = wv.Object("meta", Meta)
+
+    (file,) = client.data_object.iterate(File, properties=[File.source, "meta"])
+
+    assert (file.source, file.meta.source, file.meta.number) == (None, None, 7)
+    with pytest.raises(AttributeError, match="was not selected"):
+        _ = file.number
+    with pytest.raises(ValueError, match="has only what a query selected"):
+        client.data_object.replace(file)
+
+
+def test_a_text_in_a_nested_object_is_rejected(client, make_class):
+    name = make_class({"name": "file", "dataType": ["object"], "nestedProperties": [SOURCE]})
+
+    with pytest.raises(weaviate.exceptions.QueryValueError, match=r"file\.source, because it is in a nested object"):
+        client.batch.delete_objects(name, text("Equal", "a.pdf", "file.source"), exact=True)
