@@ -1,14 +1,24 @@
-"""The `with` blocks of a batch.
+"""Track the `with client.batch` blocks of threads and tasks, so that several of them can share one batch.
 
-A block is the outermost `with` statement of a thread or task, and has its own queue, settings and failures.
+A block is the outermost `with` statement of a thread or task. Each block has its own queue, settings and failures.
 
-* A call belongs to its caller's block, or else to the one that it was handed by `as batch` or by the context, or else
-  to the first open one. A callback belongs to the block that calls it.
-* A block starts inside the block that it was handed, or else inside that of the main thread. Its failures and counts
-  also count there. After its end, its caller still sees them. A caller without a block sees those of all.
-* New settings are for the caller's block or its next one, never for the open block of another. They are also for all
-  later blocks if they come from `configure` or from the main thread.
-* Until two blocks have overlapped, settings and unread failures go from each block to the next, as in v3.
+Which block a call belongs to:
+
+* A call belongs to the block that its thread or task has opened. A callback belongs to the block that calls it.
+* Otherwise, it belongs to the block that was passed to the caller, through `as batch` or an inherited context.
+* Otherwise, it belongs to the first open block.
+
+Who sees failures and counts:
+
+* A new block is nested in the block that was passed to its caller, or else in the block of the main thread. Its
+  failures and counts are added to that outer block too.
+* After a block has ended, its caller still sees its results. A caller without a block sees the results of all blocks.
+
+Where settings apply:
+
+* New settings apply to the caller's open block or to its next block, and never to the open block of another caller.
+* Settings from `configure`, or from the main thread, also apply to all later blocks.
+* Until two blocks have overlapped, settings and unread failures carry over from each block to the next, as in v3.
 """
 
 from __future__ import annotations
@@ -36,31 +46,34 @@ EngineT = TypeVar("EngineT", bound=Engine)
 
 @dataclass(slots=True, eq=False)
 class Block:
-    """A block. Contexts keep it after its end, so it holds no engine or client."""
+    """The state of one outermost `with` statement of a thread or task.
+
+    Context variables keep a block alive after its end, so it must not hold a strong reference to an engine or client.
+    """
 
     blocks: weakref.ref[Any]
     owner: weakref.ref[Any]
-    report: Report  # the unread failures of earlier blocks, and then those that have ended inside, and its own
-    earlier: int  # how many of these failures are of earlier blocks
+    report: Report  # in this order: unread failures of earlier blocks, failures of nested blocks, and its own failures
+    earlier: int  # the number of failures in `report` that come from earlier blocks
     outer: Block | None
-    levels: list[tuple[object, int]]  # for each open `with` statement: its frame, and the last failure before it
-    is_outdated: bool = False  # its caller has gone on, and sees the failures of all
-    frame: object = None  # tells the next block of a function call from the next request of a worker thread
+    levels: list[tuple[object, int]]  # for each open `with`: its frame, and `last_failure` at its start
+    is_outdated: bool = False  # True once its caller has moved on, and sees the failures of all blocks instead
+    frame: object = None  # distinguishes a later block in the same function call from a worker thread's next request
 
 
 @dataclass(slots=True, eq=False)
 class _Choice:
-    """Settings that a thread or task chose for its next block."""
+    """Settings that a thread or task has set outside of a block, and that apply to its next block."""
 
     blocks: weakref.ref[Any]
     owner: weakref.ref[Any]
     settings: BatchSettings
-    after: BatchSettings  # those for everybody at that time
-    is_deferred: bool  # a block of another had the engine
+    after: BatchSettings  # the batch-wide settings at the time when `settings` were set
+    is_deferred: bool  # True if they are not applied yet, because another caller's block was using the engine
 
 
 _entered: ContextVar[tuple[Block, ...]] = ContextVar("weaviate_batch_blocks", default=())
-"""The open blocks of this context, and the last one of each batch. A new task inherits them."""
+"""The open blocks of this context, and the most recent block of each batch. A new asyncio task inherits them."""
 
 _chosen: ContextVar[_Choice | None] = ContextVar("weaviate_batch_settings", default=None)
 _only_for_block = ContextVar("weaviate_batch_call", default=False)
@@ -68,9 +81,12 @@ _instances: weakref.WeakSet[Blocks[Any]] = weakref.WeakSet()
 
 
 class Blocks(Generic[EngineT]):
-    """The blocks and engines of one batch. Thread-safe.
+    """The blocks of one batch, and the engines that send their items. This class is thread-safe.
 
-    The argument `bound` is the block that a `with` statement has bound the called batch to, if it has.
+    The first open block uses the shared engine, and each block that overlaps with it gets an engine of its own.
+
+    Many methods have the argument `bound`. If the user's call was made on the object from `with client.batch as batch`,
+    `bound` is the block of that statement. Otherwise it is None.
     """
 
     def __init__(self, shared: EngineT) -> None:
@@ -79,21 +95,24 @@ class Blocks(Generic[EngineT]):
         self._lock = threading.RLock()
         self._open: dict[Block, EngineT] = {}
         self._first: Block | None = None  # the open block that has the shared engine
-        self._unowned: set[EngineT] = set()  # have items that may belong to any block, so that each one sends them
-        self._history = Report()  # of the engines and blocks that are gone
+        self._unowned: set[EngineT] = set()  # engines with items of an unknown block, which every block flushes
+        self._history = Report()  # the results of finished blocks and engines
         self._last_of_main: Block | None = None
         self._latest = self.configured = shared.settings
-        self._offered: BatchSettings | None = None  # by a `client.batch(...)` that no block has followed
+        self._offered: BatchSettings | None = None  # from a `client.batch(...)` call that no block has used yet
         self.have_overlapped = False
         _instances.add(self)
 
     def __del__(self) -> None:
-        """Log how many items are lost with the batch. At the end of the program they are sent before."""
+        """Log the number of unsent items when the batch is garbage collected.
+
+        At interpreter exit, an `atexit` handler has already tried to send them.
+        """
         for engine in self._engines():
             engine.abandon()
 
     def reset(self) -> None:
-        """Forget failures and the blocks of other threads, as a forked child does."""
+        """Discard all failures, and the blocks of other threads. This is called in the child process after a fork."""
         self._lock = threading.RLock()
         self._open = {block: engine for block, engine in self._open.items() if block in _entered.get()}
         self._first = self._first if self._first in self._open else None
@@ -104,7 +123,10 @@ class Blocks(Generic[EngineT]):
     # The block of a call
 
     def engine(self, bound: Block | None) -> EngineT:
-        """Return the engine of the caller's block. A caller without a block joins the only open one, or the first."""
+        """Return the engine of the caller's block.
+
+        A caller without a block gets the engine of the only open block, or else the shared engine.
+        """
         if not self.have_overlapped:
             return self._shared
         with self._lock:
@@ -112,7 +134,10 @@ class Blocks(Generic[EngineT]):
             return self._shared if block is None else self._open[block]
 
     def engine_for_adding(self, bound: Block | None) -> EngineT:
-        """Return the engine for a new item. If blocks have overlapped, call `added` after adding it."""
+        """Return the engine that a new item must be added to.
+
+        If `have_overlapped` is True, the caller must call `added` after it has added the item.
+        """
         if not self.have_overlapped:
             entered = _entered.get()
             if not entered or entered[-1] is self._first or entered[-1].is_outdated:
@@ -128,30 +153,38 @@ class Blocks(Generic[EngineT]):
             return engine
 
     def added(self, engine: EngineT, bound: Block | None) -> None:
-        """Make sure that an item is sent whose block is not known, or has ended in the meantime."""
+        """Record that an item was added to `engine`, so that the item is sent even if no open block is responsible.
+
+        If the block of the item is unknown or has ended in the meantime, the engine is marked as unowned. Every block
+        flushes the unowned engines.
+        """
         with self._lock:
             block = self._known(bound) or (self._guessed() if len(self._open) == 1 else None)
             if block is None or self._open[block] is not engine:
                 self._unowned.add(engine)
 
     def sending(self, uuids: Iterable[str], tenant: str | None, bound: Block | None) -> list[EngineT]:
-        """Return the engines of others that have yet to send one of these objects."""
+        """Return the engines of other blocks that have an object with one of these uuids queued or in flight."""
         with self._lock:
             found = {each for uuid in uuids for each in self._engines() if each.queue.has_object(uuid, tenant)}
             return self._to_wait_for(found, bound) if found else []
 
     def unowned(self, bound: Block | None) -> list[EngineT]:
-        """Return the other engines with items that may be the caller's. Without a block, these are all."""
+        """Return the other engines that have unsent items which may belong to the caller.
+
+        For a caller in a block, these are the unowned engines. For a caller without a block, all other engines count.
+        """
         with self._lock:
             return self._to_wait_for(self._unowned if self._known(bound) else self._engines(), bound)
 
     def is_in_block(self, engine: EngineT) -> bool:
-        """Return True if the end of a block will report the failures of an engine."""
+        """Return True if an open block uses this engine, and will therefore report its failures when it ends."""
         with self._lock:
             return engine in self._open.values()
 
     def _to_wait_for(self, engines: Iterable[EngineT], bound: Block | None) -> list[EngineT]:
-        if calling_back.get() is not None:  # the callbacks of two blocks could wait for each other
+        """Return the engines that have unfinished items, except the caller's own. Inside a callback, return none."""
+        if calling_back.get() is not None:  # the callbacks of two blocks could otherwise deadlock
             return []
         own = self.engine(bound)
         return [engine for engine in engines if engine is not own and not engine.queue.is_empty]
@@ -160,10 +193,11 @@ class Blocks(Generic[EngineT]):
         return list(dict.fromkeys([self._shared, *self._open.values(), *self._unowned]))
 
     def _in_context(self) -> list[Block]:
+        """Return the blocks of this batch in the current context, the most recent first."""
         return [block for block in reversed(_entered.get()) if block.blocks is self._self]
 
     def _own(self) -> Block | None:
-        """Return the open block that the caller has begun, or whose callback it is."""
+        """Return the open block that the current thread or task has opened, or whose callback is running, or None."""
         if (called := calling_back.get()) is not None:
             for block, engine in self._open.items():
                 if engine is called:
@@ -172,18 +206,20 @@ class Blocks(Generic[EngineT]):
         return next((block for block in self._in_context() if block.levels and block.owner() is caller), None)
 
     def _known(self, bound: Block | None) -> Block | None:
+        """Return the caller's own open block, or else an open block that is bound or inherited, or else None."""
         candidates = self._in_context()
         if candidates and bound in {None, candidates[0]} and candidates[0].levels and calling_back.get() is None:
             return candidates[0]
         return self._own() or next((block for block in (bound, *candidates) if block in self._open), None)
 
     def _guessed(self) -> Block | None:
+        """Return the block for a caller that has none: the only open block, or else the one with the shared engine."""
         return next(iter(self._open)) if len(self._open) == 1 else self._first
 
     # Settings
 
     def settings(self, bound: Block | None) -> BatchSettings:
-        """Return the settings of the caller's block, or those that its next block will have."""
+        """Return the settings of the caller's open block. Outside of a block, return the settings of its next block."""
         with self._lock:
             block, choice = self._known(bound), _chosen.get()
             if self.have_overlapped and choice and choice.blocks is self._self and not self._own():
@@ -193,12 +229,19 @@ class Blocks(Generic[EngineT]):
             return self._defaults() if block is None else self._open[block].settings
 
     def configurable(self, bound: Block | None) -> EngineT | None:
-        """Return the engine that new settings of the caller apply to at once. Blocks of others keep theirs."""
+        """Return the engine to which the caller's new settings would apply immediately.
+
+        Return None if only other callers have open blocks, because these blocks keep their settings.
+        """
         with self._lock:
             return self.engine(bound) if self._own() or not self._open else None
 
     def configure(self, settings: BatchSettings, bound: Block | None) -> EngineT | None:
-        """Set the settings of the caller's block or its next one, and return the engine that has them now."""
+        """Set the settings of the caller's open block, or of its next block.
+
+        Return the engine that now uses the settings, or None if they are deferred because another caller's block is
+        open.
+        """
         with self._lock:
             caller, engine, is_inside = _caller(), self.configurable(bound), self._own() is not None
             self._latest = settings
@@ -215,7 +258,7 @@ class Blocks(Generic[EngineT]):
             return engine
 
     def change(self, bound: Block | None, **changes: Any) -> EngineT:
-        """Change single settings of the caller's engine, and return it."""
+        """Change individual settings of the caller's engine, and return that engine."""
         with self._lock:
             engine, self._latest = self.engine(bound), replace(self.settings(bound), **changes)
             engine.settings = replace(engine.settings, **changes)
@@ -233,12 +276,13 @@ class Blocks(Generic[EngineT]):
         return (self._offered or self.configured) if self.have_overlapped else self._latest
 
     def _take_settings(self, caller: object, bound: Block | None) -> BatchSettings:
+        """Return the settings for a block that is starting, and consume the settings that its caller has set for it."""
         if (choice := self._own_choice()) is None:
             return self.settings(bound)
         choice.is_deferred = False
         if choice.settings is self._offered:
             self._offered = None
-        # The next block of a pool's thread is another request.
+        # In a thread pool, the next block of this thread belongs to another request, which must not get these settings.
         if isinstance(caller, threading.Thread) or choice.settings is self.configured:
             _chosen.set(None)
         return self.configured if caller is threading.main_thread() and not self._open else choice.settings
@@ -246,7 +290,10 @@ class Blocks(Generic[EngineT]):
     # The start and the end of a block
 
     def enter(self, frame: object, bound: Block | None) -> Block:
-        """Begin a block for the `with` statement in a frame, or another level of the caller's block."""
+        """Handle the start of a `with` statement in `frame`, and return its block.
+
+        If the caller already has an open block, the statement becomes a nested level of that block.
+        """
         with self._lock:
             block = self._own() or self._begin(frame, bound)
             block.levels.append((frame, self._open[block].queue.last_failure))
@@ -274,7 +321,7 @@ class Blocks(Generic[EngineT]):
         return block
 
     def _earlier(self, caller: object, frame: object) -> Report:
-        """Return the failures from before a block that are the caller's."""
+        """Return the failures from before a new block that its caller is allowed to see."""
         last, is_main = next(iter(self._in_context()), None), caller is threading.main_thread()
         outside = Report(self._shared.queue.failures())
         if not self._open and (is_main or (last and last.is_outdated and not self.have_overlapped)):
@@ -285,18 +332,23 @@ class Blocks(Generic[EngineT]):
         return last.report if last and is_same else Report()
 
     def _keep(self, report: Report) -> None:
-        """Keep results for callers without a block. A service has none, so they must not pile up."""
+        """Add a report to the history that callers without a block see.
+
+        Once blocks have overlapped, the history is trimmed. A web service never reads it, so it would grow without
+        limit.
+        """
         is_growing = self.have_overlapped and report.failures
         self._history = (self._history.trimmed() if is_growing else self._history) + report
 
     def _remember(self, block: Block) -> None:
+        """Make a block the most recent one in the current context, and drop the ended blocks of this batch from it."""
         others = (each for each in _entered.get() if each is not block and each.blocks() is not None)
         _entered.set((*(each for each in others if each.levels or each.blocks is not self._self), block))
 
     def resume(self, frame: object, bound: Block | None) -> Block:
-        """Return the block that a `with` statement ends, and make it the caller's.
+        """Return the block that the `with` statement in `frame` is about to end, and make the caller its owner.
 
-        The frame finds a block that ends in another context than it began, as those in dependencies of FastAPI do.
+        The frame identifies a block that ends in a different context than it began in, as in a FastAPI dependency.
         """
         with self._lock:
             if not self._open:
@@ -310,7 +362,10 @@ class Blocks(Generic[EngineT]):
             return block
 
     def leave(self, block: Block) -> tuple[tuple[Failure, ...], tuple[Failure, ...]]:
-        """End a level of a block. Return its failures, and those of items that belong to no block."""
+        """End the innermost `with` statement of a block. The block itself ends with its outermost statement.
+
+        Return two tuples: the failures of this statement, and the failures of items that belong to no block.
+        """
         with self._lock:
             engine, (frame, last_failure) = self._open[block], block.levels.pop()
             if block.levels:
@@ -333,7 +388,7 @@ class Blocks(Generic[EngineT]):
             return own.failures, self._collect() if self._unowned else ()
 
     def _collect(self) -> tuple[Failure, ...]:
-        """Let go of engines that have sent everything. Return their failures that no block reports."""
+        """Release the unowned engines that have sent all items. Return their failures, unless a block reports them."""
         done = [engine for engine in self._unowned if engine.queue.is_empty]
         self._unowned.difference_update(done)
         report = sum((engine.queue.take_report() for engine in done if not self.is_in_block(engine)), Report())
@@ -343,7 +398,10 @@ class Blocks(Generic[EngineT]):
     # Results
 
     def results(self, bound: Block | None) -> Results:
-        """Return the results of the caller's block or its last one. A caller that had none sees those of all."""
+        """Return the failures and counts of the caller's open block, or of its most recent block.
+
+        A caller that has no block sees the results of all blocks.
+        """
         with self._lock:
             caller = _caller()
             inherited = (each for each in self._in_context() if each.levels or each.owner() is caller)
@@ -357,7 +415,10 @@ class Blocks(Generic[EngineT]):
 
 @contextmanager
 def only_for_block() -> Generator[None]:
-    """Mark settings as those of `client.batch(...)`, which has to pass them through any override of `configure`."""
+    """Mark the settings that are set inside this context manager as coming from `client.batch(...)`.
+
+    A context variable is needed because `client.batch(...)` calls `configure`, which users can override.
+    """
     token = _only_for_block.set(True)
     try:
         yield
@@ -366,13 +427,13 @@ def only_for_block() -> Generator[None]:
 
 
 def calling_frame() -> object:
-    """Return the frame with the `with` statement, when called by `__enter__` or `__exit__`."""
+    """Return the stack frame of the user's `with` statement. Call this directly from `__enter__` or `__exit__`."""
     return sys._getframe(1).f_back  # pyright: ignore[reportPrivateUsage]
 
 
 def _caller() -> object:
-    """Return the running asyncio task, or else the thread."""
-    if current_task := getattr(sys.modules.get("asyncio"), "current_task", None):  # importing it takes 20 ms
+    """Return the current asyncio task, or the current thread if no task is running."""
+    if current_task := getattr(sys.modules.get("asyncio"), "current_task", None):  # an import would take 20 ms
         with suppress(RuntimeError):
             return current_task() or threading.current_thread()
     return threading.current_thread()

@@ -1,6 +1,9 @@
-"""Rules for sending the items of a batch: retries, smaller requests, and what happens after unclear outcomes.
+"""Send the items of a batch: retry failed requests, split large ones, and look up items whose outcome is unknown.
 
-The rules are steps without I/O and without threads. `weaviate.connect.flow` runs them in a thread or an asyncio task.
+The code consists of generators that do no I/O and start no threads. `weaviate.connect.flow` runs them in a thread or in
+an asyncio task.
+
+A late write is a request that has timed out for the client, but that a stalled node may still carry out.
 """
 
 from __future__ import annotations
@@ -66,11 +69,13 @@ _LOG = logging.getLogger("weaviate")
 _RETRIED_STATUSES = TRANSIENT_STATUSES | frozenset(range(500, 600))
 
 _SLOW_SECONDS = 10.0
-"""A connection that is lost after this time counts as a timeout, because the server may have stored the items."""
+"""A connection that is lost after this many seconds counts as a timeout, because the items may have been stored."""
 
 _LATE_WAITS = 8
-"""After a timeout, references are held back for this many times the first wait of a retry: 16 s by default. What the
-request can still double or undo is checked after twice that time."""
+"""The time that references are held back after a timeout, as a multiple of the first retry delay: 16 s by default.
+
+After twice that time, the batch checks the items that a late write could have duplicated or overwritten.
+"""
 
 _DOUBLED = "stored twice: the server carried out a request after it had timed out and was sent again"
 
@@ -82,10 +87,10 @@ _WRITE_TIMEOUT = (
 
 @dataclass
 class Chunk:
-    """Items that are sent in one request, and the retries that they had.
+    """Items that are sent in one request, with the number of retries that they have had for each kind of error.
 
-    After a failed message, `fallback` sends the items to the REST API. Items with `check_at` were
-    stored, and are looked up at that time because of a late write.
+    After a gRPC message has failed, `fallback` makes the next attempt use the REST API. If `check_at` is set, the items
+    were already stored, but a late write may still affect them. They are looked up at that time.
     """
 
     items: list[Item]
@@ -98,18 +103,22 @@ class Chunk:
 
     @property
     def context(self) -> str:
-        """The operation, for error messages."""
+        """A description of the request for error messages, such as "Create objects in batch"."""
         return f"Create {self.items[0].kind}s in batch"
 
     def parts(self, size: int) -> list[Chunk]:
-        """Return chunks of at most `size` items, in reverse order."""
+        """Split this chunk into chunks of at most `size` items. They are in reverse order, for use as a stack."""
         starts = reversed(range(0, len(self.items), size))
         return [replace(self, items=self.items[start : start + size]) for start in starts]
 
 
 @dataclass
 class Result:
-    """The result of a delivery: the server's lists, its result for each item by sequence number, and errors."""
+    """The outcome of a `Delivery`.
+
+    `lists` has a list of final item results for each response, to pass to the callback. `by_item` has the server's
+    result for each item, by sequence number. `errors` has the errors of requests that failed for good.
+    """
 
     lists: list[list[Any]] = field(default_factory=list[list[Any]])
     by_item: dict[int, JsonObject] = field(default_factory=dict[int, "JsonObject"])
@@ -117,10 +126,11 @@ class Result:
 
 
 class Delivery:
-    """Delivers items that were taken from the queue: afterwards each is stored, failed, or back in the queue.
+    """Sends items that were taken from the queue, until each is stored, has failed, or is back in the queue.
 
-    Items without a result at the time `until` return to the queue. `keep_results` is needed for `Result.by_item`.
-    Without `patience`, a server that is down gets only the usual retries.
+    `until` is a deadline, at which items without a result return to the queue. `keep_results=True` makes sure that
+    `Result.by_item` is filled. `patience` waits for a server that restarts. If it is None, only the configured retries
+    apply.
     """
 
     def __init__(
@@ -148,7 +158,7 @@ class Delivery:
         self._rejections = Rejections(sizer, settings.weaviate_error_retries, may_wait=retries.settings is not None)
 
     def run(self, items: list[Item]) -> Steps[Result]:
-        """Send items, in one request if possible."""
+        """Send the items, in one request if possible, and return the outcome after all retries."""
         self._items = items
         most = self._sizer.most(items[0].kind)
         chunks = [chunk for part in reversed(in_rounds(items)) for chunk in Chunk(part).parts(most)]
@@ -164,7 +174,8 @@ class Delivery:
                     yield from self._prepare(chunk)
                 if chunk.items:
                     following = yield from self._send(chunk)
-            except WeaviateBaseError as error:  # also of the login, or of a look-up: references then stay doubtful
+            except WeaviateBaseError as error:
+                # The error may also come from the login, or from a lookup. References then stay doubtful.
                 if (lost := _passing(error)) is None:
                     self._give_up(chunk, error)
             if lost is not None:
@@ -176,7 +187,7 @@ class Delivery:
         return self._result
 
     def _prepare(self, chunk: Chunk) -> Steps[None]:
-        """Ask the server what has to be known before a chunk is sent, and remove the items that are not to be sent."""
+        """Make the lookups that are needed before a chunk is sent, and remove the items that must not be sent."""
         if chunk.check_at is not None:
             yield from self._check(chunk, chunk.check_at)
         if chunk.items and chunk.items[0].kind == "reference":
@@ -185,7 +196,7 @@ class Delivery:
             yield from self._limited_connection(self._until).steps(fit_single_rows(unclear))
 
     def _send(self, chunk: Chunk) -> Steps[list[Chunk]]:
-        """Send a chunk once. Returns the chunks to send next, in reverse order."""
+        """Send a chunk once. Return the chunks that must be sent next, in reverse order."""
         apis = self._connection.apis
         as_message = chunk.fallback.failure is None and apis.has_messages and not self._read_all
         as_message = as_message and all(is_message(item.payload) for item in chunk.items)
@@ -194,7 +205,7 @@ class Delivery:
         try:
             request = batch_request(chunk.items, self._settings.consistency_level, as_message=as_message)
             response = yield from connection.steps(respond(request), batch_size=len(chunk.items))
-        except ResponseCannotBeDecodedException as error:  # larger than `max_response_bytes`
+        except ResponseCannotBeDecodedException as error:  # the response exceeds `max_response_bytes`
             _doubt(chunk.items)
             return self._split(chunk, error)
         except WeaviateBaseError as error:
@@ -211,14 +222,17 @@ class Delivery:
         return (yield from self._receive(chunk, response, connection.clock() - started))
 
     def _receive(self, chunk: Chunk, response: Response, seconds: float) -> Steps[list[Chunk]]:
-        """Act on the status of a response that took so many seconds."""
+        """Handle a response by its status code, and return the chunks that must be sent next.
+
+        `seconds` is the duration of the request, which dynamic batching uses to adapt the batch size.
+        """
         status = response.status_code
         if 200 <= status < 300:
             if self._patience:
                 self._patience.saw_response()
             chunk.fallback.report_success(self._connection.apis)
             following = yield from self._read(chunk, response)
-            # Rejections are fast, and must not make requests larger.
+            # The server rejects items quickly, so the duration of such a request must not increase the batch size.
             if not (self._rejections.waits or chunk.rejections):
                 self._sizer.succeeded(chunk.items[0].kind, len(chunk.items), seconds)
             return following
@@ -231,7 +245,7 @@ class Delivery:
         return []
 
     def _send_by_rest(self, chunk: Chunk, response: Response) -> Steps[list[Chunk]]:
-        """Send a chunk that the message API refused as a whole. The REST API has a result for each item."""
+        """Resend a chunk over REST after the gRPC API rejected it as a whole. REST returns a result for each item."""
         chunk.fallback = Fallback(response)
         if may_have_stored(response):
             _doubt(chunk.items)
@@ -240,7 +254,10 @@ class Delivery:
         return (yield from self._send(chunk)) if chunk.items else []
 
     def _read(self, chunk: Chunk, response: Response) -> Steps[list[Chunk]]:
-        """Read the result of each item. Items that the response says nothing about are sent again."""
+        """Record the result of each item in a successful response, and return the chunks that must be sent next.
+
+        Items are sent again if the response has no result for them, or if they were rejected with a transient error.
+        """
         if not self._read_all and all_stored(chunk.items, response):
             self._retries.refund(1)
             self._sizer.look_ups_in_vain = 0
@@ -282,7 +299,10 @@ class Delivery:
         return following
 
     def _send_again(self, chunk: Chunk, again: Mapping[Item, int]) -> Steps[list[Chunk]]:
-        """Wait if the cause of a rejection needs time to pass, and return the chunks for the rejected items."""
+        """Back off if the rejections are transient, and return the chunks in which to resend the rejected items.
+
+        `again` maps each item to the number of backoff waits that its error allows. 0 means a retry without a wait.
+        """
         chunk = replace(chunk, items=list(again), rejections=chunk.rejections + 1)
         retry, waits = self._connection.retry_policy.settings, max(again.values())
         if retry is None or not waits:
@@ -295,10 +315,14 @@ class Delivery:
         if waits < LONG_WAITS:
             return [chunk]
         self._sizer.failed(chunk.items[0].kind)
-        return chunk.parts((len(again) + 1) // 2)  # the whole may be more than the limit allows at any time
+        # Send halves, because the whole chunk may exceed the rate limit no matter how long we wait.
+        return chunk.parts((len(again) + 1) // 2)
 
     def _mark_stored(self, items: Sequence[Item]) -> list[Chunk]:
-        """End items that the server has accepted. Returns a chunk of those that have to be checked later."""
+        """Mark the items that the server has accepted as stored, except items that a late write may still affect.
+
+        Return a list with one chunk of these items, which are checked later, or an empty list.
+        """
         threatened = self._queue.late.threatened(items, self._connection.clock())
         self._queue.mark_stored([item for item in items if item not in threatened] if threatened else items)
         self._rejections.saw_stored(items)
@@ -306,7 +330,10 @@ class Delivery:
         return [Chunk(list(threatened), check_at=max(threatened.values()))] if threatened else []
 
     def _pause(self, seconds: float) -> Steps[bool]:
-        """Wait. If the time of the delivery ends before, return its items to the queue, and return False."""
+        """Wait for `seconds`, and return True.
+
+        If the deadline of the delivery comes first, put its unfinished items back into the queue, and return False.
+        """
         left = self._seconds_left()
         yield Pause(min(seconds, left))
         if seconds >= left:
@@ -317,7 +344,7 @@ class Delivery:
         return math.inf if self._until is None else max(0.0, self._until - self._connection.clock())
 
     def _pace(self, chunk: Chunk) -> Steps[None]:
-        """Wait until `objects_per_minute` allows a chunk."""
+        """Wait until the rate limit `objects_per_minute` allows this chunk to be sent."""
         rate, objects = self._settings.objects_per_minute, _still_sent(chunk.items)
         if rate is not None and objects and objects[0].kind == "object":
             wait = self._sizer.pacer.reserve(60 * len(objects) / rate, self._connection.clock(), self._seconds_left())
@@ -325,9 +352,10 @@ class Delivery:
                 yield from self._pause(wait)
 
     def _retry(self, chunk: Chunk, error: SendError, seconds: float = 0.0) -> Steps[list[Chunk]]:
-        """Wait, and return the chunk to send it again. After the last retry, its items have failed.
+        """Back off after a failed request, and return a list with the chunk to send again.
 
-        `seconds` is how long a request took whose connection was lost.
+        Return an empty list if the retries are used up, which marks the items as failed, or if the deadline has passed.
+        `seconds` is how long the request ran before its connection was lost.
         """
         if may_be_stored(error):
             _doubt(chunk.items)
@@ -355,7 +383,11 @@ class Delivery:
         return 0.0 if self._retries.settings is None else _LATE_WAITS * self._retries.settings.base
 
     def _check(self, chunk: Chunk, at: float) -> Steps[None]:
-        """Look up items that were stored, once no late write is expected. Those that it undid stay in the chunk."""
+        """Wait until the time `at`, when no late write is expected any more, and look up the items of the chunk.
+
+        Items that the server still has are marked as stored. Items that a late write has overwritten stay in the chunk,
+        and are sent again.
+        """
         yield from self._pause(max(0.0, at - self._connection.clock()))
         if chunk.items[0].kind == "object":
             yield from self._look_up(_still_sent(chunk.items))
@@ -364,7 +396,10 @@ class Delivery:
         chunk.items, chunk.check_at = _still_sent(chunk.items), None
 
     def _outlast_restart(self, chunk: Chunk, error: SendError) -> Steps[None]:
-        """Hold back the last of the default retries while the server is down."""
+        """Before the last retry, wait for the server to come back if it is down.
+
+        This applies only if the program uses the default number of retries.
+        """
         if isinstance(error, WeaviateTimeoutError):
             used, allowed = chunk.timeouts, self._settings.timeout_retries
         else:
@@ -374,13 +409,13 @@ class Delivery:
         while _still_sent(chunk.items):
             if not (yield from self._limited_connection(self._until).steps(self._patience.is_down())):
                 return
-            if not chunk.saw_restart:  # only once, because the chunk itself may crash the server
+            if not chunk.saw_restart:  # reset the retries only once, because the chunk may be what crashes the server
                 chunk.timeouts, chunk.connection_errors, chunk.saw_restart = 0, 0, True
             if not (yield from self._pause(PROBE_SECONDS)):
-                chunk.items = []  # they are back in the queue
+                chunk.items = []  # `_pause` has put them back into the queue
 
     def _next_wait(self, chunk: Chunk, error: SendError) -> float | None:
-        """Count an error. Returns the seconds until the next retry, or None after the last one."""
+        """Count a failed attempt. Return the seconds to wait before the next retry, or None if no retry is left."""
         if isinstance(error, WeaviateTimeoutError):
             chunk.timeouts += 1
             exhausted = chunk.timeouts > self._settings.timeout_retries
@@ -392,11 +427,11 @@ class Delivery:
         wait = None if exhausted else self._retries.wait_before(number, outcome)
         if wait is None and not exhausted:
             extend_message(error, self._retries.budget_note())
-        # The REST API gets its turn also where retries are off.
+        # A failed gRPC message falls back to the REST API once, even if retries are disabled.
         return 0.0 if exhausted and number == 1 and outcome is chunk.fallback.failure else wait
 
     def _split(self, chunk: Chunk, error: SendError) -> list[Chunk]:
-        """Return two halves of a chunk that was too large. A single item has failed."""
+        """Split a chunk that was too large into two halves by bytes. A chunk with a single item fails instead."""
         if len(chunk.items) == 1:
             self._give_up(chunk, error)
             return []
@@ -409,15 +444,17 @@ class Delivery:
         return [Chunk(chunk.items[middle:]), Chunk(chunk.items[:middle])]
 
     def _give_up(self, chunk: Chunk, error: WeaviateBaseError) -> None:
-        if _still_sent(chunk.items):  # otherwise their block has given them up, and the next one would raise
+        """Mark the items of a chunk as failed, and record the error so that the user's next call raises it."""
+        # If the block has already given up on the items, the error would be raised in an unrelated later block.
+        if _still_sent(chunk.items):
             self._result.errors.append(error)
         self._queue.mark_failed(chunk.items, str(error), getattr(error, "status_code", None))
 
     def _look_up(self, objects: list[Item]) -> Steps[None]:
-        """Mark the objects as stored that the server has.
+        """Look up objects after an unclear outcome, and mark the ones that the server has as stored.
 
-        This takes one read timeout at most. Objects that were not looked up by then are sent again. So are all objects
-        with one uuid if one of them is missing, because the last one has to win.
+        All lookups together take at most one read timeout. Objects that were not looked up by then are sent again. If
+        several objects have the same uuid and one of them is not found, all are sent again, so that the last one wins.
         """
         end = self._end_of_look_ups()
         found = yield Together([self._is_stored(item, end) for item in objects], LOOKUPS_AT_ONCE)
@@ -437,13 +474,18 @@ class Delivery:
         return (yield from has_object(self._limited_connection(until), item, self._settings.consistency_level))
 
     def _drop_references(self, chunk: Chunk) -> Steps[None]:
-        """Remove references that the server has already, and those from or to an object that was not stored."""
+        """Remove the references from a chunk that must not be sent.
+
+        A reference that an earlier attempt has stored is marked as stored, because sending it again would duplicate it.
+        A reference fails if its source object or target object was not stored.
+        """
         doubtful = [item for item in chunk.items if item.doubtful]
         yield from self._look_up_references(doubtful)
         now = self._connection.clock()
         late = self._queue.late.threatened(_still_sent(doubtful), now)
         held = max(late.values(), default=now) - self._late_seconds() - now
-        if held > 0 and (yield from self._pause(held)):  # "not there yet" is not "not stored"
+        # A late write may still store the missing references, so wait and look them up again.
+        if held > 0 and (yield from self._pause(held)):
             yield from self._look_up_references(_still_sent(doubtful))
         for item in _still_sent(doubtful):
             item.doubtful = item in late
@@ -453,7 +495,11 @@ class Delivery:
         chunk.items = _still_sent(chunk.items)
 
     def _look_up_references(self, items: list[Item], *, may_be_doubled: bool = False) -> Steps[None]:
-        """Mark the references as stored that the server has. If it has one once, only one of several equal ones is."""
+        """Look up references, and mark the ones that the server has as stored.
+
+        Equal references are counted: if the server has one copy, only one item is marked. With `may_be_doubled=True`, a
+        resent reference fails if the server has more copies than this delivery contains.
+        """
         if not items:
             return
         connection = self._limited_connection(self._until)
@@ -468,7 +514,7 @@ class Delivery:
             left[reference] -= 1
 
     def _limited_connection(self, until: float | None) -> BaseConnection:
-        """Return the connection without its own retries, and with timeouts that end at `until`."""
+        """Return a copy of the connection that does not retry, and whose timeouts end at the deadline `until`."""
         timeouts = self._connection.timeouts
         if until is not None:
             left = max(0.001, until - self._connection.clock())
@@ -478,17 +524,18 @@ class Delivery:
 
 
 def _still_sent(items: Sequence[Item]) -> list[Item]:
-    """Return the items that have no result yet, and were not given up in the meantime."""
+    """Return the items that are still in flight: they have no result, and were not given up or put back."""
     return [item for item in items if item.state is SENT]
 
 
 def _doubt(items: Iterable[Item]) -> None:
+    """Mark items as doubtful: the server may or may not have stored them."""
     for item in items:
         item.doubtful = True
 
 
 def _passing(error: WeaviateBaseError) -> SendError | None:
-    """Return the error if a retry may help."""
+    """Return the error if it is transient, so that a retry may help. Otherwise return None."""
     if isinstance(error, ClassNotLoadedError):
         return error
     if isinstance(error, UnexpectedStatusCodeException):

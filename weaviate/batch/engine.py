@@ -1,6 +1,7 @@
-"""The base of the batch engines: settings, requests, errors, callbacks, and the end of the process.
+"""The base class of the batch engines, which handles settings, errors, callbacks, and flushing at interpreter exit.
 
-An engine decides who sends and who waits: threads in `thread_engine.py`, asyncio tasks in `task_engine.py`.
+A subclass decides how requests run concurrently: with threads in `thread_engine.py`, and with asyncio tasks in
+`task_engine.py`.
 """
 
 from __future__ import annotations
@@ -38,26 +39,26 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 EXIT_SECONDS = 5.0
-"""The time that batches have to send what is left when the process ends."""
+"""The total time that all batches get to send their remaining items at interpreter exit."""
 
 JOIN_SECONDS = 0.5
-"""The time that worker threads have to end with the process. Those that wait for a server are not waited for."""
+"""The time that worker threads get to finish at interpreter exit. A thread that still waits for a server is left."""
 
 INTERRUPT_SECONDS = 1.5
-"""The time that the end of a `with` block goes on sending after Ctrl-C."""
+"""The time for which a `with` block keeps sending its remaining items after Ctrl-C."""
 
 MAX_PRINTED = 10
 """The number of failures that the default callback prints for each outermost `with` block."""
 
 calling_back: ContextVar[Engine | None] = ContextVar("weaviate_batch_callback", default=None)
-"""The engine whose callback is running. What the callback does with the batch belongs to the same block."""
+"""The engine whose callback is running. If the callback uses the batch, its calls belong to that engine's block."""
 
 _LOG = logging.getLogger("weaviate")
 _engines: weakref.WeakSet[Engine] = weakref.WeakSet()
 
 
 class Engine:
-    """The queue of a batch, and the rules for sending it."""
+    """The base class of the thread and asyncio engines. An engine owns a queue of items, and sends them to a server."""
 
     def __init__(self, connection: BaseConnection, settings: BatchSettings) -> None:
         self.connection = connection
@@ -66,7 +67,10 @@ class Engine:
         _engines.add(self)
 
     def reset(self) -> None:
-        """Start with an empty queue, as a forked child does. Its parent sends what was queued."""
+        """Start over with an empty queue.
+
+        This also runs in the child process after a fork, because the parent process sends the queued items.
+        """
         self.queue = ItemQueue()
         self.errors: list[Exception] = []
         self._pacer = Pacer()
@@ -78,33 +82,39 @@ class Engine:
         self.use(self.settings)
 
     def with_settings(self, settings: BatchSettings, connection: BaseConnection | None = None) -> Self:
-        """Return another engine for the same server, with an empty queue."""
+        """Return a new engine with these settings and an empty queue. Both engines share one rate limiter."""
         other = type(self)(connection or self.connection, settings)
         other._pacer = other.sizer.pacer = self._pacer
         return other
 
     @property
     def patience(self) -> Patience | None:
-        """The wait for a server that restarts, or None if the program has chosen its retries."""
+        """The policy that waits for a restarting server, or None if the program has set `connection_error_retries`."""
         return self._patience if isinstance(self.settings.connection_error_retries, DefaultRetries) else None
 
     def wait_as_import(self) -> None:
-        """Wait for a restart from the first request on."""
+        """Make this engine wait for a restarting server even if it has not received any response yet, as imports do."""
         self._patience = Patience(self.connection, "the import")
 
     def _patience_of_a_block(self) -> Patience:
-        """A block may be part of a web request, so it waits for a restart only after it has had a response itself."""
+        """Return the restart policy for a `with` block, which waits only after the block's first response.
+
+        A block may be part of a web request, which should fail fast if the server is already down.
+        """
         return Patience(self.connection, "the batch", needs_response=True)
 
     def send_in_background(self) -> None:
-        """Let the caller encode the next request while the server stores the last. Tasks always do."""
+        """Send requests in the background, so that the caller can encode the next request in the meantime.
+
+        This is a no-op in the base class, because the asyncio engine always sends in the background.
+        """
 
     def send_full(self) -> None:
-        """Send full requests. Errors go to `errors`."""
+        """Send the queued items if there are enough to fill a request. Errors are collected in `errors`, not raised."""
         raise NotImplementedError
 
     def use(self, settings: BatchSettings) -> None:
-        """Change all settings. Sizes and the retry budget start anew."""
+        """Replace all settings, and reset the dynamic batch sizes and the retry budget."""
         self.settings = settings
         self.sizer = Sizer(settings, self._pacer)
         self.retries = self.connection.retry_policy
@@ -114,19 +124,23 @@ class Engine:
             self.retries = self.retries.with_settings(replace(retry, base=4 * retry.base, budget=budget))
 
     def switch_to(self, settings: BatchSettings) -> None:
-        """Change all settings, but keep the sizes and the retry budget if the values are equal."""
+        """Replace all settings. Keep the dynamic batch sizes and the retry budget if the new settings are equal."""
         if settings != self.settings:
             self.use(settings)
-        self.settings = settings  # `DefaultRetries(3)` equals 3
+        self.settings = settings  # equal settings can still differ, because `DefaultRetries(3)` equals 3
 
     @property
     def as_message(self) -> bool:
-        """True if items are encoded as messages. Their replies lack what callbacks and `create_objects` return."""
+        """True if new items should be encoded as gRPC messages instead of JSON.
+
+        That is not the case with a user's callback or in manual mode. Callbacks and `create_objects` need a result for
+        each item, and a gRPC reply lists only errors.
+        """
         is_quiet = not self.settings.has_own_callback and self.settings.batch_size is not None
         return is_quiet and self.connection.apis.has_messages
 
     def forget_finished(self) -> Report:
-        """Start to count and print failures anew, and return what is forgotten."""
+        """Reset the counts, failures and restart policy for a new block. Return the previous counts and failures."""
         self._printed, self._patience = 0, self._patience_of_a_block()
         return self.queue.forget_finished()
 
@@ -141,21 +155,24 @@ class Engine:
             self._stopped = False
 
     def seconds_after(self, error: BaseException) -> float:
-        """Return how long to go on sending after an exception."""
+        """Return for how many seconds a `with` block keeps sending its remaining items after this exception."""
         return INTERRUPT_SECONDS if isinstance(error, KeyboardInterrupt) else self.connection.timeouts.read
 
     def abandon(self) -> None:
-        """Send nothing more, and log what is lost with a batch that was garbage collected.
+        """Stop sending, and log the number of lost items. This is called when the batch is garbage collected.
 
-        Takes no lock of the batch: the collection may run in a thread that holds it. At the end of the process, it may
-        be held by a thread that does not exist any more, and so may the locks of `logging`.
+        This method takes no lock of the batch, because garbage collection can run in a thread that holds the lock. At
+        interpreter exit, a thread that no longer exists may hold that lock, or the locks of `logging`.
         """
         self._stopped = True
         if (lost := self.queue.abandon()) and not sys.is_finalizing():
             warn_of_loss(lost, "before the batch was dropped")
 
     def end(self, seconds: float) -> int:
-        """End at the end of the process, after at most `seconds`. Returns the number of failures to report."""
+        """Flush at interpreter exit for at most `seconds`, and mark the remaining items as failed.
+
+        Return the number of failed items that the program has not been told about.
+        """
         known = 0 if self.errors else self.queue.number_failed()
         if not self.queue.is_abandoned:
             self._send_rest(seconds)
@@ -163,10 +180,13 @@ class Engine:
         return self.queue.number_failed() - known
 
     def _send_rest(self, seconds: float) -> None:
-        """Send what is left at the end of the process."""
+        """Send the remaining items at interpreter exit. This is a no-op here, and the thread engine overrides it."""
 
     def raise_errors(self, hint: str = "") -> None:
-        """Raise the first error since the last call, if there is one. `hint` is added to its text."""
+        """Raise the first error that was collected since the last call, if any, and discard the other errors.
+
+        `hint` is appended to the message of a `WeaviateBaseError`.
+        """
         with self.queue.changed:
             errors, self.errors = self.errors, []
         if not errors:
@@ -179,7 +199,10 @@ class Engine:
         raise error
 
     def drop_request_errors(self) -> None:
-        """Forget the errors of requests, whose items are reported in another way."""
+        """Discard the collected errors of requests, when their items are reported as failed instead.
+
+        Errors that are not a `WeaviateBaseError`, such as those of a callback, are kept.
+        """
         with self.queue.changed:
             self.errors = [error for error in self.errors if not isinstance(error, WeaviateBaseError)]
 
@@ -189,7 +212,7 @@ class Engine:
 
     @property
     def _ahead(self) -> int:
-        """The number of full requests that may wait while others are sent."""
+        """The number of full requests that may be queued while others are in flight, before adding an item blocks."""
         return min(self.settings.num_workers, 2)
 
     def _take_next_locked(self) -> list[Item]:
@@ -197,7 +220,11 @@ class Engine:
 
     @contextmanager
     def _flush(self, *, in_callback: bool) -> Generator[Callable[[], bool]]:
-        """Send requests that are not full too. Yields a function that returns True when all items are done."""
+        """Allow partly filled requests to be sent while this context manager is active.
+
+        Yield a function that returns True once all items that were queued at the start are done. Call that function
+        with the lock of the queue held.
+        """
         last = self.queue.last_sequence
         with self.queue.changed:
             self._flushing += 1
@@ -209,7 +236,11 @@ class Engine:
 
     @contextmanager
     def _delivery(self, items: list[Item]) -> Generator[None]:
-        """Release items that were taken from the queue at the end. After an interruption they return to the queue."""
+        """Guard the delivery of items that were taken from the queue, and release the items when it ends.
+
+        After an `Exception`, the unfinished items are marked as failed, and the error is collected. After an
+        interruption such as Ctrl-C or a cancellation, they return to the queue.
+        """
         try:
             yield
         except Exception as error:  # noqa: BLE001 - a bug must not lose the items, or end a worker
@@ -222,7 +253,7 @@ class Engine:
             self.queue.release(items)
 
     def _steps(self, items: list[Item], until: float | None = None, *, keep_results: bool = False) -> Steps[Result]:
-        """Send items that were taken from the queue, and ask the nodes from time to time how busy they are."""
+        """Deliver items that were taken from the queue, and return the result. Poll the load of the nodes when due."""
         delivery = Delivery(
             self.connection,
             self.queue,
@@ -240,7 +271,11 @@ class Engine:
         return result
 
     def _poll_nodes(self) -> Steps[None]:
-        """Adapt to how busy the nodes are, unless the server does not say."""
+        """Fetch the queue length of the nodes, and adapt the dynamic batch size to it.
+
+        This happens at most once in `POLL_SECONDS`. Polling stops for good if the server does not provide the
+        statistics.
+        """
         if self._next_poll is None or self.settings.mode != "dynamic" or self.connection.clock() < self._next_poll:
             return
         self._next_poll = self.connection.clock() + POLL_SECONDS
@@ -264,7 +299,10 @@ class Engine:
             calling_back.set(before)
 
     def _call_back(self, results: list[Any]) -> object:
-        """Call the callback with the results of a request. The next call of the user raises its errors."""
+        """Call the callback with the item results of one request, and return its return value.
+
+        An exception from the callback is collected, and the user's next call of the batch raises it.
+        """
         callback = self.settings.callback
         try:
             if callback is check_batch_result:
@@ -277,7 +315,10 @@ class Engine:
 
 
 def results_of(items: Sequence[Item], result: Result) -> list[JsonObject]:
-    """Return a result in the server's form for each item, also for those that were looked up or not sent."""
+    """Return a result in the format of the REST API for each item.
+
+    A result is made up for an item that has none from the server, such as an item that was looked up or never sent.
+    """
     return [result.by_item.get(item.sequence) or _default_result(item) for item in items]
 
 
@@ -288,7 +329,7 @@ def _default_result(item: Item) -> JsonObject:
 
 
 def warn_of_loss(number: int, when: str) -> None:
-    """Log that items were not stored. Without logging settings, the message goes to stderr."""
+    """Log a warning that `number` items were not stored. If logging is not configured, the warning goes to stderr."""
     _LOG.warning(
         "%d item(s) of a batch were not stored %s: use `with client.batch`, or call flush() at the end", number, when
     )

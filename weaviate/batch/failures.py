@@ -1,4 +1,4 @@
-"""The failures that a batch keeps, and when it forgets them."""
+"""Keep the failed items of a batch, report them to the program, and discard them once they have been read."""
 
 from __future__ import annotations
 
@@ -19,19 +19,20 @@ if TYPE_CHECKING:
     from weaviate.batch.settings import BatchSettings
 
 MAX_UNREAD = 10_000
-"""The number of failures of earlier blocks that are kept for a program that has not read them."""
+"""The maximum number of failures from earlier blocks that are kept if the program has not read them."""
 
 MAX_HANDLED = 100
-"""The number of failures of overlapping blocks that are kept although the program or its callback has seen them."""
+"""The maximum number of already read or called-back failures that are kept once blocks have overlapped."""
 
 _NOTHING = BatchSnapshot(0, 0, 0, 0, 0, 0)
 
 
 @dataclass(slots=True, eq=False)
 class Failure:
-    """A failed item, and what the program knows of it.
+    """A failed item, with flags for the ways in which the program has been told about it.
 
-    `keys` identify an item whose call raised an earlier error. Adding that item again withdraws the failure.
+    `keys` is set for an item that was never queued, because the call that added it raised the error of an earlier
+    request. If an item with one of these keys is added again, the failure is withdrawn.
     """
 
     item: FailedItem
@@ -44,7 +45,7 @@ class Failure:
 
 @dataclass(slots=True, eq=False)
 class _Unlisted:
-    """Failures of which only the number is kept."""
+    """A count of failures whose details were discarded to limit memory."""
 
     number: int
     is_read: bool
@@ -52,7 +53,7 @@ class _Unlisted:
 
 @dataclass(frozen=True)
 class Report:
-    """The failures and counts of one or more blocks."""
+    """The failures and item counts of one or more blocks. Reports are combined with `+`."""
 
     failures: tuple[Failure, ...] = ()
     counts: BatchSnapshot = _NOTHING
@@ -62,34 +63,36 @@ class Report:
         return Report(self.failures + other.failures, sum_of(self.counts, other.counts), self.unlisted + other.unlisted)
 
     def read_number(self) -> int:
-        """Return the number of failures, which counts as reading them. Only the first call looks at all."""
+        """Return the number of failures, and mark them as read. Only the first call iterates over all failures."""
         withdrawn = sum(each.is_withdrawn for each in self._refusals_after_reading)
         return len(self.failures) - withdrawn + sum(each.number for each in self.unlisted)
 
     @cached_property
     def _refusals_after_reading(self) -> list[Failure]:
+        """Mark all failures as read, and return the ones that can still be withdrawn."""
         self.read_unlisted()
         read(self.failures)
         return [each for each in self.failures if each.keys]
 
     def read_unlisted(self) -> None:
-        """Let the next block forget the failures of which only the number is kept."""
+        """Mark the failures that are only counted as read, so that the next block discards them."""
         for each in self.unlisted:
             each.is_read = True
 
     def unread(self) -> Report:
-        """Return what the next block starts with: no counts, and the failures that the program has not read."""
+        """Return the report that the next block starts with: the failures that are still unread, and no item counts."""
         failures = tuple(each for each in self.failures if not (each.is_read or each.is_withdrawn))
         unread = Report(failures, unlisted=tuple(each for each in self.unlisted if not each.is_read))
         return unread._without(failures[:-MAX_UNREAD])
 
     def trimmed(self) -> Report:
-        """Return the same numbers with only the latest failures."""
+        """Return a copy that lists only the most recent failures. The older failures are still counted."""
         handled = [each for each in self.failures if each.is_read or each.is_called_back]
         rest = self._without(handled[:-MAX_HANDLED])
         return rest._without(rest.failures[:-MAX_UNREAD])
 
     def _without(self, failures: Sequence[Failure]) -> Report:
+        """Return a report in which these failures are only counted, and no longer listed."""
         if not failures:
             return self
         numbers = Counter(each.is_read for each in failures if not each.is_withdrawn)
@@ -100,12 +103,15 @@ class Report:
 
 
 def sum_of(first: BatchSnapshot, second: BatchSnapshot) -> BatchSnapshot:
-    """Return the counts of two blocks together."""
+    """Add two snapshots field by field."""
     return BatchSnapshot(*(getattr(first, name) + getattr(second, name) for name in BatchSnapshot.__match_args__))
 
 
 def read(failures: Iterable[Failure], kind: Kind | None = None) -> list[FailedItem]:
-    """Return failed items to the program. The next block forgets them."""
+    """Return the failed items, optionally of one kind only, and mark them as read. Withdrawn failures are skipped.
+
+    The next block discards failures that were read.
+    """
     found = [each for each in failures if not each.is_withdrawn and kind in {None, each.item.kind}]
     for failure in found:
         failure.is_read = True
@@ -113,7 +119,11 @@ def read(failures: Iterable[Failure], kind: Kind | None = None) -> list[FailedIt
 
 
 def report_failures(own: Sequence[Failure], unowned: Sequence[Failure], settings: BatchSettings) -> None:
-    """Raise or warn at the end of a block. Items of no block are only counted: they may be somebody else's data."""
+    """At the end of a block, warn about failures that the program has not seen, or raise `BatchError`.
+
+    `own` has the failures of the block, which are raised if `raise_on_error` is set. `unowned` has the failures of
+    items that belong to no block. These are only counted in the warning, because they may contain another user's data.
+    """
     candidates = unowned if settings.raise_on_error or settings.has_own_callback else (*own, *unowned)
     if new := [each for each in candidates if not (each.is_read or each.is_warned_of or each.is_called_back)]:
         for failure in new:

@@ -1,6 +1,7 @@
-"""Items and requests of a batch. Items are encoded when they are added, so later changes don't matter.
+"""Encode the objects and references of a batch, and build the requests that send them.
 
-The bytes are copies of what orjson returns, which takes up to eight times as much memory as it shows.
+An item is encoded when it is added, so later changes to the user's data have no effect. The encoded bytes are copies of
+orjson's output, because that output can occupy up to eight times its length in memory.
 """
 
 from __future__ import annotations
@@ -44,11 +45,12 @@ if TYPE_CHECKING:
 
 _RESULT_KEY = b'"result"'
 _BEACON = re.compile(rb"weaviate://localhost/(?:[\w:]+/)?([0-9a-fA-F-]{36})")
-_END_WITH_SINGLE_ROW = b" }"  # JSON ignores the space, which marks the object until its class is known
+# The space, which JSON ignores, marks an object with a named vector of shape (1, n). See `fit_single_rows`.
+_END_WITH_SINGLE_ROW = b" }"
 _FLOAT_BYTES = 4
 _ANY_UUID = "00000000-0000-0000-0000-000000000000"
 _BRACE, _QUOTE, _SPACE, _E, _U = b'{" eu'  # bytes are searched and compared faster as numbers
-_UNNAMED = frozenset({list, tuple, ColumnVector})  # `isinstance` takes longer
+_UNNAMED = frozenset({list, tuple, ColumnVector})  # a lookup by type is faster than `isinstance`
 
 
 def encode_object(
@@ -61,15 +63,18 @@ def encode_object(
     *,
     as_message: bool = False,
 ) -> tuple[bytes, bool]:
-    """Return an encoded object, and False if it contains something that looks like the result of a batch.
+    """Encode an object for a batch request, and return the pair `(payload, is_plain)`.
 
-    `class_name` and `uuid` must be in the form that is sent. `where` starts the path that errors name. `as_message`
-    encodes for the message API, unless only the REST API takes the vector.
+    `is_plain` is False if the properties contain the text `"result"`, which could be mistaken for an item result when a
+    response is scanned. `class_name` and `uuid` must already be normalized. `where` is the prefix of the paths in error
+    messages.
+
+    The payload is JSON. With `as_message=True` it is a gRPC message, unless only the REST API accepts the vector.
     """
     if type(properties) is not dict and not isinstance(properties, Mapping):  # pyright: ignore[reportUnnecessaryIsInstance]
         raise TypeError(f"data_object must be a dict, {type_name(properties)} was given")
     values = encode_properties(properties, where or f"object {uuid}.properties")
-    is_plain = values.find(_RESULT_KEY) < 0  # `in` takes longer, because it first tries an int
+    is_plain = values.find(_RESULT_KEY) < 0  # `in` is slower, because it first tries to convert to an int
     if vector is None and tenant is None and not as_message:
         return b"".join((_class_part(class_name), values, b',"id":"', uuid.encode(), b'"}')), is_plain
     has_single_row = vector is not None and _is_named(vector) and _has_single_row(vector := without_twin(vector))
@@ -84,7 +89,7 @@ def encode_object(
 
 
 def beacon_uuids(payload: bytes) -> Sequence[str]:
-    """Return the uuids that an encoded object refers to. Both APIs have beacons as plain text."""
+    """Return the uuids of the objects that an encoded object refers to. Beacons are plain text in JSON and in gRPC."""
     if payload.find(b"weaviate://") < 0:
         return ()
     return [uuid.decode().lower() for uuid in _BEACON.findall(payload)]
@@ -95,7 +100,10 @@ def _has_single_row(vectors: Mapping[str, Vector]) -> bool:
 
 
 def fit_single_rows(items: Sequence[Item]) -> Flow[None]:
-    """Encode objects again whose named vectors of shape (1, n) are multi-vectors in their class."""
+    """Look up the class of each item, and re-encode named vectors of shape (1, n) that it defines as multi-vectors.
+
+    Without the class definition, such an array could be a normal vector or a multi-vector with one row.
+    """
     names: dict[str, set[str]] = {}
     for item in items:
         if item.class_name not in names:
@@ -105,19 +113,25 @@ def fit_single_rows(items: Sequence[Item]) -> Flow[None]:
 
 
 def with_single_rows(items: Sequence[Item]) -> list[Item]:
-    """Return the items that need `fit_single_rows`."""
+    """Return the items that have a named vector of shape (1, n), and must therefore go through `fit_single_rows`."""
     return [item for item in items if item.payload[-2] == _SPACE and not is_message(item.payload)]
 
 
 def without_uuid(payload: bytes, uuid: str) -> bytes:
-    """Return what two encodings of one object have in common if each got a random uuid."""
+    """Return an encoded object with its uuid removed.
+
+    The result identifies an object that is added again with a different random uuid.
+    """
     return payload.replace(uuid.encode(), b"")
 
 
 def content_keys(
     properties: Mapping[str, Any], class_name: str, uuid: str, vector: VectorInput | None, tenant: str | None
 ) -> list[bytes]:
-    """Return `without_uuid` of an object for both APIs: the batch may change the API before it is added again."""
+    """Return the JSON and gRPC encodings of an object without its uuid, as keys to recognize the object by content.
+
+    Both are needed, because the batch may switch to the other API before the object is added again.
+    """
     forms = (encode_object(properties, class_name, uuid, vector, tenant, as_message=each) for each in (False, True))
     return [without_uuid(payload, uuid) for payload, _ in forms]
 
@@ -132,7 +146,10 @@ def _object_message(values: bytes, class_name: str, uuid: str, vectors: list[byt
 
 @lru_cache(256)
 def _object_frame(class_name: str, tenant: str | None) -> tuple[bytes, bytes, bytes]:
-    """Return what stands before the uuid, the properties and their values in all objects of a shard."""
+    """Return the constant bytes of a `BatchObject` message for a class and tenant.
+
+    The three parts come before the uuid, before the properties, and before the property values.
+    """
     shard = encode("BatchObject", {"collection": class_name, "tenant": tenant})
     uuid, properties = encoded_key("BatchObject", "uuid") + varint(36), encoded_key("BatchObject", "properties")
     return uuid, shard + properties, encoded_key("BatchObjectProperties", "nonRefProperties")
@@ -147,7 +164,10 @@ def encode_reference(
     *,
     as_message: bool = False,
 ) -> bytes:
-    """Return an encoded reference, for the REST API or `as_message`."""
+    """Encode a cross-reference for a batch request: as JSON, or with `as_message=True` as a gRPC message.
+
+    `target` is the class name, which may be None, and the uuid of the object that the reference points to.
+    """
     if as_message:
         message = {"fromCollection": class_name, "fromUuid": uuid, "name": property_name, "tenant": tenant}
         return encode("BatchReference", {**message, "toCollection": target[0], "toUuid": target[1]})
@@ -161,19 +181,22 @@ def encode_reference(
 
 @lru_cache(256, typed=True)
 def _reference_frame(class_name: str, property_name: str, to_class: str | None) -> tuple[bytes, bytes]:
-    """Check the names of a reference, and return what stands before each uuid. Beacons need no escapes in JSON."""
+    """Validate the names of a reference, and return the JSON that comes before its source uuid and its target uuid.
+
+    The JSON is built as a string, because beacons contain no characters that need escaping.
+    """
     source, beacon = reference_source(_ANY_UUID, class_name, property_name), beacon_of(_ANY_UUID, to_class)
     start, middle, _ = f'{{"from":"{source}","to":"{beacon}'.split(_ANY_UUID)
     return start.encode(), middle.encode()
 
 
 def is_message(payload: bytes) -> bool:
-    """Return True if an item is encoded for the message API, and False if it is for the REST API, which takes JSON."""
+    """Return True if a payload is an encoded gRPC message, and False if it is JSON for the REST API."""
     return not payload or payload[0] != _BRACE
 
 
 def item_of(payload: bytes, kind: Kind) -> JsonObject:
-    """Return an encoded item in the form of the REST API. Vectors of messages have the precision of 32-bit floats."""
+    """Decode a payload to a dict in the format of the REST API. Vectors from a gRPC message have float32 precision."""
     if not is_message(payload):
         json: JsonObject = orjson.loads(payload)
         return json
@@ -192,7 +215,11 @@ def item_of(payload: bytes, kind: Kind) -> JsonObject:
 
 
 def batch_request(items: Sequence[Item], consistency_level: str | None, *, as_message: bool = False) -> Operation[Any]:
-    """Return the request that creates these items, which are all of one kind. `as_message` needs encoded messages."""
+    """Build the request that creates these items, which must be either all objects or all references.
+
+    With `as_message=True`, the request is a gRPC call, and all payloads must be gRPC messages. Otherwise it is a REST
+    request, and gRPC payloads are converted to JSON.
+    """
     if sum([len(item.payload) for item in items]) > LARGE_BODY:
         keep_freed_memory()
     is_object = items[0].kind == "object"
@@ -206,7 +233,7 @@ def batch_request(items: Sequence[Item], consistency_level: str | None, *, as_me
     payloads = [encode_json(item.json, "item") if is_message(item.payload) else item.payload for item in items]
     payloads[0] = (b'{"fields":["ALL"],"objects":[' if is_object else b"[") + payloads[0]
     payloads[-1] += b"]}" if is_object else b"]"
-    body = operations.encoded(b",".join(payloads))  # one join: the body may have megabytes
+    body = operations.encoded(b",".join(payloads))  # join only once, because the body may be megabytes long
     if is_object:
         return operations.batch_objects_create.build(body=body, consistency_level=consistency_level)
     return operations.batch_references_create.build(body=body, consistency_level=consistency_level)
@@ -229,7 +256,7 @@ def _rest_vectors(vector: VectorInput | None) -> list[bytes]:
 
 
 def _message_vectors(vector: VectorInput | None) -> list[bytes] | None:
-    """Return the fields of a message with the vectors, or None if it can't have them."""
+    """Encode the vectors of an object as gRPC message fields. Return None if they must be sent over REST instead."""
     if vector is None:
         return []
     if not _is_named(vector):
@@ -244,7 +271,7 @@ def _is_named(vector: VectorInput) -> TypeIs[Mapping[str, Vector]]:
 
 
 def _packed_vector(vector: Any) -> bytes | None:
-    """Return a vector as 32-bit floats, or None for vectors that only the REST API takes or refuses."""
+    """Pack a vector as 32-bit floats. Return None if it can't be packed, so that the REST encoding handles it."""
     kind = vector.__class__
     if kind is list or kind is tuple:
         return pack_floats(vector)
@@ -259,9 +286,10 @@ def _packed_vector(vector: Any) -> bytes | None:
 
 
 def _flat_vector(vector: Any) -> bytes | None:
-    """Return the JSON of a list or array of finite numbers, or None for everything else.
+    """Serialize a flat list or array of finite numbers to JSON. Return None for any other value.
 
-    orjson accepts NaN as null, texts and booleans. All of them leave a character that numbers don't have.
+    orjson also accepts strings, booleans, and NaN, which it writes as null. Each of these leaves a character in the
+    output that a number does not have, so scanning the output is enough to validate it.
     """
     if type(vector) is ColumnVector:
         return vector.json()
@@ -276,52 +304,53 @@ def _flat_vector(vector: Any) -> bytes | None:
     if _E in encoded:
         part = encoded[encoded.find(_E) : encoded.rfind(_E) + 2]  # counting takes far longer than finding
         if part.count(b"e") != part.count(b"e-"):
-            return None  # false, or large numbers, which `get_vector` checks
+            return None  # the "e" is from `false`, or from a large number that `get_vector` must check
     return encoded
 
 
 def _json_vector(vector: Vector) -> bytes:
-    """Return the JSON of any vector or multi-vector. Raises for what is not a vector."""
+    """Serialize a vector or multi-vector to JSON. Raises an error if the value is not a valid vector."""
     return _flat_vector(vector) or encode_json(get_vector(vector), "vector")
 
 
 Kind: TypeAlias = Literal["object", "reference"]
 
 
-# An item on its way through the queue.
+# Items in the queue
 
 
 class State(Enum):
     """The state of an item in the queue."""
 
     PENDING = "pending"
-    """Waits to be sent, or to be sent again."""
+    """The item is queued, to be sent for the first time or again."""
 
     SENT = "sent"
-    """Part of a request that has no response yet."""
+    """The item is in flight: it was taken from the queue, and has no result yet."""
 
     STORED = "stored"
-    """The server stored it."""
+    """The server has stored the item."""
 
     FAILED = "failed"
-    """The server rejected it, or never got it."""
+    """The server has rejected the item, or never received it."""
 
     UNKNOWN = "unknown"
-    """It was sent, but no response says whether it was stored."""
+    """The item was sent, but no response says whether it was stored."""
 
 
-# Python 3.11 takes several times as long to find a member in its enum, and each item needs these often.
+# These two are used several times per item, and in Python 3.11 an enum attribute is much slower than a global.
 SENT, STORED = State.SENT, State.STORED
 
 
 @dataclass(slots=True, eq=False)
 class Item:
-    """An object or reference in the queue. Only the queue, and the delivery that the item is part of, change it.
+    """An object or reference in the queue. Only the queue and the delivery that sends the item may change it.
 
-    `payload` is its JSON for the REST API or the message API, encoded when it was added. `target` is what a reference
-    points to: a class, if it was given, and a uuid. `plain` is False if the item contains something that looks like the
-    result of a batch. `doubtful` is True after a request whose response did not say whether the item was stored.
-    `refers_to` has the uuids in the beacons of an object.
+    * `payload` is the item as JSON or as a gRPC message. It was encoded when the item was added.
+    * `target` is the object that a reference points to: its class name, if one was given, and its uuid.
+    * `plain` is False if the payload contains text that could be mistaken for an item result in a response.
+    * `refers_to` has the uuids of the objects that the properties of an object refer to.
+    * `doubtful` is True after a request that left it unclear whether the item was stored.
     """
 
     sequence: int
@@ -340,19 +369,20 @@ class Item:
 
     @property
     def json(self) -> JsonObject:
-        """The item as the REST API takes it."""
+        """The item as a dict in the format of the REST API."""
         return item_of(self.payload, self.kind)
 
     @property
     def key(self) -> tuple[str, str | None, str, tuple[str | None, str] | None]:
-        """Of two items with the same key, the last one wins."""
+        """The deduplication key. If several objects have the same key, the last one overwrites the others."""
         return self.class_name, self.tenant, self.uuid, self.target
 
 
 def in_rounds(items: list[Item]) -> list[list[Item]]:
-    """Divide objects into as few requests as possible, so that each comes after the earlier ones that it refers to.
+    """Split objects into as few requests as possible, so that each is sent after the earlier objects it refers to.
 
-    Servers check the references of all objects of a request before they store the first.
+    The server validates the cross-references of all objects in a request before it stores any of them, so an object
+    can't refer to another object of the same request.
     """
     if not any(item.refers_to for item in items):
         return [items]

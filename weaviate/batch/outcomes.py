@@ -1,4 +1,4 @@
-"""Find out which items of a request were stored: from its response, or by look-ups if that is unclear."""
+"""Find out which items of a batch request were stored: from the response, or with lookups if the outcome is unclear."""
 
 from __future__ import annotations
 
@@ -37,22 +37,26 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 
-# What the response to a batch says about each item, and which rejected items are sent again.
+# Read the result of each item from a response, and decide which rejected items to retry
 
 
 Answer: TypeAlias = tuple["Item", "JsonObject", str | None]
-"""An item, its result in the form of the REST API, and the error in that result."""
+"""A tuple of an item, its result in the format of the REST API, and the error message in that result or None."""
 
 _STORED = b'"result":{"status":"SUCCESS"}'
 
 _MOST_SPLITS_IN_VAIN = 32
-"""After this many, the provider refuses everything, as for the wrong name of a model."""
+"""The maximum number of splits of rejected objects that store nothing.
+
+After that, the provider is assumed to reject every text, as it does if the name of the model is wrong.
+"""
 
 
 def all_stored(items: Sequence[Item], response: Response) -> bool:
-    """Return True if the response says that every item was stored.
+    """Return True if the response says that every item was stored. After False, the caller must parse the response.
 
-    The REST API repeats the objects, so their results are counted without parsing. The message API lists only errors.
+    A REST response repeats all objects, so for speed its success markers are counted without parsing the JSON. A gRPC
+    reply lists only errors.
     """
     errors = batch_errors(response)
     if errors is not None:
@@ -61,9 +65,10 @@ def all_stored(items: Sequence[Item], response: Response) -> bool:
 
 
 def item_results(response: Response, items: Sequence[Item]) -> list[JsonObject | None]:
-    """Return the result of each item, None where there is none, as in the empty response after a panic.
+    """Return the result of each item in the format of the REST API, or None for an item that the response omits.
 
-    An empty list reports no errors, so every item was stored.
+    Results are missing, for example, in the empty response after a panic of the server. A response that is an empty
+    JSON list reports no errors, so all items count as stored.
     """
     errors = batch_errors(response)
     if errors is not None:
@@ -79,7 +84,7 @@ def item_results(response: Response, items: Sequence[Item]) -> list[JsonObject |
 
 
 def _message_results(errors: Sequence[JsonObject], items: Sequence[Item]) -> list[JsonObject | None]:
-    """Return the result of each item in the form of the REST API, {} for those that were stored."""
+    """Convert the errors of a gRPC reply to a result for each item in REST format. A stored item gets `{}`."""
     results: list[JsonObject | None] = [{} for _ in items]
     for error in errors:
         index: int = error["index"]
@@ -88,13 +93,19 @@ def _message_results(errors: Sequence[JsonObject], items: Sequence[Item]) -> lis
 
 
 def failed_result(item: Item, result: JsonObject, reason: str) -> JsonObject:
-    """Return the result of an item as a failure. Those of the message API are empty, and get what names the item."""
+    """Return a copy of an item's result in REST format, with the status "FAILED" and the error `reason`.
+
+    If `result` is empty, as for a gRPC reply, the fields that identify the item are added.
+    """
     sent = result or ({"id": item.uuid} if item.kind == "object" else item.json)
     return {**sent, "result": {"status": "FAILED", "errors": {"error": [{"message": reason}]}}}
 
 
 class Rejections:
-    """The rules for items that the server rejected. `waits` counts the waits for them since an item was stored."""
+    """Decides which of the items that the server has rejected are retried.
+
+    `waits` is the number of backoff waits since an item was last stored.
+    """
 
     def __init__(self, sizer: Sizer, conf: WeaviateErrorRetryConf | None, *, may_wait: bool) -> None:
         self._sizer, self._conf, self._may_wait = sizer, conf, may_wait
@@ -103,7 +114,11 @@ class Rejections:
     def worth_repeating(
         self, rejected: Mapping[Item, str], earlier_rejections: int, unloaded: Collection[str]
     ) -> dict[Item, int]:
-        """Return the rejected items to send again, each with the number of waits that its error is worth."""
+        """Return the rejected items to retry. Each maps to the number of backoff waits that its error allows.
+
+        0 means a retry without a wait. `earlier_rejections` is how often these items were rejected before. `unloaded`
+        has the classes that a starting node has not loaded yet.
+        """
         conf = self._conf
         again: dict[Item, int] = {}
         for item, reason in rejected.items():
@@ -119,7 +134,11 @@ class Rejections:
         return again
 
     def refused_together(self, rejected: Mapping[Item, str]) -> list[Item]:
-        """Return the objects to send again in halves. Servers fail a whole group if a provider refuses one text."""
+        """Return the rejected objects that should be split in halves and sent again.
+
+        If a vectorizer's provider rejects one text, the server fails all objects of its group with the same error.
+        Splitting them repeatedly isolates the bad object.
+        """
         conf, in_vain = self._conf, self._sizer.splits_in_vain
         shared = {reason for reason, count in Counter(rejected.values()).items() if count > 1}
         reasons = {reason for reason in shared if is_refused_for_content(reason) and not _is_excluded(reason, conf)}
@@ -128,7 +147,7 @@ class Rejections:
         return [item for item in items if in_vain[item.class_name] <= _MOST_SPLITS_IN_VAIN]
 
     def saw_stored(self, items: Sequence[Item]) -> None:
-        """Give the classes of stored items their waits and splits back."""
+        """Reset the limits for backoff waits and splits for the classes of these items, which were just stored."""
         if items:
             self.waits = 0
         for name in {item.class_name for item in items} if self._sizer.splits_in_vain else ():
@@ -138,14 +157,20 @@ class Rejections:
 
 
 def rejected_items(answers: Sequence[Answer]) -> dict[Item, str]:
-    """Return the rejected items with their reasons, except those that a later item with their uuid has replaced."""
+    """Return the rejected items with their error messages.
+
+    An item is left out if a later item with the same key was stored, because a retry would overwrite the later item.
+    """
     rejected = {item: reason for item, _, reason in answers if reason is not None}
     stored = {item.key: item.sequence for item, _, reason in answers if reason is None} if rejected else {}
     return {item: reason for item, reason in rejected.items() if stored.get(item.key, 0) <= item.sequence}
 
 
 def unloaded_classes(connection: BaseConnection, rejected: Mapping[Item, str]) -> Steps[set[str]]:
-    """Return the classes that exist although a node has not found them for an item, because it is starting."""
+    """Return the classes that an item's error reports as missing, but that a lookup shows to exist.
+
+    A node reports such errors while it is starting, so these items are worth retrying.
+    """
     names = {item.class_name for item, reason in rejected.items() if may_lack_alias(reason)}
     unloaded: set[str] = set()
     for name in sorted(names):
@@ -160,13 +185,13 @@ def _is_excluded(reason: str, conf: WeaviateErrorRetryConf | None) -> bool:
 
 
 def _retries_for(reason: str, conf: WeaviateErrorRetryConf | None) -> int:
-    """Return how often to send a rejected item again without a wait."""
+    """Return how many times an item that was rejected with the message `reason` is retried without a wait."""
     if conf is not None and conf.admits(reason):
         return conf.number_retries
     return RACES if is_name_taken(reason) else 0
 
 
-# Requests whose outcome is unclear: look-ups of their items, and what they may still change.
+# Requests with an unclear outcome: look up their items, and track writes that may still arrive
 
 
 Source: TypeAlias = tuple[str, str, str | None]
@@ -176,7 +201,7 @@ LOOKUPS_AT_ONCE = 4
 
 
 class Reference(NamedTuple):
-    """A reference: the object that it starts from, its property, and the class and uuid that it points to."""
+    """The identity of a cross-reference: its source object, its property name, and the class and uuid of its target."""
 
     source: Source
     name: str
@@ -184,30 +209,30 @@ class Reference(NamedTuple):
 
 
 class LateWrites:
-    """The items of requests that timed out, which a stalled node may still carry out. Thread-safe.
+    """Tracks the items of requests that timed out, but that a stalled node may still store. This is thread-safe.
 
-    A late reference doubles the one that was sent again. A late object replaces what was written to it since: its
-    references, and later objects with its uuid.
+    A late write of a reference duplicates the reference that was sent again. A late write of an object overwrites all
+    that was written to the object since: its cross-references, and later objects with the same uuid.
     """
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
-        self._expected: dict[str | int, tuple[int, float]] = {}  # the sequence number and the end of the wait
+        self._expected: dict[str | int, tuple[int, float]] = {}  # values: the sequence number, and the deadline
 
     def expect(self, items: Iterable[Item], until: float) -> None:
-        """Report items that may be stored at any time up to `until`."""
+        """Record that a timed-out request may still store these items, at any time up to `until`."""
         with self._lock:
             self._expected |= {_late_key(item): (item.sequence, until) for item in items}
 
     def arrived(self, items: Iterable[Item]) -> None:
-        """Report items that were found before they were sent again."""
+        """Stop expecting a late write for these items, because a lookup has found them on the server."""
         with self._lock:
             for item in items:
                 if self._expected.get(_late_key(item), (0, 0.0))[0] == item.sequence:
                     del self._expected[_late_key(item)]
 
     def threatened(self, items: Iterable[Item], now: float) -> dict[Item, float]:
-        """Return the items that a late write can still double or undo, each with the time when that ends."""
+        """Return the items that a late write can still duplicate or overwrite. Each maps to the time when that ends."""
         if not self._expected:
             return {}
         with self._lock:
@@ -226,7 +251,10 @@ def _late_key(item: Item) -> str | int:
 
 
 def has_object(connection: BaseConnection, item: Item, consistency_level: str | None) -> Steps[bool | None]:
-    """Return True if the server has an object as it was sent, False if it does not, and None if the look-up fails."""
+    """Look up an object. Return True if the server has it with the content that was sent, and False if not.
+
+    Return None if the lookup fails.
+    """
     try:
         exists = object_exists(item.uuid, item.class_name, consistency_level=consistency_level, tenant=item.tenant)
         if not (yield from connection.steps(exists)):
@@ -239,7 +267,10 @@ def has_object(connection: BaseConnection, item: Item, consistency_level: str | 
 def count_references(
     connection: BaseConnection, items: list[Item], consistency_level: str | None
 ) -> Steps[Counter[Reference]]:
-    """Return how often the server has each of these references. They are a list, not a set."""
+    """Fetch the source objects of these references, and return how many copies of each reference the server has.
+
+    The server stores references in a list, so the same reference can occur several times.
+    """
     sources = {_source(item): item for item in items}
     look_ups = [connection.steps(_properties(item, consistency_level)) for item in sources.values()]
     found = dict(zip(sources, (yield Together(look_ups, LOOKUPS_AT_ONCE)), strict=True))
@@ -248,13 +279,13 @@ def count_references(
 
 
 def reference_of(item: Item) -> Reference:
-    """Return what equal references have in common."""
+    """Return a hashable key for a reference item. Equal references have the same key."""
     name = cast("str", item.json["from"]).rpartition("/")[2]
     return Reference(_source(item), property_name_of(name), item.target or (None, ""))
 
 
 def _source(reference: Item) -> Source:
-    """Return the object that a reference starts from."""
+    """Return the class name, uuid and tenant of the object that a reference starts from."""
     return reference.class_name, reference.uuid, reference.tenant
 
 

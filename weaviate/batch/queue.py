@@ -1,4 +1,4 @@
-"""The queue of a batch: items, their states, and which of them are sent next."""
+"""The queue of a batch, which tracks the state of each item and decides which items are sent next."""
 
 from __future__ import annotations
 
@@ -22,7 +22,11 @@ if TYPE_CHECKING:
 
 
 class _InterruptSafeCondition(threading.Condition):
-    """`with` calls the lock itself. `Condition` does it from Python functions, where Ctrl-C would leave it locked."""
+    """A `Condition` whose `with` statement can't leave the lock held after Ctrl-C.
+
+    `threading.Condition` acquires and releases its lock inside Python methods, which KeyboardInterrupt can interrupt.
+    This class lets `with` call the methods of the lock directly.
+    """
 
     if not TYPE_CHECKING:
         __enter__ = property(lambda self: self._lock.__enter__)
@@ -30,17 +34,17 @@ class _InterruptSafeCondition(threading.Condition):
 
 
 class ItemQueue:
-    """The items of a batch in the order in which they were added. Thread-safe.
+    """The items of a batch, in the order in which they were added. This class is thread-safe.
 
-    `changed` is notified when items end, return to the queue, or are released. Methods whose name ends in `_locked`
-    need its lock.
+    The condition `changed` is notified when items get a result, return to the queue, or are released. The caller of a
+    method whose name ends in `_locked` must hold the lock of `changed`.
 
-    Ctrl-C at any moment leaves the counts right: CPython raises KeyboardInterrupt after calls and jumps only, so lines
-    that belong together contain neither.
+    The counts stay consistent if Ctrl-C arrives at any moment. CPython raises KeyboardInterrupt only after calls and
+    jumps, so statements that must take effect together have no call or jump between them. Keep it that way.
     """
 
     def __init__(self) -> None:
-        self._lock = threading.RLock()  # unlike a `Lock`, `wait` takes it back in spite of Ctrl-C
+        self._lock = threading.RLock()  # `wait` reacquires an `RLock` even after Ctrl-C, but not a `Lock`
         self.changed = _InterruptSafeCondition(self._lock)
         self.last_sequence = 0
         self._waiting: dict[Kind, deque[Item]] = {"object": deque(), "reference": deque()}
@@ -73,7 +77,7 @@ class ItemQueue:
         plain: bool = True,
         refers_to: Sequence[str] = (),
     ) -> None:
-        """Add an item."""
+        """Append an object or reference to the queue. `Item` describes the arguments."""
         with self._lock:
             self.last_sequence += 1
             item = Item(self.last_sequence, kind, class_name, uuid, tenant, payload, target, plain, refers_to)
@@ -83,7 +87,7 @@ class ItemQueue:
             self._waiting[kind].append(item)
 
     def add_objects(self, class_name: str, tenant: str | None, encoded: Sequence[tuple[str, bytes, bool]]) -> None:
-        """Add several objects, each given by its uuid, its payload, and whether that is plain."""
+        """Append several objects of one class and tenant. Each entry of `encoded` is `(uuid, payload, is_plain)`."""
         with self._lock:
             items = [
                 Item(sequence, "object", class_name, uuid, tenant, payload, None, plain)
@@ -98,7 +102,7 @@ class ItemQueue:
             self._waiting["object"] += items
 
     def add_failed(self, item: FailedItem, keys: tuple[object, ...] = ()) -> int:
-        """Count an item that can't be sent as added and failed. Return the number of the failure."""
+        """Record an item that can't be sent as added and failed. Return the serial number of the failure."""
         failure = Failure(item, keys)
         with self._lock:
             self.last_failure += 1
@@ -109,7 +113,10 @@ class ItemQueue:
     def refuse(
         self, kind: Kind, class_name: str, uuid: str, tenant: str | None, payload: bytes, reason: str, *keys: object
     ) -> None:
-        """Count an item as failed that is not added, until `withdraw` is called with one of its keys."""
+        """Record a failure for an item that was not queued, because its call raises the error of an earlier request.
+
+        The failure is removed again if `withdraw` is called with one of `keys`.
+        """
         with self._lock:
             index = self.last_sequence - self._start
             failed = FailedItem(kind, class_name, uuid, tenant, payload, reason, None, 0, stored=False, index=index)
@@ -118,12 +125,12 @@ class ItemQueue:
                 self._failed_uuids.setdefault(uuid, set()).add(class_name)
 
     def expect_again(self, failures: Iterable[Failure]) -> None:
-        """Let `withdraw` find the refused items among these failures."""
+        """Index these failures by their keys, so that `withdraw` finds them if their items are added again."""
         with self._lock:
             self.refused |= {key: failure for failure in failures for key in failure.keys}
 
     def withdraw(self, key: object) -> None:
-        """Stop counting an item as failed that was refused, because it is added again."""
+        """Remove the failure that `refuse` has recorded under this key, if any, because the item is added again."""
         with self._lock:
             if failure := self.refused.get(key):
                 failure.is_withdrawn = True
@@ -133,11 +140,14 @@ class ItemQueue:
 
     @property
     def is_empty(self) -> bool:
-        """True if every item has a result."""
+        """True if no item is queued or in flight."""
         return not self._unfinished
 
     def has_object(self, uuid: str, tenant: str | None) -> bool:
-        """Return True if an object is waiting or being sent. The index is built on demand: few programs need it."""
+        """Return True if an object with this uuid and tenant is queued or in flight.
+
+        The index by uuid is built on demand, because few programs need it.
+        """
         if self._last_indexed != self.last_sequence:
             with self._lock:
                 if len(self._by_uuid) > 2 * len(self._unfinished):
@@ -152,16 +162,16 @@ class ItemQueue:
         return self._by_uuid.get((uuid, tenant)) in self._unfinished
 
     def abandon(self) -> int:
-        """Take nothing more from the queue, and return the number of items without a result. Needs no lock."""
+        """Stop handing out items to send, and return the number of items without a result. This takes no lock."""
         self.is_abandoned = True
         return len(self._unfinished)
 
     def waiting(self, kind: Kind) -> int:
-        """Return the number of items that wait to be sent."""
+        """Return the number of queued objects or references, without the items in flight."""
         return len(self._waiting[kind])
 
     def is_full(self, sizer: Sizer, chunks: int = 1) -> bool:
-        """Return True if enough items wait for this number of chunks."""
+        """Return True if the queued items fill `chunks` requests, by count or by bytes. Always False in manual mode."""
         if sizer.mode == "manual":
             return False
         objects, references = len(self._waiting["object"]), len(self._waiting["reference"])
@@ -174,14 +184,16 @@ class ItemQueue:
         return self._waiting_bytes["object"] >= limit or self._waiting_bytes["reference"] >= limit
 
     def take_next_locked(self, sizer: Sizer, *, flush: bool) -> list[Item]:
-        """Take the next chunk from the queue, if one is full. `flush` also takes chunks that are not full.
+        """Take the items for the next request from the queue. Return an empty list if no request is ready.
 
-        A reference is not taken while objects that were added before it are waiting or being sent.
+        A request is ready if it is full, or with `flush=True` if it has any item. A reference is not taken while
+        objects that were added before it are queued or in flight.
         """
         kind = self._next_kind(sizer, flush=flush)
         return [] if kind is None else self.take_locked(kind, sizer.size(kind), sizer.max_bytes)
 
     def _next_kind(self, sizer: Sizer, *, flush: bool) -> Kind | None:
+        """Return the kind of items to send next, or None if nothing should be sent now."""
         if self.is_abandoned:
             return None
         objects, references = self._waiting["object"], self._waiting["reference"]
@@ -197,11 +209,12 @@ class ItemQueue:
         return "object" if objects and (flush or fill_a_request or (full and not objects_are_sent)) else None
 
     def take_locked(self, kind: Kind, max_items: int, max_bytes: int, *, ordered: bool = True) -> list[Item]:
-        """Take the oldest items: up to `max_items`, and up to `max_bytes` but at least one.
+        """Take the oldest queued items of one kind, and mark them as in flight.
 
-        Stops before an object whose uuid is being sent, so that of two objects with one uuid the later one stays,
-        and before one that refers to an object that is being sent.
-        `ordered` stops before references that were added after an object that still waits.
+        The result has at most `max_items` items and `max_bytes` bytes, but a single larger item is allowed. It ends
+        before an object whose uuid is in flight, so that the later of two writes wins. It also ends before an object
+        that refers to an object in flight. With `ordered=True`, it ends before a reference that was added after a
+        queued object.
         """
         waiting, objects = self._waiting[kind], self._waiting["object"]
         end = objects[0].sequence if ordered and kind == "reference" and objects else self.last_sequence + 1
@@ -227,7 +240,10 @@ class ItemQueue:
         return taken
 
     def release(self, items: Sequence[Item]) -> None:
-        """End the delivery of items that were taken together."""
+        """Record that the delivery of items has ended, and wake up waiting threads.
+
+        `items` must be the same list that `take_locked` has returned.
+        """
         with self.changed:
             if items and self._chunks.get(items[0].sequence) is items:
                 del self._chunks[items[0].sequence]
@@ -237,7 +253,7 @@ class ItemQueue:
             self.changed.notify_all()
 
     def put_back(self, items: Sequence[Item]) -> None:
-        """Return items that were taken to the front of the queue."""
+        """Return items that are still in flight to the front of the queue, in their original order."""
         with self.changed:
             for item in reversed(items):
                 if item.state is SENT:
@@ -248,7 +264,7 @@ class ItemQueue:
             self.changed.notify_all()
 
     def mark_stored(self, items: Iterable[Item]) -> None:
-        """End items that the server stored. Items that were given up in the meantime stay failed."""
+        """Mark items in flight as stored. Items that were given up in the meantime stay failed."""
         with self.changed:
             for item in items:
                 if item.state is not SENT:
@@ -263,7 +279,10 @@ class ItemQueue:
     def mark_failed(
         self, items: Iterable[Item], reason: str, status: int | None = None, *, called_back: bool = False
     ) -> None:
-        """End items that were not stored. Those that may have been stored by an earlier request are unknown."""
+        """Mark items in flight as failed. A doubtful item, which an earlier request may have stored, becomes unknown.
+
+        `called_back=True` records that the user's callback receives the failure.
+        """
         with self.changed:
             for item in items:
                 if item.state is SENT:
@@ -298,11 +317,14 @@ class ItemQueue:
         self._unknown += unknown
 
     def _index(self, sequence: int) -> int:
-        """Return how many items were added before this one since its outermost `with` block began."""
+        """Return the number of items that were added before the item `sequence`, since the start of its block."""
         return self._older_indexes.get(sequence, sequence - self._start - 1)
 
     def missing_end(self, reference: Item) -> str | None:
-        """Return the object that a reference connects and that was not stored, or None."""
+        """Return "<class> <uuid>" for the source or target object of a reference, if that object has failed.
+
+        Return None if neither object is known to have failed.
+        """
         if not self._failed_uuids:
             return None
         with self._lock:
@@ -315,7 +337,7 @@ class ItemQueue:
         return None
 
     def pop(self, kind: Kind, index: int) -> Item:
-        """Remove a waiting item, which then counts as never added."""
+        """Remove the queued item at `index` and return it. The item then counts as never added."""
         with self.changed:
             if not self._waiting[kind]:
                 raise IndexError(f"pop from an empty batch: there is no {kind} in the queue")
@@ -324,7 +346,7 @@ class ItemQueue:
         return item
 
     def clear(self, kind: Kind) -> None:
-        """Remove all waiting items, which then count as never added."""
+        """Remove all queued items of one kind. They then count as never added."""
         with self.changed:
             while self._waiting[kind]:
                 self._remove(kind, -1)
@@ -340,7 +362,10 @@ class ItemQueue:
         return item
 
     def give_up(self, event: str) -> int:
-        """Mark all items that are waiting or being sent as failed because of an event, and return their number."""
+        """Mark all queued items as failed, and all items in flight as unknown. Return the number of these items.
+
+        `event` completes the reason of each failure, as in "not sent before the program ended".
+        """
         with self.changed:
             items = list(self._unfinished.values())
             self._chunks.clear()
@@ -355,7 +380,7 @@ class ItemQueue:
         return len(items)
 
     def take_report(self) -> Report:
-        """Return the failures and counts of the items that have a result, and keep them no longer."""
+        """Return the failures and counts of the items that have a result, and clear them in the queue."""
         with self._lock:
             counts = replace(self.snapshot(), added=self._stored + len(self._failed), pending=0, sent=0)
             finished = Report(self.failures(), counts)
@@ -364,7 +389,10 @@ class ItemQueue:
             return finished
 
     def forget_finished(self) -> Report:
-        """Start to count anew, and return what is forgotten. Items without a result stay."""
+        """Reset the counts, failures and item indexes for a new block. Return the previous failures and counts.
+
+        Items that are queued or in flight are kept.
+        """
         with self._lock:
             self.refused = {}
             self._failed_uuids = {}
@@ -373,9 +401,10 @@ class ItemQueue:
             return self.take_report()
 
     def is_done_locked(self, sequence: int, *, in_callback: bool) -> bool:
-        """Return True if nothing up to this sequence number is waiting or being sent.
+        """Return True if no item up to this sequence number is queued or in an unfinished delivery.
 
-        A callback does not wait for the end of requests that have a response, such as its own.
+        With `in_callback=True`, a delivery counts as finished once all its items have a result. Otherwise a callback
+        that flushes would wait for its own delivery.
         """
         if any(waiting and waiting[0].sequence <= sequence for waiting in self._waiting.values()):
             return False
@@ -385,7 +414,7 @@ class ItemQueue:
         )
 
     def is_idle_locked(self) -> bool:
-        """Return True if nothing is being sent."""
+        """Return True if no delivery is in progress."""
         return not self._chunks
 
     def number_failed(self) -> int:
@@ -393,7 +422,7 @@ class ItemQueue:
         return len(self._failed)
 
     def read_number_failed(self) -> int:
-        """Return what `number_failed` does to the program. The next block forgets all failures up to now."""
+        """Return the number of failed items, and mark the failures as read, so that the next block discards them."""
         with self._lock:
             for number in takewhile(lambda number: number > self._last_read, reversed(self._failed)):
                 self._failed[number].is_read = True
@@ -405,12 +434,12 @@ class ItemQueue:
         return [failure.item for failure in self.failures()]
 
     def failures(self, after: int = 0) -> tuple[Failure, ...]:
-        """Return the failures with higher numbers than `after`, see `last_failure`."""
+        """Return the failures whose serial number is above `after`, which is an earlier value of `last_failure`."""
         with self._lock:
             return tuple(each for n, each in self._failed.items() if n > after) if after else (*self._failed.values(),)
 
     def snapshot(self) -> BatchSnapshot:
-        """Return all counts."""
+        """Return the number of items in each state, all taken at the same moment."""
         with self._lock:
             pending = sum(map(len, self._waiting.values()))
             failed = len(self._failed)
@@ -425,18 +454,18 @@ class ItemQueue:
 
 
 class Results(NamedTuple):
-    """A caller's view of a batch: blocks that have ended, and queues that are in use."""
+    """The failures and counts that a caller sees: the report of ended blocks, plus the queues that are in use."""
 
     ended: Report
     queues: Sequence[ItemQueue]
 
     def read(self, kind: Kind) -> list[FailedItem]:
-        """Return the failed items of a kind to the program."""
+        """Return the failed objects or the failed references, and mark them as read."""
         self.ended.read_unlisted()
         return read(chain(self.ended.failures, *(queue.failures() for queue in self.queues)), kind)
 
     def read_number(self) -> int:
-        """Return the number of failures, which counts as reading them. Programs ask after every item."""
+        """Return the number of failures, and mark them as read. This must be fast: programs call it for each item."""
         return self.ended.read_number() + sum(queue.read_number_failed() for queue in self.queues)
 
     def counts(self) -> BatchSnapshot:

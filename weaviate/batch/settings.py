@@ -1,4 +1,4 @@
-"""The settings of a batch: those of the v3 client and a few more."""
+"""The settings of a batch, which include all batch settings of the v3 client."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 class DefaultRetries(int):
-    """A number of retries that the program did not choose. Only then does a batch also wait for a restart."""
+    """Marks a number of retries as the default. A batch waits for a restarting server only with default retries."""
 
 
 DEFAULT_BATCH_SIZE = 50
@@ -29,10 +29,13 @@ Mode: TypeAlias = Literal["manual", "fixed", "dynamic"]
 
 @dataclass
 class WeaviateErrorRetryConf:
-    """Retries for items that the server rejected: up to `number_retries`, without a wait.
+    """Retry settings for items that the server has rejected. An item is retried up to `number_retries` times.
 
-    `errors_to_include` retries only errors whose message contains one of these texts, `errors_to_exclude` all others.
-    Rate limits and restarts need no setting: they are retried after waits, unless `errors_to_exclude` has their text.
+    These retries have no delay. With `errors_to_include`, only errors whose message contains one of these texts are
+    retried. With `errors_to_exclude`, all errors are retried except those that contain one of these texts.
+
+    Rate limits and server restarts need no setting. They are retried with backoff, unless `errors_to_exclude` matches
+    their message.
     """
 
     number_retries: int = 3
@@ -50,7 +53,7 @@ class WeaviateErrorRetryConf:
             raise ValueError("errors_to_include is empty, so nothing would be retried: add errors, or leave it out")
 
     def admits(self, reason: str) -> bool:
-        """Return True if an item that was rejected for this reason is sent again."""
+        """Return True if these settings allow a retry for an item that was rejected with the message `reason`."""
         if self.errors_to_include is not None:
             return any(text in reason for text in self.errors_to_include)
         return not any(text in reason for text in self.errors_to_exclude or ())
@@ -58,7 +61,7 @@ class WeaviateErrorRetryConf:
 
 @dataclass(frozen=True, slots=True)
 class BatchSettings:
-    """The arguments of `Batch.configure`, checked."""
+    """The validated arguments of `Batch.configure`."""
 
     creation_time: float
     batch_size: int | None = DEFAULT_BATCH_SIZE
@@ -96,12 +99,12 @@ class BatchSettings:
 
     @property
     def mode(self) -> Mode:
-        """Return when items are sent: by hand, `batch_size` at a time, or as many as the server handles well."""
+        """The batching mode: "manual" without a `batch_size`, "dynamic" if the size adapts, or else "fixed"."""
         if self.batch_size is None:
             return "manual"
         return "dynamic" if self.dynamic else "fixed"
 
     @property
     def has_own_callback(self) -> bool:
-        """True unless the callback is None or the default, which prints errors."""
+        """True if the user has set a callback. False for None, and for the default callback, which prints errors."""
         return self.callback is not None and self.callback is not check_batch_result

@@ -1,6 +1,8 @@
-"""Check the items that have no error, in a response where one error may stand for many.
+"""Detect items that a batch response reports as stored although they were not.
 
-`weaviate._server.error_texts` lists these cases. A response without such an error costs no request.
+For some failures, such as a read-only shard, the server returns an error for only one of the affected items. The other
+items are then in doubt, and are looked up. `weaviate._server.error_texts` lists these cases. A response without such an
+error causes no extra request.
 """
 
 from __future__ import annotations
@@ -27,11 +29,17 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Steps
 
 MOST_LOOK_UPS_IN_VAIN = 1000
-"""After this many, items in doubt are reported as unknown. Otherwise a full disk would cost a request for each row."""
+"""The number of lookups that may find nothing, after which items in doubt are reported as unknown without a lookup.
+
+Without this limit, a full disk would cause a request for every row.
+"""
 
 
 class SilenceCheck:
-    """The check of one response. Its look-ups end at the time `end`, and `connect` gives a connection for that."""
+    """Verifies the items of one batch response that have no error, but may have failed along with another item.
+
+    `end` is the deadline for the lookups. `connect(end)` returns a connection whose timeouts end at that deadline.
+    """
 
     def __init__(
         self, connect: Callable[[float], BaseConnection], end: float, settings: BatchSettings, sizer: Sizer
@@ -40,13 +48,14 @@ class SilenceCheck:
         self._end = end
         self._level = settings.consistency_level
         self._sizer = sizer
-        self._has_failed = False  # one failed look-up ends them: without the permission to read, all would fail
+        # The first failed lookup stops all others, because without the permission to read they would all fail.
+        self._has_failed = False
 
     def corrected(self, answers: list[Answer]) -> Steps[list[Answer]]:
-        """Return the answers with an error for each item in doubt that was not found.
+        """Return the answers, with an error added for each item in doubt that the server turns out not to have.
 
-        It is the error that caused the doubt, so these items are sent again only if that is worth it. Items that could
-        not be looked up become doubtful.
+        Such an item gets the error of the item that caused the doubt, so it is retried only if that error is retried.
+        An item that could not be looked up is also marked as doubtful.
         """
         doubts = _in_doubt(answers)
         if not doubts or self._connect(self._end).apis.is_local_mode:  # local mode has an error for each item
@@ -57,7 +66,8 @@ class SilenceCheck:
             found |= yield from self._objects(rest, answers) if rest[0].kind == "object" else self._references(rest)
         missing = {item: reason for item, reason in doubts.items() if not found[item]}
         if not self._sizer.look_ups_in_vain and False not in found.values():
-            # Mocks of a server make errors up, and answer no look-up. Nothing here points to a shard.
+            # No lookup has shown a missing item. The server may be a user's mock, which invents errors and does not
+            # answer lookups. So trust its results, unless the error is known to come from the storage.
             of_storage = set(filter(is_of_storage, set(missing.values())))
             missing = {item: reason for item, reason in missing.items() if reason in of_storage}
         for item in missing:
@@ -65,7 +75,11 @@ class SilenceCheck:
         return _with_errors(answers, missing)
 
     def _refused(self, answers: Sequence[Answer]) -> Steps[list[Item]]:
-        """Return the items that need no look-up: they follow a refusal of the only shard that they can be in."""
+        """Return the items that are known to have failed without a lookup.
+
+        These items come after an item whose shard rejected it, and must be in the same shard, because they have the
+        same tenant or their class has only one shard.
+        """
         is_alone: dict[tuple[str, str | None], bool] = {}
         refused: list[Item] = []
         for item, _, reason in answers:
@@ -84,7 +98,10 @@ class SilenceCheck:
         return section(definition or {}, "shardingConfig").get("actualCount") == 1
 
     def _objects(self, items: list[Item], answers: Sequence[Answer]) -> Steps[dict[Item, bool | None]]:
-        """Look objects up. Of those with one uuid, the last one without an error decides for all."""
+        """Look up objects, and map each item to True if it was found, False if not, and None if that is unknown.
+
+        If several items have the same uuid, only the last one without an error is looked up. Its result applies to all.
+        """
         if not self._may_look_up(self._connect(self._end)):
             return dict.fromkeys(items)
         last = {item.key: item for item, _, reason in answers if reason is None}
@@ -103,7 +120,10 @@ class SilenceCheck:
         return is_found
 
     def _references(self, items: list[Item]) -> Steps[dict[Item, bool | None]]:
-        """Look references up. If the server has one once, only one of several equal ones is found."""
+        """Look up references, and map each item to True if it was found, False if not, and None if that is unknown.
+
+        Equal references are counted: if the server has one copy, only one of the items is found.
+        """
         connection = self._connect(self._end)
         found: dict[Item, bool | None] = dict.fromkeys(items)
         if not self._may_look_up(connection):
@@ -122,13 +142,16 @@ class SilenceCheck:
 
 
 def _in_doubt(answers: Sequence[Answer]) -> dict[Item, str]:
-    """Return the items without an error that another item's error may stand for, each with that error."""
+    """Return the items that have no error, but may have failed along with another item.
+
+    The result maps each of these items to the error of the other item.
+    """
     errors = {item: reason for item, _, reason in answers if reason is not None}
     if not errors:
         return {}
     reasons = dict.fromkeys(errors.values())
     of_all = next((reason for reason in reasons if not (concerns_one_item(reason) or is_shard_refusal(reason))), None)
-    # The name of the class proves nothing: an alias and its class have the same shards.
+    # Don't compare class names here, because an alias and its class have different names but the same shards.
     by_tenant = {item.tenant: reason for item, reason in errors.items() if is_shard_refusal(reason)}
     last = {item.key: reason for item, _, reason in answers if item.kind == "object"}
     silent = [item for item, _, reason in answers if reason is None]
@@ -136,7 +159,7 @@ def _in_doubt(answers: Sequence[Answer]) -> dict[Item, str]:
 
 
 def _with_errors(answers: Sequence[Answer], missing: Mapping[Item, str]) -> list[Answer]:
-    """Return the answers with errors for missing items, and with advice where a full disk may be the cause."""
+    """Return the answers with the errors from `missing` filled in. Add advice to errors that a full disk may cause."""
     reasons = {reason for _, _, reason in answers if reason is not None}
     texts = {reason: with_advice(reason) if lacks_resources(reason) else reason for reason in reasons}
     corrected: list[Answer] = []

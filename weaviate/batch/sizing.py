@@ -1,4 +1,4 @@
-"""The size and the pace of requests: fixed, or adapted to how fast the server is."""
+"""Choose the size of batch requests, which is fixed or adapts to the speed of the server, and limit their rate."""
 
 from __future__ import annotations
 
@@ -16,26 +16,29 @@ if TYPE_CHECKING:
     from weaviate.connect.flow import Flow
 
 MAX_DYNAMIC_SIZE = 1000
-"""Dynamic requests have at most this many items."""
+"""The maximum number of items in a dynamically sized request, unless `batch_size` is larger."""
 
 POLL_SECONDS = 2.0
 """The time between two requests for the statistics of the nodes."""
 
 _SMOOTHING = 0.3
-_TARGET = 0.75  # of `creation_time`, so that most requests stay below it
+_TARGET = 0.75  # the fraction of `creation_time` to aim at, so that most requests stay below it
 _MIN_CHANGE = 0.1  # smaller changes are ignored, so that the size settles
 _MAX_QUEUE_SECONDS = 2.0  # a node with more work waiting gets smaller requests
 
 
 class Pacer:
-    """Spreads the requests of all blocks and workers of a batch over time. Thread-safe."""
+    """The rate limiter for `objects_per_minute`, shared by all blocks and workers of a batch. It is thread-safe."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
         self._free_at = -math.inf
 
     def reserve(self, seconds: float, now: float, longest_wait: float) -> float:
-        """Return the wait before a request that uses up so many seconds. Reserves nothing if the wait is too long."""
+        """Reserve the next time slot of length `seconds` for a request, and return how long to wait for its start.
+
+        If the wait is longer than `longest_wait`, it is still returned, but nothing is reserved.
+        """
         with self._lock:
             wait = max(0.0, self._free_at - now)
             if wait <= longest_wait:
@@ -44,13 +47,14 @@ class Pacer:
 
 
 class Sizer:
-    """The number of objects and of references in a request.
+    """Decides how many objects or references go into one request.
 
-    With `dynamic`, a request has as many items as the server stored in `creation_time` seconds lately. The size at most
-    doubles or halves at a time. Failed requests halve it, and busy nodes reduce it for objects.
+    In dynamic mode, the size follows the number of items that the server has recently stored in `creation_time`
+    seconds. It at most doubles or halves in one step. A failed request halves it, and busy nodes reduce it for objects.
 
-    `hopeless` has classes, each with a number of waits that did not help. Their objects fail without a wait until one
-    is stored: otherwise an outage would cost minutes for each request.
+    The sizer also holds the counters that all deliveries of an engine share. `hopeless` has a pair of a class name and
+    a number of backoff waits for each class whose retries were used up. Objects of that class then fail without a wait
+    until one is stored. Otherwise an outage would cost minutes for each request.
     """
 
     def __init__(self, settings: BatchSettings, pacer: Pacer | None = None) -> None:
@@ -65,26 +69,29 @@ class Sizer:
         self.pacer = pacer or Pacer()
         self.hopeless: set[tuple[str, int]] = set()
         self.splits_in_vain = Counter[str]()
-        """For each class, how often refused objects were sent again in halves since one was stored."""
+        """For each class, the number of times that rejected objects were split in halves since an object was stored."""
         self.look_ups_in_vain = 0
-        """How many items without an error of their own were not found, since the last response without a doubt."""
+        """The number of items in doubt that lookups did not find, since the last response without an item in doubt."""
         rate = settings.objects_per_minute
         self._most_objects = sys.maxsize if rate is None else math.ceil(rate / 60)
         self._resize("object", size)
 
     def most(self, kind: Kind) -> int:
-        """Return the most items that any request may have: with `objects_per_minute`, the objects of one second."""
+        """Return the hard limit for the number of items in a request.
+
+        With `objects_per_minute`, a request has at most one second's worth of objects. Otherwise there is no limit.
+        """
         return self._most_objects if kind == "object" else sys.maxsize
 
     def _resize(self, kind: Kind, size: float) -> None:
         self._sizes[kind] = min(self._max_size, self.most(kind), max(1, round(size)))
 
     def size(self, kind: Kind) -> int:
-        """Return the number of items that fill a request."""
+        """Return the current number of objects or references that fills a request."""
         return self._sizes[kind]
 
     def succeeded(self, kind: Kind, count: int, seconds: float) -> None:
-        """Adapt to a request that stored `count` items."""
+        """Adapt the dynamic size after a request that stored `count` items in `seconds`."""
         if self.mode != "dynamic" or not count:
             return
         rate = count / max(seconds, 1e-6)
@@ -93,16 +100,16 @@ class Sizer:
         self._adapt(kind)
 
     def failed(self, kind: Kind) -> None:
-        """Adapt to a request that timed out, or that the server could not handle."""
+        """Halve the dynamic size after a request that timed out, or that the server could not handle."""
         if self.mode == "dynamic":
             self._sizes[kind] = max(1, self._sizes[kind] // 2)
 
     def too_large(self, size: int) -> None:
-        """Adapt to a request that had too many bytes for the server."""
+        """Lower `max_bytes` to at most half of `size`, after a request of `size` bytes was too large."""
         self.max_bytes = max(1, min(self.max_bytes, size // 2))
 
     def rescale(self, creation_time: float) -> None:
-        """Change the time that requests aim at."""
+        """Set a new target duration for requests, and scale the dynamic sizes in proportion."""
         factor = creation_time / self._creation_time
         self._creation_time = creation_time
         if self.mode == "dynamic":
@@ -110,7 +117,7 @@ class Sizer:
                 self._resize(kind, size * factor)
 
     def busy(self, seconds: float) -> None:
-        """Adapt to the busiest node, which has work for this many seconds in its queue."""
+        """Adapt the dynamic size for objects to the load. `seconds` is the backlog in the queue of the busiest node."""
         self._load = 1.0 if seconds <= _MAX_QUEUE_SECONDS else max(0.1, _MAX_QUEUE_SECONDS / seconds)
         if "object" in self._rates:
             self._adapt("object")
@@ -126,7 +133,10 @@ class Sizer:
 
 
 def queue_seconds() -> Flow[float | None]:
-    """Return for how many seconds the busiest node has batches in its queue, or None if the server does not say."""
+    """Fetch the status of the nodes, and return how many seconds the busiest node needs to work off its batch queue.
+
+    Return None if the server does not report these statistics.
+    """
     nodes = yield from read_nodes()
     try:
         statistics = [node["batchStats"] for node in nodes or ()]

@@ -1,4 +1,4 @@
-"""The failures, the queue and the settings of a batch: the members that are the same for threads and asyncio."""
+"""The members that `Batch` and `AsyncBatch` share: access to the failures, the queue and the settings."""
 
 from __future__ import annotations
 
@@ -35,7 +35,10 @@ class BatchState(Generic[EngineT]):
         return self._blocks.engine(self._block)
 
     def _settings_for_copy(self) -> Callable[[BatchState[Any]], None]:
-        """Return a function that gives a new batch what `configure` has set, and the same limit of objects."""
+        """Return a function that copies the settings from `configure` to a new batch, as `with_options` needs.
+
+        The new batch also shares the rate limiter for `objects_per_minute` with this batch.
+        """
         settings, engine = self._blocks.configured, self._engine
         is_default = settings.creation_time == default_creation_time(engine.connection)
 
@@ -50,8 +53,9 @@ class BatchState(Generic[EngineT]):
     def failed_objects(self) -> list[FailedItem]:
         """The objects that were not stored, or may not have been.
 
-        In and after a `with` block, these are its own and those of the blocks that ran inside it. Elsewhere, of all.
-        The next outermost `with` block forgets those that you have read here, or in a `BatchError`.
+        In and after a `with` block, the list has the failures of that block and of the blocks that ran inside it. Code
+        that has opened no block sees the failures of all blocks. The next outermost `with` block discards the failures
+        that you have read here or received in a `BatchError`.
         """
         return self._blocks.results(self._block).read("object")
 
@@ -62,7 +66,7 @@ class BatchState(Generic[EngineT]):
 
     @property
     def number_errors(self) -> int:
-        """The number of failed objects and references. Counts as reading them, see `failed_objects`."""
+        """The number of failed objects and references. This marks the failures as read, as `failed_objects` does."""
         return self._blocks.results(self._block).read_number()
 
     def snapshot(self) -> BatchSnapshot:
@@ -108,12 +112,12 @@ class BatchState(Generic[EngineT]):
 
     @property
     def settings(self) -> BatchSettings:
-        """All arguments of `configure`."""
+        """The current settings of the batch, with one attribute for each argument of `configure`."""
         return self._blocks.settings(self._block)
 
     @property
     def batch_size(self) -> int | None:
-        """The number of items in a request, or None if requests are sent by hand. Can be set, as can what follows."""
+        """The number of items in a request, or None if you send requests manually. You can assign to it."""
         return self.settings.batch_size
 
     @batch_size.setter
@@ -122,7 +126,10 @@ class BatchState(Generic[EngineT]):
 
     @property
     def dynamic(self) -> bool:
-        """True if the number of items in a request adapts to the server. Has no effect if requests are sent by hand."""
+        """True if the number of items in a request adapts to the server's speed. You can assign to it.
+
+        An assignment has no effect if `batch_size` is None.
+        """
         return self.settings.dynamic
 
     @dynamic.setter
@@ -137,7 +144,7 @@ class BatchState(Generic[EngineT]):
 
     @property
     def creation_time(self) -> float:
-        """The seconds that a dynamic request may take."""
+        """The number of seconds that a request should take at most, if `dynamic` is True. You can assign to it."""
         return self.settings.creation_time
 
     @creation_time.setter
@@ -148,7 +155,7 @@ class BatchState(Generic[EngineT]):
 
     @property
     def timeout_retries(self) -> int:
-        """The number of retries after a timeout."""
+        """The number of retries after a timeout. You can assign to it."""
         return int(self.settings.timeout_retries)
 
     @timeout_retries.setter
@@ -157,7 +164,7 @@ class BatchState(Generic[EngineT]):
 
     @property
     def connection_error_retries(self) -> int:
-        """The number of retries after a connection error or a transient status."""
+        """The number of retries after a connection error or a transient status such as 503. You can assign to it."""
         return int(self.settings.connection_error_retries)
 
     @connection_error_retries.setter
@@ -166,7 +173,7 @@ class BatchState(Generic[EngineT]):
 
     @property
     def consistency_level(self) -> str | None:
-        """The consistency level of all requests."""
+        """The consistency level of all requests of the batch. You can assign to it."""
         return self.settings.consistency_level
 
     @consistency_level.setter
@@ -175,15 +182,15 @@ class BatchState(Generic[EngineT]):
 
     @property
     def recommended_num_objects(self) -> int | None:
-        """The current number of objects in a request."""
+        """The number of objects that currently fills a request, or None if `batch_size` is None."""
         return None if self.batch_size is None else self._engine.sizer.size("object")
 
     @property
     def recommended_num_references(self) -> int | None:
-        """The current number of references in a request."""
+        """The number of references that currently fills a request, or None if `batch_size` is None."""
         return None if self.batch_size is None else self._engine.sizer.size("reference")
 
 
 def default_creation_time(connection: BaseConnection) -> float:
-    """Return the seconds that a dynamic request may take, unless the program says otherwise."""
+    """Return the default for `creation_time`: a tenth of the read timeout, but at most 2 seconds."""
     return min(connection.timeouts.read / 10, 2.0)

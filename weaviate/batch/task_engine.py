@@ -18,22 +18,22 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 TURN_SECONDS = 0.005
-"""A task that adds items lets others run after this time."""
+"""A task that keeps adding items yields to the event loop after this many seconds."""
 
 POLL_SECONDS = 0.01
-"""The time between two looks at what another event loop sends."""
+"""The polling interval while waiting for requests that run in another event loop."""
 
 
 class TaskEngine(Engine):
-    """Sends the items of a batch. Each request is a task, and at most `num_workers` run at once.
+    """The batch engine for asyncio. Each request runs in its own task, and at most `num_workers` run at once.
 
-    A task that adds or flushes only waits for them, so cancelling it does not interrupt requests.
+    A user's task that adds or flushes items only waits for these tasks, so canceling it does not interrupt a request.
     """
 
     connection: AsyncConnection
 
     def reset(self) -> None:
-        """Start with an empty queue and without tasks, as a forked child does."""
+        """Start over with an empty queue and no tasks. This also runs in the child process after a fork."""
         self._tasks: dict[asyncio.Task[Result], list[Item]] = {}
         self._in_callbacks: set[asyncio.Task[Any] | None] = set()
         self._turn_ends = 0.0
@@ -41,7 +41,7 @@ class TaskEngine(Engine):
         super().reset()
 
     async def wait_for_room(self) -> None:
-        """Wait while too many items are queued. Also lets other tasks run from time to time."""
+        """Wait while too many items are queued. Also yield to the event loop from time to time."""
         if self.connection.clock() >= self._turn_ends:
             await asyncio.sleep(0)
             self._turn_ends = self.connection.clock() + TURN_SECONDS
@@ -50,14 +50,17 @@ class TaskEngine(Engine):
             self._is_crowded = False
 
     def send_full(self) -> None:
-        """Start to send full requests. Errors go to `errors`."""
+        """Start tasks if the queued items fill a request. Errors are collected in `errors`, not raised."""
         if self.queue.is_full(self.sizer):
             self._warn_if_stopped()
             self._start_tasks()
             self._is_crowded = True
 
     async def flush(self, until: float | None = None) -> int:
-        """Send everything that is queued now. Return the number of items that are left at the time `until`."""
+        """Send all items that are queued now, and wait until they are done or the deadline `until` has passed.
+
+        Return the number of items that are still queued or in flight.
+        """
         self._warn_if_stopped()
         with self._flush(in_callback=asyncio.current_task() in self._tasks) as is_done:
             await self._wait(is_done, until)
@@ -65,16 +68,16 @@ class TaskEngine(Engine):
         return counts.pending + counts.sent
 
     async def flush_after(self, error: BaseException) -> None:
-        """Send what is left for a limited time after an exception, and mark the rest as failed."""
+        """Flush for a limited time after the exception `error`, and then mark all unfinished items as failed."""
         await self.flush(self.connection.clock() + self.seconds_after(error))
         self.queue.give_up(f"the import ended with {type(error).__name__}")
 
     def seconds_after(self, error: BaseException) -> float:
-        """Return how long to go on sending after an exception. A cancelled task ends at once."""
+        """Return for how many seconds to keep sending after this exception. That is 0 for a canceled task."""
         return 0.0 if isinstance(error, (asyncio.CancelledError, GeneratorExit)) else super().seconds_after(error)
 
     async def send_all(self, kind: Kind) -> list[JsonObject]:
-        """Send all waiting items of a kind, and return the result of each."""
+        """Send all queued objects or all queued references, and return the result of each item."""
         results: list[JsonObject] = []
         while True:
             with self.queue.changed:
@@ -82,12 +85,12 @@ class TaskEngine(Engine):
             if not items:
                 return results
             result = Result()
-            with suppress(Exception):  # it is in `errors`
+            with suppress(Exception):  # `_end` adds the exception to `errors`
                 result = await self._start(items, keep_results=True)
             results += results_of(items, result)
 
     async def stop(self, until: float | None = None) -> None:
-        """Wait for requests, and cancel them at the time `until`. Their items return to the queue."""
+        """Wait for the requests in flight. Cancel them at the deadline `until`, which puts their items back."""
         self._stopped = True
         if tasks := self._others():
             left = None if until is None else max(0.0, until - self.connection.clock())
@@ -98,7 +101,7 @@ class TaskEngine(Engine):
             await asyncio.wait(tasks)
 
     async def _wait(self, done: Callable[[], bool], until: float | None = None) -> None:
-        """Wait until `done()` is true or until the time `until`."""
+        """Start tasks for queued items, and wait until `done()` is true or the deadline `until` has passed."""
         while True:
             left = None if until is None else until - self.connection.clock()
             if left is not None and left <= 0:
@@ -112,7 +115,7 @@ class TaskEngine(Engine):
                 await asyncio.sleep(POLL_SECONDS)
 
     def _others(self) -> list[asyncio.Task[Result]]:
-        """Return the requests of this event loop, except the one whose callback is running."""
+        """Return the request tasks that run in the current event loop, except the current task."""
         loop, current = asyncio.get_running_loop(), asyncio.current_task()
         return [task for task in list(self._tasks) if task.get_loop() is loop and task is not current]
 
@@ -120,7 +123,7 @@ class TaskEngine(Engine):
         """Start a task for each request that can be sent now."""
         try:
             asyncio.get_running_loop()
-        except RuntimeError:  # a setting was changed outside of the event loop: the next call sends
+        except RuntimeError:  # a setting was changed outside of the event loop, so the next call will send
             return
         for task, items in list(self._tasks.items()):
             if task.get_loop().is_closed():
@@ -154,7 +157,10 @@ class TaskEngine(Engine):
         return result
 
     def _end(self, task: asyncio.Task[Result]) -> None:
-        """Release the items of a task, which may have been cancelled before it began, and send the next ones."""
+        """Release the items of a finished task, and start the next tasks unless the task was canceled.
+
+        This is a done callback, so it also runs for a task that was canceled before it started.
+        """
         with suppress(asyncio.CancelledError), self._delivery(self._tasks.pop(task)):
             task.result()
         if not task.cancelled():

@@ -24,17 +24,20 @@ IDLE_SECONDS = 10.0
 
 
 class ThreadEngine(Engine):
-    """Sends the items of a batch. Thread-safe.
+    """The batch engine for synchronous code. This class is thread-safe.
 
-    With one worker, the threads that add and flush send, one request at a time, as in v3. With more, worker threads do.
+    With `num_workers=1`, the thread that adds or flushes items also sends them, one request at a time, as in v3. With
+    more workers, background threads send the requests.
     """
 
     connection: Connection
     _in_background = False
 
     def reset(self) -> None:
-        """Start with an empty queue and without threads, as a forked child does."""
-        self._delivering: list[int] = []  # a `threading.local` from before gevent's patch is one for all greenlets
+        """Start over with an empty queue and no threads. This also runs in the child process after a fork."""
+        # The ids of the threads that are in a delivery. This is not a `threading.local`, because all greenlets would
+        # share one that was created before gevent's monkey patch.
+        self._delivering: list[int] = []
         self._callback_lock = threading.RLock()
         self._threads: set[threading.Thread] = set()
         self._caller = Context()
@@ -42,18 +45,25 @@ class ThreadEngine(Engine):
         super().reset()
 
     def send_in_background(self) -> None:
-        """Give even one worker a thread, unless that takes a callback, vectorizer or transport out of the user's."""
+        """Use a worker thread even with `num_workers=1`, so that the caller can encode the next request meanwhile.
+
+        This has no effect if a user's callback, transport or local-mode vectorizer could then run outside the user's
+        thread.
+        """
         runs_user_code = self.connection.is_in_process or self.connection.has_user_transport
         self._in_background = not (runs_user_code or self.settings.has_own_callback)
 
     def wait_for_room(self) -> None:
-        """Wait while the worker threads have too many items to send."""
+        """Block while too many items are queued for the worker threads."""
         if self._is_crowded:
             self._is_crowded = False
             self._wait(lambda: not self.queue.is_full(self.sizer, self._ahead), None)
 
     def send_full(self) -> None:
-        """Send full requests, or let the worker threads do it. Errors go to `errors`."""
+        """Send the queued items that fill a request, in this thread or through the worker threads.
+
+        Errors are collected in `errors`, not raised.
+        """
         if not self.queue.is_full(self.sizer):
             return
         self._warn_if_stopped()
@@ -64,7 +74,10 @@ class ThreadEngine(Engine):
             self._wait(lambda: not self.queue.is_full(self.sizer), None)
 
     def flush(self, until: float | None = None) -> int:
-        """Send everything that is queued now. Return the number of items that are left at the time `until`."""
+        """Send all items that are queued now, and wait until they are done or the deadline `until` has passed.
+
+        Return the number of items that are still queued or in flight.
+        """
         self._warn_if_stopped()
         with self._flush(in_callback=self._is_delivering) as is_done:
             self._wait(is_done, until)
@@ -72,12 +85,12 @@ class ThreadEngine(Engine):
         return counts.pending + counts.sent
 
     def flush_after(self, error: BaseException) -> None:
-        """Send what is left for a limited time after an exception, and mark the rest as failed."""
+        """Flush for a limited time after the exception `error`, and then mark all unfinished items as failed."""
         self.flush(self.connection.clock() + self.seconds_after(error))
         self.queue.give_up(f"the import ended with {type(error).__name__}")
 
     def send_all(self, kind: Kind) -> list[JsonObject]:
-        """Send all waiting items of a kind in this thread, and return the result of each."""
+        """Send all queued objects or all queued references in this thread, and return the result of each item."""
         results: list[JsonObject] = []
         while True:
             with self.queue.changed:
@@ -87,7 +100,7 @@ class ThreadEngine(Engine):
             results += results_of(items, self._deliver(items, None, keep_results=True))
 
     def stop(self, until: float | None = None) -> None:
-        """End the worker threads once they have nothing to send."""
+        """Tell the worker threads to exit once they have nothing to send, and wait for them until `until`."""
         with self.queue.changed:
             self._stopped = True
             threads = [thread for thread in self._threads if thread is not threading.current_thread()]
@@ -99,13 +112,16 @@ class ThreadEngine(Engine):
                     break
 
     def end(self, seconds: float) -> int:
-        """End at the end of the process, after at most `seconds`. Returns the number of failures to report."""
+        """Flush at interpreter exit for at most `seconds`, and stop the worker threads.
+
+        Return the number of failed items that the program has not been told about.
+        """
         number = super().end(seconds)
         self.stop(self.connection.clock() + min(seconds, JOIN_SECONDS))
         return number
 
     def _send_rest(self, seconds: float) -> None:
-        self.settings = replace(self.settings, num_workers=1)  # no threads start at the end of the process
+        self.settings = replace(self.settings, num_workers=1)  # new threads can't start at interpreter exit
         self._in_background = False
         self.start()
         if self.settings.mode != "manual" and self.queue.snapshot().pending:
@@ -114,16 +130,19 @@ class ThreadEngine(Engine):
 
     @property
     def _has_workers(self) -> bool:
-        """True if worker threads send what this thread adds. Callbacks send themselves."""
+        """True if worker threads send the items that the current thread adds. A callback sends its items itself."""
         return (self.settings.num_workers > 1 or self._in_background) and not self._is_delivering
 
     @property
     def _is_delivering(self) -> bool:
-        """True if this thread is inside of a delivery. Callbacks may use the batch."""
+        """True if the current thread is in a delivery, which is the case when a callback uses the batch."""
         return threading.get_ident() in self._delivering
 
     def _wait(self, done: Callable[[], bool], until: float | None) -> None:
-        """Wait until `done()` is true or until the time `until`. Without worker threads, this thread sends."""
+        """Wait until `done()` is true or the deadline `until` has passed.
+
+        If there are no worker threads, the current thread sends the queued items while it waits.
+        """
         changed = self.queue.changed
         threaded = self._has_workers
         if threaded:
@@ -143,9 +162,10 @@ class ThreadEngine(Engine):
             self._deliver(items, until)
 
     def _deliver(self, items: list[Item], until: float | None = None, *, keep_results: bool = False) -> Result:
-        """Send items that were taken from the queue, and report the result."""
+        """Send items that were taken from the queue, call the callback, and return the result."""
         result, thread = Result(), threading.get_ident()
-        self._delivering += [thread]  # Ctrl-C could follow a call of `append`
+        # This is not `append`, because Python can raise KeyboardInterrupt after any call, before the `try` begins.
+        self._delivering += [thread]
         try:
             with self._delivery(items):
                 result = self.connection.drive(self._steps(items, until, keep_results=keep_results))
@@ -157,14 +177,15 @@ class ThreadEngine(Engine):
         return result
 
     def _start_threads(self) -> None:
-        """Start the worker threads that are missing, and wake up the others."""
+        """Start worker threads until there are `num_workers`, and wake up the existing workers."""
         with self.queue.changed:
             self._stopped = False
-            # Workers outlive blocks, so each request takes the span of the caller who last had something sent.
+            # Workers outlive blocks, so each request uses the tracing span of the last caller that triggered a send.
             self._caller = copy_context() if self._in_background else self.connection.trace_context()
             self.queue.changed.notify_all()
             missing = self.settings.num_workers - len(self._threads)
-        # Under gevent, a start lets other greenlets run. They would hang at a lock from before its patch.
+        # Start threads without holding the lock. Under gevent, starting a thread lets other greenlets run, and they
+        # would deadlock on a lock that was created before the monkey patch.
         for _ in range(missing):
             counted = threading.Event()
             try:
@@ -178,7 +199,7 @@ class ThreadEngine(Engine):
         with changed:
             counted.set()
             if len(self._threads) >= self.settings.num_workers:
-                return  # another caller has started one meanwhile
+                return  # another caller has started a worker in the meantime
             self._threads.add(threading.current_thread())
         while True:
             with changed:
