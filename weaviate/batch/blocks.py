@@ -34,7 +34,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from weaviate.batch.engine import Engine, calling_back
 from weaviate.batch.failures import Failure, Report
-from weaviate.batch.queue import Results
+from weaviate.batch.queue import CallerResults
 
 if TYPE_CHECKING:
     from collections.abc import Generator, Iterable
@@ -62,7 +62,7 @@ class Block:
 
 
 @dataclass(slots=True, eq=False)
-class _Choice:
+class _NextBlockSettings:
     """Settings that a thread or task has set outside of a block, and that apply to its next block."""
 
     blocks: weakref.ref[Any]
@@ -75,7 +75,7 @@ class _Choice:
 _entered: ContextVar[tuple[Block, ...]] = ContextVar("weaviate_batch_blocks", default=())
 """The open blocks of this context, and the most recent block of each batch. A new asyncio task inherits them."""
 
-_chosen: ContextVar[_Choice | None] = ContextVar("weaviate_batch_settings", default=None)
+_next_block_settings: ContextVar[_NextBlockSettings | None] = ContextVar("weaviate_batch_settings", default=None)
 _only_for_block = ContextVar("weaviate_batch_call", default=False)
 _instances: weakref.WeakSet[Blocks[Any]] = weakref.WeakSet()
 
@@ -91,7 +91,7 @@ class Blocks(Generic[EngineT]):
 
     def __init__(self, shared: EngineT) -> None:
         self._shared = shared
-        self._self = weakref.ref(self)
+        self._weak_self = weakref.ref(self)
         self._lock = threading.RLock()
         self._open: dict[Block, EngineT] = {}
         self._first: Block | None = None  # the open block that has the shared engine
@@ -118,7 +118,8 @@ class Blocks(Generic[EngineT]):
         self._first = self._first if self._first in self._open else None
         self._history = Report()
         for block in self._in_context():
-            block.report, block.earlier = Report(), 0
+            block.report = Report()
+            block.earlier = 0
 
     # The block of a call
 
@@ -130,7 +131,7 @@ class Blocks(Generic[EngineT]):
         if not self.have_overlapped:
             return self._shared
         with self._lock:
-            block = self._known(bound) or self._guessed()
+            block = self._known_block(bound) or self._fallback_block()
             return self._shared if block is None else self._open[block]
 
     def engine_for_adding(self, bound: Block | None) -> EngineT:
@@ -159,7 +160,7 @@ class Blocks(Generic[EngineT]):
         flushes the unowned engines.
         """
         with self._lock:
-            block = self._known(bound) or (self._guessed() if len(self._open) == 1 else None)
+            block = self._known_block(bound) or (self._fallback_block() if len(self._open) == 1 else None)
             if block is None or self._open[block] is not engine:
                 self._unowned.add(engine)
 
@@ -175,7 +176,7 @@ class Blocks(Generic[EngineT]):
         For a caller in a block, these are the unowned engines. For a caller without a block, all other engines count.
         """
         with self._lock:
-            return self._to_wait_for(self._unowned if self._known(bound) else self._engines(), bound)
+            return self._to_wait_for(self._unowned if self._known_block(bound) else self._engines(), bound)
 
     def is_in_block(self, engine: EngineT) -> bool:
         """Return True if an open block uses this engine, and will therefore report its failures when it ends."""
@@ -194,9 +195,9 @@ class Blocks(Generic[EngineT]):
 
     def _in_context(self) -> list[Block]:
         """Return the blocks of this batch in the current context, the most recent first."""
-        return [block for block in reversed(_entered.get()) if block.blocks is self._self]
+        return [block for block in reversed(_entered.get()) if block.blocks is self._weak_self]
 
-    def _own(self) -> Block | None:
+    def _own_block(self) -> Block | None:
         """Return the open block that the current thread or task has opened, or whose callback is running, or None."""
         if (called := calling_back.get()) is not None:
             for block, engine in self._open.items():
@@ -205,14 +206,14 @@ class Blocks(Generic[EngineT]):
         caller = _caller()
         return next((block for block in self._in_context() if block.levels and block.owner() is caller), None)
 
-    def _known(self, bound: Block | None) -> Block | None:
+    def _known_block(self, bound: Block | None) -> Block | None:
         """Return the caller's own open block, or else an open block that is bound or inherited, or else None."""
         candidates = self._in_context()
         if candidates and bound in {None, candidates[0]} and candidates[0].levels and calling_back.get() is None:
             return candidates[0]
-        return self._own() or next((block for block in (bound, *candidates) if block in self._open), None)
+        return self._own_block() or next((block for block in (bound, *candidates) if block in self._open), None)
 
-    def _guessed(self) -> Block | None:
+    def _fallback_block(self) -> Block | None:
         """Return the block for a caller that has none: the only open block, or else the one with the shared engine."""
         return next(iter(self._open)) if len(self._open) == 1 else self._first
 
@@ -221,8 +222,9 @@ class Blocks(Generic[EngineT]):
     def settings(self, bound: Block | None) -> BatchSettings:
         """Return the settings of the caller's open block. Outside of a block, return the settings of its next block."""
         with self._lock:
-            block, choice = self._known(bound), _chosen.get()
-            if self.have_overlapped and choice and choice.blocks is self._self and not self._own():
+            block = self._known_block(bound)
+            choice = _next_block_settings.get()
+            if self.have_overlapped and choice and choice.blocks is self._weak_self and not self._own_block():
                 is_inherited = block is None and choice.after is self.configured and _is_running_task(choice.owner())
                 if is_inherited or choice.owner() is _caller():
                     return choice.settings
@@ -234,7 +236,7 @@ class Blocks(Generic[EngineT]):
         Return None if only other callers have open blocks, because these blocks keep their settings.
         """
         with self._lock:
-            return self.engine(bound) if self._own() or not self._open else None
+            return self.engine(bound) if self._own_block() or not self._open else None
 
     def configure(self, settings: BatchSettings, bound: Block | None) -> EngineT | None:
         """Set the settings of the caller's open block, or of its next block.
@@ -243,14 +245,19 @@ class Blocks(Generic[EngineT]):
         open.
         """
         with self._lock:
-            caller, engine, is_inside = _caller(), self.configurable(bound), self._own() is not None
+            caller = _caller()
+            engine = self.configurable(bound)
+            is_inside = self._own_block() is not None
             self._latest = settings
             if not _only_for_block.get() or caller is threading.main_thread():
-                self.configured, self._offered = settings, None
+                self.configured = settings
+                self._offered = None
             elif not (self.have_overlapped or is_inside):
                 self._offered = settings
-            choice = _Choice(self._self, weakref.ref(caller), settings, self.configured, is_deferred=engine is None)
-            _chosen.set(None if is_inside else choice)
+            choice = _NextBlockSettings(
+                self._weak_self, weakref.ref(caller), settings, self.configured, is_deferred=engine is None
+            )
+            _next_block_settings.set(None if is_inside else choice)
             if engine is None:
                 self.have_overlapped = True
             else:
@@ -260,17 +267,19 @@ class Blocks(Generic[EngineT]):
     def change(self, bound: Block | None, **changes: Any) -> EngineT:
         """Change individual settings of the caller's engine, and return that engine."""
         with self._lock:
-            engine, self._latest = self.engine(bound), replace(self.settings(bound), **changes)
+            engine = self.engine(bound)
+            self._latest = replace(self.settings(bound), **changes)
             engine.settings = replace(engine.settings, **changes)
             if choice := self._own_choice():
                 choice.settings = self._latest
-            if self._known(bound) is None or _caller() is threading.main_thread():
-                self.configured, self._offered = replace(self._offered or self.configured, **changes), None
+            if self._known_block(bound) is None or _caller() is threading.main_thread():
+                self.configured = replace(self._offered or self.configured, **changes)
+                self._offered = None
             return engine
 
-    def _own_choice(self) -> _Choice | None:
-        choice = _chosen.get()
-        return choice if choice and choice.blocks is self._self and choice.owner() is _caller() else None
+    def _own_choice(self) -> _NextBlockSettings | None:
+        choice = _next_block_settings.get()
+        return choice if choice and choice.blocks is self._weak_self and choice.owner() is _caller() else None
 
     def _defaults(self) -> BatchSettings:
         return (self._offered or self.configured) if self.have_overlapped else self._latest
@@ -284,7 +293,7 @@ class Blocks(Generic[EngineT]):
             self._offered = None
         # In a thread pool, the next block of this thread belongs to another request, which must not get these settings.
         if isinstance(caller, threading.Thread) or choice.settings is self.configured:
-            _chosen.set(None)
+            _next_block_settings.set(None)
         return self.configured if caller is threading.main_thread() and not self._open else choice.settings
 
     # The start and the end of a block
@@ -295,20 +304,23 @@ class Blocks(Generic[EngineT]):
         If the caller already has an open block, the statement becomes a nested level of that block.
         """
         with self._lock:
-            block = self._own() or self._begin(frame, bound)
+            block = self._own_block() or self._begin(frame, bound)
             block.levels.append((frame, self._open[block].queue.last_failure))
             return block
 
     def _begin(self, frame: object, bound: Block | None) -> Block:
         self.have_overlapped = self.have_overlapped or bool(self._open)
-        caller, outer = _caller(), self._known(bound) or self._last_of_main
-        settings, earlier = self._take_settings(caller, bound), self._earlier(caller, frame).unread()
-        block = Block(self._self, weakref.ref(caller), earlier, len(earlier.failures), outer, [])
+        caller = _caller()
+        outer = self._known_block(bound) or self._last_of_main
+        settings = self._take_settings(caller, bound)
+        earlier = self._earlier_failures(caller, frame).unread()
+        block = Block(self._weak_self, weakref.ref(caller), earlier, len(earlier.failures), outer, [])
         if self._open:
             engine = self._shared.with_settings(settings)
         else:
-            engine, self._first = self._shared, block
-            self._keep(engine.forget_finished())
+            engine = self._shared
+            self._first = block
+            self._add_to_history(engine.forget_finished())
             self._history = self._history.unread()
             for last in filter(None, (self._last_of_main, *self._in_context())):
                 last.is_outdated = True
@@ -317,12 +329,13 @@ class Blocks(Generic[EngineT]):
             self._last_of_main = block
         engine.queue.expect_again(earlier.failures)
         self._open[block] = engine
-        self._remember(block)
+        self._put_in_context(block)
         return block
 
-    def _earlier(self, caller: object, frame: object) -> Report:
+    def _earlier_failures(self, caller: object, frame: object) -> Report:
         """Return the failures from before a new block that its caller is allowed to see."""
-        last, is_main = next(iter(self._in_context()), None), caller is threading.main_thread()
+        last = next(iter(self._in_context()), None)
+        is_main = caller is threading.main_thread()
         outside = Report(self._shared.queue.failures())
         if not self._open and (is_main or (last and last.is_outdated and not self.have_overlapped)):
             return self._history + outside
@@ -331,7 +344,7 @@ class Blocks(Generic[EngineT]):
         is_same = last and last.owner() is caller and (last.frame is frame or not _is_worker_thread(caller))
         return last.report if last and is_same else Report()
 
-    def _keep(self, report: Report) -> None:
+    def _add_to_history(self, report: Report) -> None:
         """Add a report to the history that callers without a block see.
 
         Once blocks have overlapped, the history is trimmed. A web service never reads it, so it would grow without
@@ -340,10 +353,11 @@ class Blocks(Generic[EngineT]):
         is_growing = self.have_overlapped and report.failures
         self._history = (self._history.trimmed() if is_growing else self._history) + report
 
-    def _remember(self, block: Block) -> None:
+    def _put_in_context(self, block: Block) -> None:
         """Make a block the most recent one in the current context, and drop the ended blocks of this batch from it."""
         others = (each for each in _entered.get() if each is not block and each.blocks() is not None)
-        _entered.set((*(each for each in others if each.levels or each.blocks is not self._self), block))
+        kept = [each for each in others if each.levels or each.blocks is not self._weak_self]
+        _entered.set((*kept, block))
 
     def resume(self, frame: object, bound: Block | None) -> Block:
         """Return the block that the `with` statement in `frame` is about to end, and make the caller its owner.
@@ -353,12 +367,12 @@ class Blocks(Generic[EngineT]):
         with self._lock:
             if not self._open:
                 raise RuntimeError("no `with` block of this batch is open")
-            known = self._known(bound)
+            known = self._known_block(bound)
             found = (each for each in (known, *self._open) if each and each.levels[-1][0] is frame)
             block = next(found, known or next(reversed(self._open)))
-            if block is not self._own():
+            if block is not self._own_block():
                 block.owner = weakref.ref(_caller())
-                self._remember(block)
+                self._put_in_context(block)
             return block
 
     def leave(self, block: Block) -> tuple[tuple[Failure, ...], tuple[Failure, ...]]:
@@ -367,13 +381,15 @@ class Blocks(Generic[EngineT]):
         Return two tuples: the failures of this statement, and the failures of items that belong to no block.
         """
         with self._lock:
-            engine, (frame, last_failure) = self._open[block], block.levels.pop()
+            engine = self._open[block]
+            frame, last_failure = block.levels.pop()
             if block.levels:
                 return engine.queue.failures(after=last_failure), ()
             del self._open[block]
             if not engine.queue.is_empty:
                 self._unowned.add(engine)
-            self._keep(report := engine.queue.take_report())
+            report = engine.queue.take_report()
+            self._add_to_history(report)
             block.report += report
             own = Report(block.report.failures[block.earlier :], block.report.counts)
             if block.outer is not None and block.outer in self._open:
@@ -385,19 +401,20 @@ class Blocks(Generic[EngineT]):
             if block is self._first:
                 self._first = None
                 engine.switch_to(self._defaults())
-            return own.failures, self._collect() if self._unowned else ()
+            unowned = self._release_unowned() if self._unowned else ()
+            return own.failures, unowned
 
-    def _collect(self) -> tuple[Failure, ...]:
+    def _release_unowned(self) -> tuple[Failure, ...]:
         """Release the unowned engines that have sent all items. Return their failures, unless a block reports them."""
         done = [engine for engine in self._unowned if engine.queue.is_empty]
         self._unowned.difference_update(done)
         report = sum((engine.queue.take_report() for engine in done if not self.is_in_block(engine)), Report())
-        self._keep(report)
+        self._add_to_history(report)
         return report.failures
 
     # Results
 
-    def results(self, bound: Block | None) -> Results:
+    def results(self, bound: Block | None) -> CallerResults:
         """Return the failures and counts of the caller's open block, or of its most recent block.
 
         A caller that has no block sees the results of all blocks.
@@ -405,12 +422,14 @@ class Blocks(Generic[EngineT]):
         with self._lock:
             caller = _caller()
             inherited = (each for each in self._in_context() if each.levels or each.owner() is caller)
-            block = self._own() or next((each for each in (bound, *inherited) if each and not each.is_outdated), None)
-            if block is None and caller is not threading.main_thread():
-                block = self._guessed()
+            block = self._own_block()
             if block is None:
-                return Results(self._history, [engine.queue for engine in self._engines()])
-            return Results(block.report, [self._open[block].queue] if block in self._open else [])
+                block = next((each for each in (bound, *inherited) if each and not each.is_outdated), None)
+            if block is None and caller is not threading.main_thread():
+                block = self._fallback_block()
+            if block is None:
+                return CallerResults(self._history, [engine.queue for engine in self._engines()])
+            return CallerResults(block.report, [self._open[block].queue] if block in self._open else [])
 
 
 @contextmanager

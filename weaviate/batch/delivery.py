@@ -165,7 +165,7 @@ class Delivery:
         while chunks:
             chunk = chunks.pop()
             yield from self._pace(chunk)
-            chunk.items = _still_sent(chunk.items)
+            chunk.items = _in_flight(chunk.items)
             following: list[Chunk] = []
             lost: SendError | None = None
             started = self._connection.clock()
@@ -176,20 +176,22 @@ class Delivery:
                     following = yield from self._send(chunk)
             except WeaviateBaseError as error:
                 # The error may also come from the login, or from a lookup. References then stay doubtful.
-                if (lost := _passing(error)) is None:
+                lost = _transient_error(error)
+                if lost is None:
                     self._give_up(chunk, error)
             if lost is not None:
                 following = yield from self._retry(chunk, lost, self._connection.clock() - started)
             for next_chunk in following:
-                for item in next_chunk.items if next_chunk.check_at is None else ():
-                    item.attempts += 1
+                if next_chunk.check_at is None:
+                    for item in next_chunk.items:
+                        item.attempts += 1
             chunks += following
         return self._result
 
     def _prepare(self, chunk: Chunk) -> Steps[None]:
         """Make the lookups that are needed before a chunk is sent, and remove the items that must not be sent."""
         if chunk.check_at is not None:
-            yield from self._check(chunk, chunk.check_at)
+            yield from self._check_late_writes(chunk, chunk.check_at)
         if chunk.items and chunk.items[0].kind == "reference":
             yield from self._drop_references(chunk)
         elif unclear := with_single_rows(chunk.items):
@@ -206,14 +208,14 @@ class Delivery:
             request = batch_request(chunk.items, self._settings.consistency_level, as_message=as_message)
             response = yield from connection.steps(respond(request), batch_size=len(chunk.items))
         except ResponseCannotBeDecodedException as error:  # the response exceeds `max_response_bytes`
-            _doubt(chunk.items)
+            _mark_doubtful(chunk.items)
             return self._split(chunk, error)
         except WeaviateBaseError as error:
             if as_message and isinstance(error, WeaviateConnectionError):
                 chunk.fallback = chunk.fallback.after(apis, error)
             raise
         except BaseException:
-            _doubt(chunk.items)
+            _mark_doubtful(chunk.items)
             raise
         if as_message and needs_rest(response, len(chunk.items)):
             return (yield from self._send_by_rest(chunk, response))
@@ -248,10 +250,12 @@ class Delivery:
         """Resend a chunk over REST after the gRPC API rejected it as a whole. REST returns a result for each item."""
         chunk.fallback = Fallback(response)
         if may_have_stored(response):
-            _doubt(chunk.items)
+            _mark_doubtful(chunk.items)
         if chunk.items[0].kind == "reference":
             yield from self._drop_references(chunk)
-        return (yield from self._send(chunk)) if chunk.items else []
+        if not chunk.items:
+            return []
+        return (yield from self._send(chunk))
 
     def _read(self, chunk: Chunk, response: Response) -> Steps[list[Chunk]]:
         """Record the result of each item in a successful response, and return the chunks that must be sent next.
@@ -260,7 +264,7 @@ class Delivery:
         """
         if not self._read_all and all_stored(chunk.items, response):
             self._retries.refund(1)
-            self._sizer.look_ups_in_vain = 0
+            self._sizer.missed_lookups = 0
             return self._mark_stored(chunk.items)
         results = item_results(response, chunk.items)
         unclear = [item for item, result in zip(chunk.items, results, strict=True) if result is None]
@@ -272,14 +276,15 @@ class Delivery:
         silence = SilenceCheck(self._limited_connection, self._end_of_look_ups(), self._settings, self._sizer)
         answers = yield from silence.corrected(answers)
         following = self._mark_stored([item for item, _, reason in answers if reason is None])
-        _doubt([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
+        _mark_doubtful([item for item, _, reason in answers if reason is not None and is_after_storing(reason)])
         rejected = rejected_items(answers)
         halved = {item: rejected.pop(item) for item in self._rejections.refused_together(rejected)}
         unloaded = yield from unloaded_classes(self._connection, rejected)
         again = self._rejections.worth_repeating(rejected, chunk.rejections, unloaded)
         final = [answer for answer in answers if answer[0] not in again and answer[0] not in halved]
         if halved:
-            following += replace(chunk, items=[*halved], rejections=chunk.rejections + 1).parts((len(halved) + 1) // 2)
+            to_split = replace(chunk, items=[*halved], rejections=chunk.rejections + 1)
+            following += to_split.parts((len(halved) + 1) // 2)
         for item, _, reason in final:
             if reason is not None:
                 self._queue.mark_failed(
@@ -290,7 +295,7 @@ class Delivery:
             self._result.by_item |= {item.sequence: result for item, result, _ in answers}
         if final:
             self._result.lists.append([result for _, result, _ in final if result])
-        _doubt(unclear)
+        _mark_doubtful(unclear)
         if again:
             following += yield from self._send_again(chunk, again)
         if unclear:
@@ -304,7 +309,8 @@ class Delivery:
         `again` maps each item to the number of backoff waits that its error allows. 0 means a retry without a wait.
         """
         chunk = replace(chunk, items=list(again), rejections=chunk.rejections + 1)
-        retry, waits = self._connection.retry_policy.settings, max(again.values())
+        retry = self._connection.retry_policy.settings
+        waits = max(again.values())
         if retry is None or not waits:
             return [chunk]
         self._rejections.waits += 1
@@ -326,7 +332,7 @@ class Delivery:
         threatened = self._queue.late.threatened(items, self._connection.clock())
         self._queue.mark_stored([item for item in items if item not in threatened] if threatened else items)
         self._rejections.saw_stored(items)
-        _doubt(threatened)
+        _mark_doubtful(threatened)
         return [Chunk(list(threatened), check_at=max(threatened.values()))] if threatened else []
 
     def _pause(self, seconds: float) -> Steps[bool]:
@@ -345,7 +351,8 @@ class Delivery:
 
     def _pace(self, chunk: Chunk) -> Steps[None]:
         """Wait until the rate limit `objects_per_minute` allows this chunk to be sent."""
-        rate, objects = self._settings.objects_per_minute, _still_sent(chunk.items)
+        rate = self._settings.objects_per_minute
+        objects = _in_flight(chunk.items)
         if rate is not None and objects and objects[0].kind == "object":
             wait = self._sizer.pacer.reserve(60 * len(objects) / rate, self._connection.clock(), self._seconds_left())
             if wait:
@@ -358,7 +365,7 @@ class Delivery:
         `seconds` is how long the request ran before its connection was lost.
         """
         if may_be_stored(error):
-            _doubt(chunk.items)
+            _mark_doubtful(chunk.items)
         was_slow = isinstance(error, WeaviateTimeoutError)
         if isinstance(error, WeaviateConnectionError) and not was_slow:
             was_slow = error.sent and seconds >= _SLOW_SECONDS
@@ -374,15 +381,15 @@ class Delivery:
             return []
         if not (yield from self._pause(wait)):
             return []
-        yield from self._outlast_restart(chunk, error)
+        yield from self._wait_for_restart(chunk, error)
         if was_slow and chunk.items and chunk.items[0].kind == "object":
-            yield from self._look_up(_still_sent(chunk.items))
+            yield from self._look_up(_in_flight(chunk.items))
         return [chunk]
 
     def _late_seconds(self) -> float:
         return 0.0 if self._retries.settings is None else _LATE_WAITS * self._retries.settings.base
 
-    def _check(self, chunk: Chunk, at: float) -> Steps[None]:
+    def _check_late_writes(self, chunk: Chunk, at: float) -> Steps[None]:
         """Wait until the time `at`, when no late write is expected any more, and look up the items of the chunk.
 
         Items that the server still has are marked as stored. Items that a late write has overwritten stay in the chunk,
@@ -390,27 +397,34 @@ class Delivery:
         """
         yield from self._pause(max(0.0, at - self._connection.clock()))
         if chunk.items[0].kind == "object":
-            yield from self._look_up(_still_sent(chunk.items))
+            yield from self._look_up(_in_flight(chunk.items))
         else:
-            yield from self._look_up_references(_still_sent(chunk.items), may_be_doubled=True)
-        chunk.items, chunk.check_at = _still_sent(chunk.items), None
+            yield from self._look_up_references(_in_flight(chunk.items), may_be_doubled=True)
+        chunk.items = _in_flight(chunk.items)
+        chunk.check_at = None
 
-    def _outlast_restart(self, chunk: Chunk, error: SendError) -> Steps[None]:
+    def _wait_for_restart(self, chunk: Chunk, error: SendError) -> Steps[None]:
         """Before the last retry, wait for the server to come back if it is down.
 
         This applies only if the program uses the default number of retries.
         """
         if isinstance(error, WeaviateTimeoutError):
-            used, allowed = chunk.timeouts, self._settings.timeout_retries
+            used = chunk.timeouts
+            allowed = self._settings.timeout_retries
         else:
-            used, allowed = chunk.connection_errors, self._settings.connection_error_retries
-        if not (self._patience and used == allowed and isinstance(allowed, DefaultRetries) and may_be_restart(error)):
+            used = chunk.connection_errors
+            allowed = self._settings.connection_error_retries
+        is_last_default_retry = used == allowed and isinstance(allowed, DefaultRetries)
+        if not (self._patience and is_last_default_retry and may_be_restart(error)):
             return
-        while _still_sent(chunk.items):
-            if not (yield from self._limited_connection(self._until).steps(self._patience.is_down())):
+        while _in_flight(chunk.items):
+            is_down = yield from self._limited_connection(self._until).steps(self._patience.is_down())
+            if not is_down:
                 return
             if not chunk.saw_restart:  # reset the retries only once, because the chunk may be what crashes the server
-                chunk.timeouts, chunk.connection_errors, chunk.saw_restart = 0, 0, True
+                chunk.timeouts = 0
+                chunk.connection_errors = 0
+                chunk.saw_restart = True
             if not (yield from self._pause(PROBE_SECONDS)):
                 chunk.items = []  # `_pause` has put them back into the queue
 
@@ -428,7 +442,9 @@ class Delivery:
         if wait is None and not exhausted:
             extend_message(error, self._retries.budget_note())
         # A failed gRPC message falls back to the REST API once, even if retries are disabled.
-        return 0.0 if exhausted and number == 1 and outcome is chunk.fallback.failure else wait
+        if exhausted and number == 1 and outcome is chunk.fallback.failure:
+            return 0.0
+        return wait
 
     def _split(self, chunk: Chunk, error: SendError) -> list[Chunk]:
         """Split a chunk that was too large into two halves by bytes. A chunk with a single item fails instead."""
@@ -437,7 +453,8 @@ class Delivery:
             return []
         total = sum(len(item.payload) for item in chunk.items)
         self._sizer.too_large(total)
-        size, middle = 0, 0
+        size = 0
+        middle = 0
         while middle < len(chunk.items) - 1 and size < total / 2:
             size += len(chunk.items[middle].payload)
             middle += 1
@@ -446,7 +463,7 @@ class Delivery:
     def _give_up(self, chunk: Chunk, error: WeaviateBaseError) -> None:
         """Mark the items of a chunk as failed, and record the error so that the user's next call raises it."""
         # If the block has already given up on the items, the error would be raised in an unrelated later block.
-        if _still_sent(chunk.items):
+        if _in_flight(chunk.items):
             self._result.errors.append(error)
         self._queue.mark_failed(chunk.items, str(error), getattr(error, "status_code", None))
 
@@ -482,17 +499,17 @@ class Delivery:
         doubtful = [item for item in chunk.items if item.doubtful]
         yield from self._look_up_references(doubtful)
         now = self._connection.clock()
-        late = self._queue.late.threatened(_still_sent(doubtful), now)
+        late = self._queue.late.threatened(_in_flight(doubtful), now)
         held = max(late.values(), default=now) - self._late_seconds() - now
         # A late write may still store the missing references, so wait and look them up again.
         if held > 0 and (yield from self._pause(held)):
-            yield from self._look_up_references(_still_sent(doubtful))
-        for item in _still_sent(doubtful):
+            yield from self._look_up_references(_in_flight(doubtful))
+        for item in _in_flight(doubtful):
             item.doubtful = item in late
-        for item in _still_sent(chunk.items):
+        for item in _in_flight(chunk.items):
             if missing := self._queue.missing_end(item):
                 self._queue.mark_failed([item], f"not sent, because {missing} was not stored")
-        chunk.items = _still_sent(chunk.items)
+        chunk.items = _in_flight(chunk.items)
 
     def _look_up_references(self, items: list[Item], *, may_be_doubled: bool = False) -> Steps[None]:
         """Look up references, and mark the ones that the server has as stored.
@@ -523,18 +540,18 @@ class Delivery:
         return self._connection.with_options(timeouts=timeouts, retry=NO_RETRIES)
 
 
-def _still_sent(items: Sequence[Item]) -> list[Item]:
+def _in_flight(items: Sequence[Item]) -> list[Item]:
     """Return the items that are still in flight: they have no result, and were not given up or put back."""
     return [item for item in items if item.state is SENT]
 
 
-def _doubt(items: Iterable[Item]) -> None:
+def _mark_doubtful(items: Iterable[Item]) -> None:
     """Mark items as doubtful: the server may or may not have stored them."""
     for item in items:
         item.doubtful = True
 
 
-def _passing(error: WeaviateBaseError) -> SendError | None:
+def _transient_error(error: WeaviateBaseError) -> SendError | None:
     """Return the error if it is transient, so that a retry may help. Otherwise return None."""
     if isinstance(error, ClassNotLoadedError):
         return error

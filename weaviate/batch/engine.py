@@ -74,7 +74,7 @@ class Engine:
         self.queue = ItemQueue()
         self.errors: list[Exception] = []
         self._pacer = Pacer()
-        self._patience = self._patience_of_a_block()
+        self._patience = self._new_block_patience()
         self._flushing = 0
         self._printed = 0
         self._stopped = False
@@ -96,7 +96,7 @@ class Engine:
         """Make this engine wait for a restarting server even if it has not received any response yet, as imports do."""
         self._patience = Patience(self.connection, "the import")
 
-    def _patience_of_a_block(self) -> Patience:
+    def _new_block_patience(self) -> Patience:
         """Return the restart policy for a `with` block, which waits only after the block's first response.
 
         A block may be part of a web request, which should fail fast if the server is already down.
@@ -119,8 +119,8 @@ class Engine:
         self.sizer = Sizer(settings, self._pacer)
         self.retries = self.connection.retry_policy
         if retry := self.retries.settings:
-            each = settings.timeout_retries + settings.connection_error_retries
-            budget = max(retry.budget, settings.num_workers * each)
+            retries_per_worker = settings.timeout_retries + settings.connection_error_retries
+            budget = max(retry.budget, settings.num_workers * retries_per_worker)
             self.retries = self.retries.with_settings(replace(retry, base=4 * retry.base, budget=budget))
 
     def switch_to(self, settings: BatchSettings) -> None:
@@ -136,12 +136,13 @@ class Engine:
         That is not the case with a user's callback or in manual mode. Callbacks and `create_objects` need a result for
         each item, and a gRPC reply lists only errors.
         """
-        is_quiet = not self.settings.has_own_callback and self.settings.batch_size is not None
-        return is_quiet and self.connection.apis.has_messages
+        needs_results = self.settings.has_own_callback or self.settings.batch_size is None
+        return not needs_results and self.connection.apis.has_messages
 
     def forget_finished(self) -> Report:
         """Reset the counts, failures and restart policy for a new block. Return the previous counts and failures."""
-        self._printed, self._patience = 0, self._patience_of_a_block()
+        self._patience = self._new_block_patience()
+        self._printed = 0
         return self.queue.forget_finished()
 
     def start(self) -> None:

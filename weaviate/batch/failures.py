@@ -64,11 +64,11 @@ class Report:
 
     def read_number(self) -> int:
         """Return the number of failures, and mark them as read. Only the first call iterates over all failures."""
-        withdrawn = sum(each.is_withdrawn for each in self._refusals_after_reading)
+        withdrawn = sum(each.is_withdrawn for each in self._withdrawable_after_reading)
         return len(self.failures) - withdrawn + sum(each.number for each in self.unlisted)
 
     @cached_property
-    def _refusals_after_reading(self) -> list[Failure]:
+    def _withdrawable_after_reading(self) -> list[Failure]:
         """Mark all failures as read, and return the ones that can still be withdrawn."""
         self.read_unlisted()
         read(self.failures)
@@ -98,7 +98,8 @@ class Report:
         numbers = Counter(each.is_read for each in failures if not each.is_withdrawn)
         for each in self.unlisted:
             numbers[each.is_read] += each.number
-        gone, unlisted = set(failures), tuple(_Unlisted(number, is_read) for is_read, number in numbers.items())
+        gone = set(failures)
+        unlisted = tuple(_Unlisted(number, is_read) for is_read, number in numbers.items())
         return Report(tuple(each for each in self.failures if each not in gone), self.counts, unlisted)
 
 
@@ -125,7 +126,8 @@ def report_failures(own: Sequence[Failure], unowned: Sequence[Failure], settings
     items that belong to no block. These are only counted in the warning, because they may contain another user's data.
     """
     candidates = unowned if settings.raise_on_error or settings.has_own_callback else (*own, *unowned)
-    if new := [each for each in candidates if not (each.is_read or each.is_warned_of or each.is_called_back)]:
+    new = [each for each in candidates if not (each.is_read or each.is_warned_of or each.is_called_back)]
+    if new:
         for failure in new:
             failure.is_warned_of = True
         warnings.warn(

@@ -77,7 +77,10 @@ def encode_object(
     is_plain = values.find(_RESULT_KEY) < 0  # `in` is slower, because it first tries to convert to an int
     if vector is None and tenant is None and not as_message:
         return b"".join((_class_part(class_name), values, b',"id":"', uuid.encode(), b'"}')), is_plain
-    has_single_row = vector is not None and _is_named(vector) and _has_single_row(vector := without_twin(vector))
+    has_single_row = False
+    if vector is not None and _is_named(vector):
+        vector = without_twin(vector)
+        has_single_row = _has_single_row(vector)
     vectors = _message_vectors(vector) if as_message and not has_single_row else None
     if vectors is not None:
         return _object_message(values, class_name, uuid, vectors, tenant), is_plain
@@ -107,7 +110,8 @@ def fit_single_rows(items: Sequence[Item]) -> Flow[None]:
     names: dict[str, set[str]] = {}
     for item in items:
         if item.class_name not in names:
-            names[item.class_name] = multi_vector_names((yield from visible_class(item.class_name)))
+            definition = yield from visible_class(item.class_name)
+            names[item.class_name] = multi_vector_names(definition)
         if multi_vectors := names[item.class_name]:
             item.payload = encode_json(with_rows(item.json, multi_vectors), "item")
 
@@ -151,7 +155,8 @@ def _object_frame(class_name: str, tenant: str | None) -> tuple[bytes, bytes, by
     The three parts come before the uuid, before the properties, and before the property values.
     """
     shard = encode("BatchObject", {"collection": class_name, "tenant": tenant})
-    uuid, properties = encoded_key("BatchObject", "uuid") + varint(36), encoded_key("BatchObject", "properties")
+    uuid = encoded_key("BatchObject", "uuid") + varint(36)
+    properties = encoded_key("BatchObject", "properties")
     return uuid, shard + properties, encoded_key("BatchObjectProperties", "nonRefProperties")
 
 
@@ -185,7 +190,8 @@ def _reference_frame(class_name: str, property_name: str, to_class: str | None) 
 
     The JSON is built as a string, because beacons contain no characters that need escaping.
     """
-    source, beacon = reference_source(_ANY_UUID, class_name, property_name), beacon_of(_ANY_UUID, to_class)
+    source = reference_source(_ANY_UUID, class_name, property_name)
+    beacon = beacon_of(_ANY_UUID, to_class)
     start, middle, _ = f'{{"from":"{source}","to":"{beacon}'.split(_ANY_UUID)
     return start.encode(), middle.encode()
 
@@ -263,7 +269,9 @@ def _message_vectors(vector: VectorInput | None) -> list[bytes] | None:
         packed = _packed_vector(vector)
         return None if packed is None else [encoded_key("BatchObject", "vectorBytes"), varint(len(packed)), packed]
     named = [{"name": name, "vectorBytes": _packed_vector(value)} for name, value in vector.items()]
-    return [encode("BatchObject", {"vectors": named})] if named and all(all(each.values()) for each in named) else None
+    if named and all(all(each.values()) for each in named):
+        return [encode("BatchObject", {"vectors": named})]
+    return None
 
 
 def _is_named(vector: VectorInput) -> TypeIs[Mapping[str, Vector]]:
@@ -339,7 +347,8 @@ class State(Enum):
 
 
 # These two are used several times per item, and in Python 3.11 an enum attribute is much slower than a global.
-SENT, STORED = State.SENT, State.STORED
+SENT = State.SENT
+STORED = State.STORED
 
 
 @dataclass(slots=True, eq=False)

@@ -45,7 +45,7 @@ Answer: TypeAlias = tuple["Item", "JsonObject", str | None]
 
 _STORED = b'"result":{"status":"SUCCESS"}'
 
-_MOST_SPLITS_IN_VAIN = 32
+_MAX_FAILED_SPLITS = 32
 """The maximum number of splits of rejected objects that store nothing.
 
 After that, the provider is assumed to reject every text, as it does if the name of the model is wrong.
@@ -79,7 +79,9 @@ def item_results(response: Response, items: Sequence[Item]) -> list[JsonObject |
         answer = None
     if answer == []:
         return [{} for _ in items]
-    results = [result if is_object(result) else None for result in answer[: len(items)]] if is_list(answer) else []
+    results: list[JsonObject | None] = []
+    if is_list(answer):
+        results = [result if is_object(result) else None for result in answer[: len(items)]]
     return results + [None] * (len(items) - len(results))
 
 
@@ -108,7 +110,9 @@ class Rejections:
     """
 
     def __init__(self, sizer: Sizer, conf: WeaviateErrorRetryConf | None, *, may_wait: bool) -> None:
-        self._sizer, self._conf, self._may_wait = sizer, conf, may_wait
+        self._sizer = sizer
+        self._conf = conf
+        self._may_wait = may_wait
         self.waits = 0
 
     def worth_repeating(
@@ -123,11 +127,16 @@ class Rejections:
         again: dict[Item, int] = {}
         for item, reason in rejected.items():
             is_excluded = _is_excluded(reason, conf)
-            is_early = item.class_name in unloaded and may_lack_alias(reason)
-            waits = 0 if is_excluded or not self._may_wait else LONG_WAITS if is_early else waits_for(reason)
+            is_node_starting = item.class_name in unloaded and may_lack_alias(reason)
+            if is_excluded or not self._may_wait:
+                waits = 0
+            elif is_node_starting:
+                waits = LONG_WAITS
+            else:
+                waits = waits_for(reason)
             if waits and self.waits >= waits:
-                self._sizer.hopeless.add((item.class_name, waits))
-            if waits and (item.class_name, waits) not in self._sizer.hopeless:
+                self._sizer.exhausted_waits.add((item.class_name, waits))
+            if waits and (item.class_name, waits) not in self._sizer.exhausted_waits:
                 again[item] = waits
             elif earlier_rejections < _retries_for(reason, conf) and not is_excluded:
                 again[item] = 0
@@ -139,21 +148,23 @@ class Rejections:
         If a vectorizer's provider rejects one text, the server fails all objects of its group with the same error.
         Splitting them repeatedly isolates the bad object.
         """
-        conf, in_vain = self._conf, self._sizer.splits_in_vain
+        conf = self._conf
+        failed_splits = self._sizer.failed_splits
         shared = {reason for reason, count in Counter(rejected.values()).items() if count > 1}
         reasons = {reason for reason in shared if is_refused_for_content(reason) and not _is_excluded(reason, conf)}
         items = [item for item, reason in rejected.items() if reason in reasons]
-        in_vain.update({item.class_name for item in items})
-        return [item for item in items if in_vain[item.class_name] <= _MOST_SPLITS_IN_VAIN]
+        failed_splits.update({item.class_name for item in items})
+        return [item for item in items if failed_splits[item.class_name] <= _MAX_FAILED_SPLITS]
 
     def saw_stored(self, items: Sequence[Item]) -> None:
         """Reset the limits for backoff waits and splits for the classes of these items, which were just stored."""
         if items:
             self.waits = 0
-        for name in {item.class_name for item in items} if self._sizer.splits_in_vain else ():
-            self._sizer.splits_in_vain.pop(name, None)
-        if hopeless := self._sizer.hopeless:
-            hopeless -= {(item.class_name, waits) for item in items for waits in (SHORT_WAITS, LONG_WAITS)}
+        if self._sizer.failed_splits:
+            for name in {item.class_name for item in items}:
+                self._sizer.failed_splits.pop(name, None)
+        if exhausted_waits := self._sizer.exhausted_waits:
+            exhausted_waits -= {(item.class_name, waits) for item in items for waits in (SHORT_WAITS, LONG_WAITS)}
 
 
 def rejected_items(answers: Sequence[Answer]) -> dict[Item, str]:
@@ -200,7 +211,7 @@ LOOKUPS_AT_ONCE = 4
 """The number of objects that are looked up at the same time after an unclear outcome."""
 
 
-class Reference(NamedTuple):
+class ReferenceKey(NamedTuple):
     """The identity of a cross-reference: its source object, its property name, and the class and uuid of its target."""
 
     source: Source
@@ -266,22 +277,23 @@ def has_object(connection: BaseConnection, item: Item, consistency_level: str | 
 
 def count_references(
     connection: BaseConnection, items: list[Item], consistency_level: str | None
-) -> Steps[Counter[Reference]]:
+) -> Steps[Counter[ReferenceKey]]:
     """Fetch the source objects of these references, and return how many copies of each reference the server has.
 
     The server stores references in a list, so the same reference can occur several times.
     """
     sources = {_source(item): item for item in items}
     look_ups = [connection.steps(_properties(item, consistency_level)) for item in sources.values()]
-    found = dict(zip(sources, (yield Together(look_ups, LOOKUPS_AT_ONCE)), strict=True))
+    properties = yield Together(look_ups, LOOKUPS_AT_ONCE)
+    found = dict(zip(sources, properties, strict=True))
     references = map(reference_of, items)
     return Counter({each: _count(found[each.source].get(each.name), each.target) for each in references})
 
 
-def reference_of(item: Item) -> Reference:
+def reference_of(item: Item) -> ReferenceKey:
     """Return a hashable key for a reference item. Equal references have the same key."""
     name = cast("str", item.json["from"]).rpartition("/")[2]
-    return Reference(_source(item), property_name_of(name), item.target or (None, ""))
+    return ReferenceKey(_source(item), property_name_of(name), item.target or (None, ""))
 
 
 def _source(reference: Item) -> Source:

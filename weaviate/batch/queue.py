@@ -134,7 +134,8 @@ class ItemQueue:
         with self._lock:
             if failure := self.refused.get(key):
                 failure.is_withdrawn = True
-                self._failed.pop(next((n for n, each in reversed(self._failed.items()) if each is failure), 0), None)
+                number = next((n for n, each in reversed(self._failed.items()) if each is failure), 0)
+                self._failed.pop(number, None)
                 for each_key in failure.keys:
                     self.refused.pop(each_key, None)
 
@@ -151,7 +152,8 @@ class ItemQueue:
         if self._last_indexed != self.last_sequence:
             with self._lock:
                 if len(self._by_uuid) > 2 * len(self._unfinished):
-                    self._by_uuid, self._last_indexed = {}, 0
+                    self._by_uuid = {}
+                    self._last_indexed = 0
                 new = list(
                     takewhile(lambda item: item.sequence > self._last_indexed, reversed(self._unfinished.values()))
                 )
@@ -174,7 +176,8 @@ class ItemQueue:
         """Return True if the queued items fill `chunks` requests, by count or by bytes. Always False in manual mode."""
         if sizer.mode == "manual":
             return False
-        objects, references = len(self._waiting["object"]), len(self._waiting["reference"])
+        objects = len(self._waiting["object"])
+        references = len(self._waiting["reference"])
         if sizer.mode == "fixed":
             if objects + references >= chunks * sizer.size("object"):
                 return True
@@ -196,17 +199,21 @@ class ItemQueue:
         """Return the kind of items to send next, or None if nothing should be sent now."""
         if self.is_abandoned:
             return None
-        objects, references = self._waiting["object"], self._waiting["reference"]
+        objects = self._waiting["object"]
+        references = self._waiting["reference"]
         full = flush or self.is_full(sizer)
-        objects_are_sent = any(
+        objects_in_flight = any(
             item.kind == "object" and item.state is SENT for chunk in self._chunks.values() for item in chunk
         )
         references_are_due = full and (len(references) >= sizer.size("reference") or not objects)
         if references and references_are_due:
             has_earlier_objects = objects and objects[0].sequence < references[0].sequence
-            return "object" if has_earlier_objects else None if objects_are_sent else "reference"
+            if has_earlier_objects:
+                return "object"
+            return None if objects_in_flight else "reference"
         fill_a_request = len(objects) >= sizer.size("object") or self._waiting_bytes["object"] >= sizer.max_bytes
-        return "object" if objects and (flush or fill_a_request or (full and not objects_are_sent)) else None
+        objects_are_due = flush or fill_a_request or (full and not objects_in_flight)
+        return "object" if objects and objects_are_due else None
 
     def take_locked(self, kind: Kind, max_items: int, max_bytes: int, *, ordered: bool = True) -> list[Item]:
         """Take the oldest queued items of one kind, and mark them as in flight.
@@ -216,7 +223,8 @@ class ItemQueue:
         that refers to an object in flight. With `ordered=True`, it ends before a reference that was added after a
         queued object.
         """
-        waiting, objects = self._waiting[kind], self._waiting["object"]
+        waiting = self._waiting[kind]
+        objects = self._waiting["object"]
         end = objects[0].sequence if ordered and kind == "reference" and objects else self.last_sequence + 1
         sent = self._objects_sent if kind == "object" else {}
         taken: list[Item] = []
@@ -436,7 +444,9 @@ class ItemQueue:
     def failures(self, after: int = 0) -> tuple[Failure, ...]:
         """Return the failures whose serial number is above `after`, which is an earlier value of `last_failure`."""
         with self._lock:
-            return tuple(each for n, each in self._failed.items() if n > after) if after else (*self._failed.values(),)
+            if not after:
+                return (*self._failed.values(),)
+            return tuple(each for number, each in self._failed.items() if number > after)
 
     def snapshot(self) -> BatchSnapshot:
         """Return the number of items in each state, all taken at the same moment."""
@@ -453,7 +463,7 @@ class ItemQueue:
             )
 
 
-class Results(NamedTuple):
+class CallerResults(NamedTuple):
     """The failures and counts that a caller sees: the report of ended blocks, plus the queues that are in use."""
 
     ended: Report

@@ -28,7 +28,7 @@ if TYPE_CHECKING:
     from weaviate.connect.connection import BaseConnection
     from weaviate.connect.flow import Steps
 
-MOST_LOOK_UPS_IN_VAIN = 1000
+MAX_MISSED_LOOKUPS = 1000
 """The number of lookups that may find nothing, after which items in doubt are reported as unknown without a lookup.
 
 Without this limit, a full disk would cause a request for every row.
@@ -59,13 +59,17 @@ class SilenceCheck:
         """
         doubts = _in_doubt(answers)
         if not doubts or self._connect(self._end).apis.is_local_mode:  # local mode has an error for each item
-            self._sizer.look_ups_in_vain = 0
+            self._sizer.missed_lookups = 0
             return _with_errors(answers, {})
-        found: dict[Item, bool | None] = dict.fromkeys((yield from self._refused(answers)), False)
+        rejected = yield from self._rejected_by_shard(answers)
+        found: dict[Item, bool | None] = dict.fromkeys(rejected, False)
         if rest := [item for item in doubts if item not in found]:
-            found |= yield from self._objects(rest, answers) if rest[0].kind == "object" else self._references(rest)
+            if rest[0].kind == "object":
+                found |= yield from self._look_up_objects(rest, answers)
+            else:
+                found |= yield from self._look_up_references(rest)
         missing = {item: reason for item, reason in doubts.items() if not found[item]}
-        if not self._sizer.look_ups_in_vain and False not in found.values():
+        if not self._sizer.missed_lookups and False not in found.values():
             # No lookup has shown a missing item. The server may be a user's mock, which invents errors and does not
             # answer lookups. So trust its results, unless the error is known to come from the storage.
             of_storage = set(filter(is_of_storage, set(missing.values())))
@@ -74,7 +78,7 @@ class SilenceCheck:
             item.doubtful = item.doubtful or found[item] is None
         return _with_errors(answers, missing)
 
-    def _refused(self, answers: Sequence[Answer]) -> Steps[list[Item]]:
+    def _rejected_by_shard(self, answers: Sequence[Answer]) -> Steps[list[Item]]:
         """Return the items that are known to have failed without a lookup.
 
         These items come after an item whose shard rejected it, and must be in the same shard, because they have the
@@ -97,7 +101,7 @@ class SilenceCheck:
             return False
         return section(definition or {}, "shardingConfig").get("actualCount") == 1
 
-    def _objects(self, items: list[Item], answers: Sequence[Answer]) -> Steps[dict[Item, bool | None]]:
+    def _look_up_objects(self, items: list[Item], answers: Sequence[Answer]) -> Steps[dict[Item, bool | None]]:
         """Look up objects, and map each item to True if it was found, False if not, and None if that is unknown.
 
         If several items have the same uuid, only the last one without an error is looked up. Its result applies to all.
@@ -106,20 +110,20 @@ class SilenceCheck:
             return dict.fromkeys(items)
         last = {item.key: item for item, _, reason in answers if reason is None}
         keys = list(dict.fromkeys(item.key for item in items))
-        found = yield Together([self._object(last[key]) for key in keys], LOOKUPS_AT_ONCE)
+        found = yield Together([self._look_up_object(last[key]) for key in keys], LOOKUPS_AT_ONCE)
         by_key = dict(zip(keys, found, strict=True))
         return {item: by_key[item.key] for item in items}
 
-    def _object(self, item: Item) -> Steps[bool | None]:
+    def _look_up_object(self, item: Item) -> Steps[bool | None]:
         connection = self._connect(self._end)
         if not self._may_look_up(connection):
             return None
         is_found = yield from has_object(connection, item, self._level)
         self._has_failed |= is_found is None
-        self._sizer.look_ups_in_vain += is_found is False
+        self._sizer.missed_lookups += is_found is False
         return is_found
 
-    def _references(self, items: list[Item]) -> Steps[dict[Item, bool | None]]:
+    def _look_up_references(self, items: list[Item]) -> Steps[dict[Item, bool | None]]:
         """Look up references, and map each item to True if it was found, False if not, and None if that is unknown.
 
         Equal references are counted: if the server has one copy, only one of the items is found.
@@ -133,11 +137,11 @@ class SilenceCheck:
             for item in items:
                 found[item] = left[reference_of(item)] > 0
                 left[reference_of(item)] -= 1
-        self._sizer.look_ups_in_vain += sum(is_found is False for is_found in found.values())
+        self._sizer.missed_lookups += sum(is_found is False for is_found in found.values())
         return found
 
     def _may_look_up(self, connection: BaseConnection) -> bool:
-        is_worth_it = self._sizer.look_ups_in_vain < MOST_LOOK_UPS_IN_VAIN and not self._has_failed
+        is_worth_it = self._sizer.missed_lookups < MAX_MISSED_LOOKUPS and not self._has_failed
         return is_worth_it and connection.clock() < self._end
 
 
@@ -150,12 +154,16 @@ def _in_doubt(answers: Sequence[Answer]) -> dict[Item, str]:
     if not errors:
         return {}
     reasons = dict.fromkeys(errors.values())
-    of_all = next((reason for reason in reasons if not (concerns_one_item(reason) or is_shard_refusal(reason))), None)
+    common_error = next(
+        (reason for reason in reasons if not (concerns_one_item(reason) or is_shard_refusal(reason))), None
+    )
     # Don't compare class names here, because an alias and its class have different names but the same shards.
     by_tenant = {item.tenant: reason for item, reason in errors.items() if is_shard_refusal(reason)}
     last = {item.key: reason for item, _, reason in answers if item.kind == "object"}
     silent = [item for item, _, reason in answers if reason is None]
-    return {item: cause for item in silent if (cause := by_tenant.get(item.tenant) or of_all or last.get(item.key))}
+    return {
+        item: cause for item in silent if (cause := by_tenant.get(item.tenant) or common_error or last.get(item.key))
+    }
 
 
 def _with_errors(answers: Sequence[Answer], missing: Mapping[Item, str]) -> list[Answer]:

@@ -52,9 +52,9 @@ class Sizer:
     In dynamic mode, the size follows the number of items that the server has recently stored in `creation_time`
     seconds. It at most doubles or halves in one step. A failed request halves it, and busy nodes reduce it for objects.
 
-    The sizer also holds the counters that all deliveries of an engine share. `hopeless` has a pair of a class name and
-    a number of backoff waits for each class whose retries were used up. Objects of that class then fail without a wait
-    until one is stored. Otherwise an outage would cost minutes for each request.
+    The sizer also holds the counters that all deliveries of an engine share. `exhausted_waits` has a pair of a class
+    name and a number of backoff waits for each class whose retries were used up. Objects of that class then fail
+    without a wait until one is stored. Otherwise an outage would cost minutes for each request.
     """
 
     def __init__(self, settings: BatchSettings, pacer: Pacer | None = None) -> None:
@@ -67,10 +67,10 @@ class Sizer:
         self._rates: dict[Kind, float] = {}
         self._load = 1.0
         self.pacer = pacer or Pacer()
-        self.hopeless: set[tuple[str, int]] = set()
-        self.splits_in_vain = Counter[str]()
+        self.exhausted_waits: set[tuple[str, int]] = set()
+        self.failed_splits = Counter[str]()
         """For each class, the number of times that rejected objects were split in halves since an object was stored."""
-        self.look_ups_in_vain = 0
+        self.missed_lookups = 0
         """The number of items in doubt that lookups did not find, since the last response without an item in doubt."""
         rate = settings.objects_per_minute
         self._most_objects = sys.maxsize if rate is None else math.ceil(rate / 60)

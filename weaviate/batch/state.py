@@ -39,7 +39,8 @@ class BatchState(Generic[EngineT]):
 
         The new batch also shares the rate limiter for `objects_per_minute` with this batch.
         """
-        settings, engine = self._blocks.configured, self._engine
+        settings = self._blocks.configured
+        engine = self._engine
         is_default = settings.creation_time == default_creation_time(engine.connection)
 
         def apply(batch: BatchState[Any]) -> None:

@@ -92,7 +92,7 @@ class TaskEngine(Engine):
     async def stop(self, until: float | None = None) -> None:
         """Wait for the requests in flight. Cancel them at the deadline `until`, which puts their items back."""
         self._stopped = True
-        if tasks := self._others():
+        if tasks := self._other_tasks():
             left = None if until is None else max(0.0, until - self.connection.clock())
             if left != 0:
                 await asyncio.wait(tasks, timeout=left)
@@ -109,14 +109,15 @@ class TaskEngine(Engine):
             self._start_tasks()
             if done():
                 return
-            if tasks := self._others():
+            if tasks := self._other_tasks():
                 await asyncio.wait(tasks, timeout=left, return_when=asyncio.FIRST_COMPLETED)
             else:
                 await asyncio.sleep(POLL_SECONDS)
 
-    def _others(self) -> list[asyncio.Task[Result]]:
+    def _other_tasks(self) -> list[asyncio.Task[Result]]:
         """Return the request tasks that run in the current event loop, except the current task."""
-        loop, current = asyncio.get_running_loop(), asyncio.current_task()
+        loop = asyncio.get_running_loop()
+        current = asyncio.current_task()
         return [task for task in list(self._tasks) if task.get_loop() is loop and task is not current]
 
     def _start_tasks(self) -> None:

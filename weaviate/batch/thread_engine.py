@@ -106,7 +106,8 @@ class ThreadEngine(Engine):
             threads = [thread for thread in self._threads if thread is not threading.current_thread()]
             self.queue.changed.notify_all()
         for thread in threads:
-            for seconds in short_waits(None if until is None else max(0.0, until - self.connection.clock())):
+            left = None if until is None else max(0.0, until - self.connection.clock())
+            for seconds in short_waits(left):
                 thread.join(seconds)
                 if not thread.is_alive():
                     break
@@ -163,7 +164,8 @@ class ThreadEngine(Engine):
 
     def _deliver(self, items: list[Item], until: float | None = None, *, keep_results: bool = False) -> Result:
         """Send items that were taken from the queue, call the callback, and return the result."""
-        result, thread = Result(), threading.get_ident()
+        result = Result()
+        thread = threading.get_ident()
         # This is not `append`, because Python can raise KeyboardInterrupt after any call, before the `try` begins.
         self._delivering += [thread]
         try:
