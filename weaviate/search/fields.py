@@ -128,7 +128,7 @@ class SelectedField:
 
 
 Field = SelectedField
-"""The name under which `weaviate._query` imports `SelectedField`."""
+"""An alias of `SelectedField`, which `weaviate._query` and `weaviate.gateway` import."""
 
 
 def select(fields: Iterable[SelectedField], type_name: str, value_of: Callable[[SelectedField], Any]) -> JsonObject:
