@@ -1,7 +1,8 @@
 """Values and rules without I/O: arguments, class definitions, objects and uuids.
 
-This file itself notices that weaviate-client was installed into the same folder. The package's own `__init__.py` can't,
-because it is overwritten then. Every other module may be too, so none is imported here.
+On import, this file checks whether weaviate-client was installed over this package. The check can't be in
+`weaviate/__init__.py`, because that file is overwritten in this case. Other modules may be overwritten too, so this
+file imports none of them.
 """
 
 # ruff: noqa: PTH110, PTH118, PTH120, PTH202 - pathlib takes longer to import than this package
@@ -14,7 +15,10 @@ _FOLDER = os.path.dirname(os.path.dirname(__file__))
 
 @cache
 def weaviate_client_versions() -> list[str]:
-    """Return the versions of weaviate-client in our folder, except for the stand-in, which has no files."""
+    """Return the versions of weaviate-client that are installed into the same folder as this package.
+
+    The empty replacement wheel from `weaviate.compat` is not counted.
+    """
     if __name__.startswith("weaviate_typed"):
         return []
     from pathlib import Path
@@ -24,7 +28,7 @@ def weaviate_client_versions() -> list[str]:
 
 
 def _refuse_overwritten_folder() -> None:
-    """Raise ImportError if weaviate-client has replaced files of this package. A sound folder costs one `stat`."""
+    """Raise `ImportError` if weaviate-client has overwritten files of this package. Usually this costs one `stat`."""
     # weaviate-client has this file since 3.15. We have a folder of that name, which Python prefers, so the import of
     # either package comes here.
     if not os.path.exists(os.path.join(_FOLDER, "embedded.py")):
@@ -40,14 +44,14 @@ def _refuse_overwritten_folder() -> None:
 
 
 def _has_foreign_files() -> bool:
-    """Return True if a file that both packages have is not the one that we installed."""
+    """Return True if a file that both packages install differs in size from the file of weaviate-typed."""
     ours, theirs = _installed_sizes("weaviate-typed"), _installed_sizes("weaviate-client")
     shared = (path for path in ours.keys() & theirs.keys() if os.path.exists(path))
     return any(os.path.getsize(path) != ours[path] for path in shared)
 
 
 def _installed_sizes(distribution: str) -> dict[str, int]:
-    """Return the files of a distribution next to our folder, with the sizes that the installer recorded."""
+    """Return the path and the recorded size of each file of a distribution in this package's site-packages."""
     from importlib.metadata import distributions
 
     found = distributions(name=distribution, path=[os.path.dirname(_FOLDER)])

@@ -20,7 +20,7 @@ if TYPE_CHECKING:
 
 T = TypeVar("T")
 
-# The server's grammars of names. It gives a class a capital first letter before it checks the name:
+# The server's patterns for names. The server capitalizes a class name before it checks the name:
 # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/schema/validation.go#L80-L96
 CLASS_NAME = re.compile(r"[A-Za-z_][_0-9A-Za-z]{0,254}")
 PROPERTY_NAME = re.compile(r"[A-Za-z_][_0-9A-Za-z]{0,230}")
@@ -45,7 +45,7 @@ _HOST = re.compile(r"localhost|(?=.*[A-Za-z])[A-Za-z0-9-]+(?:\.[A-Za-z0-9-]+)+")
 _VERSION = re.compile(r"v?(\d+)(?:\.(\d+)|$)")
 
 FLOAT32_MAX = 3.4028235677973362e38
-"""The largest number that is rounded to a finite 32-bit float. Servers refuse a whole batch with a larger one."""
+"""The largest number that rounds to a finite 32-bit float. A larger number makes the server reject a whole batch."""
 
 
 @overload
@@ -88,7 +88,10 @@ def count_text(count: int, noun: str = "object") -> str:
 
 
 def check_minimum(value: T, argument: str, minimum: float, expected: Any = int) -> T:
-    """Return a number, unless it is too small or not of the expected type. That may allow None."""
+    """Return `value` if it has the `expected` type and is at least `minimum`, else raise `TypeError` or `ValueError`.
+
+    None is accepted if `expected` includes None. `argument` is the name for the error message.
+    """
     if (number := check_type(value, expected, argument)) is not None and not number >= minimum:
         raise ValueError(f"{argument} must be at least {minimum}, {value} was given")
     return value
@@ -110,12 +113,15 @@ def class_name_of(value: object, argument: str = "class_name") -> str:
 
 @lru_cache(256)
 def stored_class_name(name: str) -> str:
-    """Return what `class_name_of` does for a string, in less time if it is repeated."""
+    """Return a class name with a capital first letter. This is a cached version of `class_name_of` for strings."""
     return class_name_of(name)
 
 
 def property_name_of(name: str) -> str:
-    """Return the name of a property as the server stores it: with a small first letter. Nested names stay."""
+    """Return the name of a top-level property as the server stores it, with a lowercase first letter.
+
+    Don't use this for nested properties, whose names the server does not change.
+    """
     return name[:1].lower() + name[1:]
 
 
@@ -178,7 +184,7 @@ def beacon_of(uuid: UUID, class_name: ClassName | None = None) -> str:
 
 
 def target_of(beacon: str) -> tuple[str | None, str]:
-    """Return the class of a beacon, None if it has none, and its uuid.
+    """Return the class name and the uuid in a beacon. The class name is None if the beacon has none.
 
     >>> target_of("weaviate://localhost/Article/6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11")
     ('Article', '6f1c3e8a-3c1d-4d7e-9f6a-2b8a8d5e4c11')
@@ -218,7 +224,7 @@ def _has_rows(values: list[Any]) -> bool:
 
 
 def _squeezed(values: list[Any]) -> list[Any]:
-    """Remove the axes of length 1, but leave a list."""
+    """Remove the axes of length 1 from nested lists, like `numpy.squeeze`. The result is always a list."""
     if not _has_rows(values):
         return values
     rows = [_squeezed(_as_list(row)) for row in values]
@@ -228,7 +234,10 @@ def _squeezed(values: list[Any]) -> list[Any]:
 
 
 class SingleRow(list[Any]):
-    """The numbers of a named vector of shape (1, n), which may be a multi-vector: see `_server.catalog.fit_vectors`."""
+    """The flattened numbers of a named vector that was given as an array of shape (1, n).
+
+    It may be a plain vector or a multi-vector with one row. `_server.catalog.fit_vectors` decides by the class.
+    """
 
 
 def is_single_row(vector: Any) -> bool:
@@ -238,7 +247,10 @@ def is_single_row(vector: Any) -> bool:
 
 
 def without_twin(vectors: Mapping[str, T]) -> Mapping[str, T]:
-    """Return vectors by name without the unnamed one if there is `default`. Reads return that vector in both places."""
+    """Drop the unnamed vector ("") from a dict of vectors if the dict also has a vector named `default`.
+
+    Reads return the `default` vector under both keys, so the unnamed vector is a duplicate. Warns if the two differ.
+    """
     if "" not in vectors or vectors.get(DEFAULT_VECTOR) is None:
         return vectors
     unnamed, named = (cast("Any", vectors[name]) for name in ("", DEFAULT_VECTOR))
@@ -248,7 +260,10 @@ def without_twin(vectors: Mapping[str, T]) -> Mapping[str, T]:
 
 
 def split_vectors(vector: VectorInput) -> tuple[list[Any] | None, dict[str, list[Any]] | None]:
-    """Return the pair (vector, named vectors). One of them is None, unless a dict has a vector without a name, ""."""
+    """Split a `vector` argument into the pair (unnamed vector, dict of named vectors). A missing part is None.
+
+    In a dict argument, the key "" holds the unnamed vector.
+    """
     if not isinstance(vector, Mapping):
         return get_vector(vector), None
     named = {name: get_vector(value) for name, value in without_twin(vector).items()}
@@ -332,10 +347,10 @@ def parse_version_string(ver_str: str) -> tuple[int, int]:
 
 
 def release_numbers(version: str) -> tuple[int, ...]:
-    """Return all numbers of a server's version, such as (1, 39, 0) for "1.39.0-dev". An unknown version has none."""
+    """Return a version as a tuple, such as (1, 39, 0) for "1.39.0-dev". An unknown version ("") gives ()."""
     return tuple(int(number) for number in version.partition("-")[0].split(".") if number.isdigit())
 
 
 def consistency_value(level: ConsistencyLevel | str | None) -> str | None:
-    """Return the level for the query string."""
+    """Validate a consistency level, and return it as a string such as "QUORUM". None stays None."""
     return None if level is None else ConsistencyLevel(level).value

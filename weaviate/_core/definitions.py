@@ -1,4 +1,4 @@
-"""Class definitions: their parts, with vectors in one form whether they have a name or not, and their checks."""
+"""Helpers that read, validate and transform class definitions. Named and unnamed vectors get one common form."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ if TYPE_CHECKING:
     from weaviate.types import JsonObject
 
 UNNAMED = ""
-"""The name of the vector that has none."""
+"""The key for a class's unnamed vector in dicts of vectors by name."""
 
 NAMED_VECTOR = "vectors."
-"""The start of columns with named vectors. Inside an import, the one without a name is `vectors.` alone."""
+"""The prefix of columns that hold named vectors. During an import, the unnamed vector's column is just `vectors.`."""
 
 ABOUT = "_additional"
-"""The key with the uuid and vectors in rows of a query, and with class, tenant and error in failed rows."""
+"""The key for a row's metadata: uuid and vectors in query results, and class, tenant and error in failed rows."""
 
 VECTOR_KEYS = ("vectorizer", "vectorIndexType", "vectorIndexConfig")
 
@@ -37,7 +37,7 @@ COMPUTED_SETTINGS = frozenset(
     {"actualCount", "actualVirtualCount", "desiredVirtualCount"}
     | {"bucketGeneration", "searchableBlockmax", "trackDefaultQuantization", "usingBlockMaxWAND"}
 )
-"""Settings that the server chooses."""
+"""Settings that the server computes. They are removed before a definition is used to create a class."""
 
 _PROPERTY = '{"name": "title", "dataType": ["text"]}'
 
@@ -46,7 +46,7 @@ CHOSEN_BY_THE_SERVER = frozenset({"bucketGeneration", "searchableBlockmax", "sha
 COMPRESSION = frozenset({"bq", "pq", "rq", "sq", "skipDefaultQuantization", "trackDefaultQuantization"})
 
 _ANY_INDEX = frozenset({"distance", "multivector"})
-"""The settings of a vector index that decide what it finds."""
+"""The vector index settings that affect search results, and are kept when the index type changes."""
 
 
 # Parts of a definition
@@ -82,17 +82,17 @@ def has_several_shards(definition: Mapping[str, Any]) -> bool:
 
 
 def expiry_filter(definition: Mapping[str, Any]) -> str | None:
-    """Return the date or timestamp by which queries leave out the expired objects of a class. None if they don't.
+    """Return the date property or timestamp by which queries hide a class's expired objects (`deleteOn` of its TTL).
 
-    Servers remove these objects from the finished page, so a short page may not be the last one:
-    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L616
+    Return None if queries don't hide them. Servers remove expired objects after they apply the limit, so a short page
+    may not be the last page: https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L616
     """
     settings = section(definition, "objectTtlConfig")
     return settings.get("deleteOn") if settings.get("enabled") and settings.get("filterExpiredObjects") else None
 
 
 def replication_factor(definition: Mapping[str, Any]) -> int:
-    """Return the number of copies of each object."""
+    """Return the replication factor of a class, 1 if it is not set."""
     return section(definition, "replicationConfig").get("factor") or 1
 
 
@@ -102,24 +102,24 @@ def vectorizers(definition: JsonObject) -> list[str]:
 
 
 def properties_by_name(definition: JsonObject) -> dict[str, JsonObject]:
-    """Return the properties of a class, or the nested ones of a property."""
+    """Return the properties of a class by name, or the nested properties if `definition` is a property."""
     items: list[JsonObject] = definition.get("properties") or definition.get("nestedProperties") or []
     return {item["name"]: item for item in items}
 
 
 def reference_targets(definition: JsonObject) -> dict[str, list[str]]:
-    """Return the classes that each cross-reference of a class leads to."""
+    """Return the target classes of each cross-reference property of a class, by property name."""
     types = {name: item["dataType"] for name, item in properties_by_name(definition).items()}
     return {name: targets for name, targets in types.items() if targets[0] not in PRIMITIVE_TYPES}
 
 
 def referred_classes(*definitions: JsonObject) -> set[str]:
-    """Return the classes that any cross-reference of these classes leads to."""
+    """Return the names of all classes that the cross-references of these classes point to."""
     return {name for item in definitions for names in reference_targets(item).values() for name in names}
 
 
 def names_of_hashes(definition: JsonObject) -> list[str]:
-    """Return the names of the properties that take a blob and keep its hash."""
+    """Return the names of the properties of type `blobHash`, for which the server stores only the hash of a blob."""
     return [name for name, item in properties_by_name(definition).items() if item["dataType"] == ["blobHash"]]
 
 
@@ -129,7 +129,10 @@ def without_properties(definition: JsonObject, names: Collection[str]) -> JsonOb
 
 
 def vectors_by_name(definition: JsonObject) -> dict[str, JsonObject]:
-    """Return the settings of all vectors in the form of `vectorConfig`."""
+    """Return the settings of each vector of a class, in the form of `vectorConfig`.
+
+    The unnamed vector has the key "".
+    """
     unnamed = {key: definition[key] for key in VECTOR_KEYS if definition.get(key)}
     if module := unnamed.get("vectorizer"):
         unnamed["vectorizer"] = {module: section(section(definition, "moduleConfig"), module)}
@@ -137,19 +140,25 @@ def vectors_by_name(definition: JsonObject) -> dict[str, JsonObject]:
 
 
 def is_multi_vector(vector: JsonObject) -> bool:
-    """Return True for the settings of a vector that has several rows."""
+    """Return True if the settings of a vector configure a multi-vector index."""
     return bool(section(section(vector, "vectorIndexConfig"), "multivector").get("enabled"))
 
 
 def multi_vector_names(definition: JsonObject | None) -> set[str]:
-    """Return the names of a class's multi-vectors, with "" if a search without a target uses one."""
+    """Return the names of a class's multi-vectors.
+
+    If the class's only vector is a multi-vector, the result also has "", because a search without a target uses it.
+    """
     vectors = vectors_by_name(definition or {})
     names = {name for name, vector in vectors.items() if name and is_multi_vector(vector)}
     return names | {UNNAMED} if names and len(vectors) == 1 else names
 
 
 def has_only_default_vector(definition: JsonObject | None) -> bool:
-    """Return True if the only vector of a class is named `default`, and is no multi-vector. v3 knows it as `vector`."""
+    """Return True if the only vector of a class is named `default` and is not a multi-vector.
+
+    The client presents this vector to v3 programs as the unnamed `vector`.
+    """
     vectors = vectors_by_name(definition or {})
     return vectors.keys() == {DEFAULT_VECTOR} and not is_multi_vector(vectors[DEFAULT_VECTOR])
 
@@ -178,13 +187,19 @@ def module_settings(vector: JsonObject) -> JsonObject:
 
 
 def without_named_vectors(definition: JsonObject) -> JsonObject:
-    """Return a class without its named vectors if it also has one without a name. Servers refuse to create both."""
+    """Return a class without its named vectors if it also has an unnamed vector, else return it unchanged.
+
+    Servers reject a new class that has both kinds.
+    """
     has_both = definition.get("vectorConfig") and definition.get("vectorIndexType")
     return omit(definition, "vectorConfig") if has_both else definition
 
 
 def creatable(definition: JsonObject) -> JsonObject:
-    """Return a definition that a server reported in the form that it takes for a new class."""
+    """Return a class definition that was read from a server, without the settings that a new class must not have.
+
+    Those are the settings that the server computes, and `shardingConfig` if the class has multi-tenancy.
+    """
     result: JsonObject = omit_everywhere(COMPUTED_SETTINGS, definition)
     return omit(result, "shardingConfig") if has_tenants(result) else result
 
@@ -235,7 +250,7 @@ def _checked_property(definition: object, class_name: str) -> JsonObject:
 
 
 def is_reference(definition: Mapping[str, Any]) -> bool:
-    """Return True if a property is a cross-reference: a data type of it is a class."""
+    """Return True if a property is a cross-reference, which means that its data type names a class."""
     return any(name not in PRIMITIVE_TYPES for name in definition.get("dataType") or ())
 
 
@@ -261,9 +276,10 @@ def is_contained(wanted: Mapping[str, Any], schema: Mapping[str, Any]) -> bool:
 
 
 def missing_references(classes: Sequence[JsonObject], schema: Mapping[str, Any]) -> list[JsonObject]:
-    """Return the classes whose cross-references the server's schema lacks, with these as their only properties.
+    """Return the classes that lack cross-references on the server, each with just those missing properties.
 
-    The list is empty if anything else is missing.
+    The list is empty if the server's `schema` also lacks one of the classes, or a property that is not a
+    cross-reference.
     """
     if not is_contained({"classes": [without_references(item) for item in classes]}, schema):
         return []
@@ -298,7 +314,11 @@ def merged(settings: Mapping[str, Any], changes: Mapping[str, Any]) -> JsonObjec
 
 
 def portable(definition: JsonObject, nodes: int, modules: Collection[str]) -> JsonObject:
-    """Return a definition for a server with this number of nodes and these modules."""
+    """Adapt a class definition to another server, which has this number of nodes and these modules.
+
+    Settings that the server chooses are removed, the replication factor is capped at `nodes`, and a vectorizer that is
+    not in `modules` becomes "none".
+    """
     copy = cast("JsonObject", omit_everywhere(CHOSEN_BY_THE_SERVER, definition))
     factor = min(replication_factor(definition), nodes)
     if factor > 1:
@@ -315,9 +335,10 @@ def portable(definition: JsonObject, nodes: int, modules: Collection[str]) -> Js
 
 
 def as_allowed(definition: JsonObject, refusal: JsonObject) -> JsonObject:
-    """Return a definition without the vector indexes, or without the compression, that a server does not allow.
+    """Remove from a definition the vector index type or the compression that a server rejected as not allowed.
 
-    `refusal` is the body of its error. The server then takes its default. Returns an equal one if that can't help.
+    `refusal` is the body of the server's error. The server uses its default for a removed setting. If the error has
+    another cause, the result equals `definition`.
     """
     if refusal.get("errorCode") != "CONFIG_NOT_ALLOWED":
         return definition

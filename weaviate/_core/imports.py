@@ -1,13 +1,13 @@
-"""Imports that wait for their first use: optional packages, and the public names of our own packages.
+"""Lazy imports of optional packages, and of the public names of this package's subpackages.
 
-Threads may begin them at the same moment. Python locks each module while it loads. If two threads take these locks in
-opposite order, one gets an `ImportError` or half a module. `import a.b` locks `a.b` before `a`, so two rules keep one
-order, and `tests/architecture.py` checks them:
+Several threads may start a lazy import at the same time. Python locks each module while it loads. If two threads take
+these locks in opposite order, one gets an `ImportError` or a partly initialized module. `import a.b` locks `a.b` before
+`a`, so two rules keep one order, and `tests/architecture.py` checks them:
 
 * No `__init__.py` of ours imports a module of its own folder while it loads. It uses `lazy_names`.
 * Another project's package is imported before its modules: `graphql` before `graphql.language`.
 
-A lock of our own could deadlock with the imports of the program's threads, and would not order those.
+A lock of our own could deadlock with the imports of the program's threads, and would not control their order.
 """
 
 from __future__ import annotations
@@ -26,13 +26,14 @@ if TYPE_CHECKING:
 
 
 _EXTRAS = {"gql": "gql", "openpyxl": "excel", "pyarrow": "arrow"}
-"""The extras of `pyproject.toml`, by the package that they are for."""
+"""For each optional package, the extra of `pyproject.toml` that installs it."""
 
 
 def optional_package(name: str, user: str = "this", extra: str = "") -> Any:
-    """Import a package or module that may be missing. `ImportError` says that `user` needs it, and how to install it.
+    """Import and return an optional package or module. If it is missing, raise `ImportError` with an install command.
 
-    `extra` is for packages that several extras have.
+    `user` names the feature that needs the package, for the error message. `extra` is the extra to recommend for a
+    package that is not in `_EXTRAS`.
     """
     package = name.partition(".")[0]
     try:
@@ -45,7 +46,11 @@ def optional_package(name: str, user: str = "this", extra: str = "") -> Any:
 
 
 def lazy_name(package: str, modules: Mapping[str, Sequence[str]], name: str) -> Any:
-    """Import a module of a package, or one of the names that `modules` give to the package."""
+    """Import and return the attribute `name` of a package, which is a submodule or a name defined in a submodule.
+
+    `modules` maps each submodule to the names that the package exports from it. Raises `AttributeError` for other
+    names.
+    """
     for module, names in modules.items():
         if name in names:
             value = getattr(import_module(f"{package}.{module}"), name)
@@ -57,7 +62,10 @@ def lazy_name(package: str, modules: Mapping[str, Sequence[str]], name: str) -> 
 
 
 def lazy_names(package: str, **modules: Sequence[str]) -> tuple[Callable[[str], Any], Callable[[], list[str]]]:
-    """Return `__getattr__` and `__dir__` for a package. Each keyword is a module, with the names that it gives."""
+    """Return the functions `__getattr__` and `__dir__` for a package that imports its public names lazily.
+
+    Each keyword is a submodule, and its value lists the names that the package exports from that submodule.
+    """
     return (
         lambda name: lazy_name(package, modules, name),
         lambda: sorted(set(vars(import_module(package))).union(modules, *modules.values())),
@@ -97,7 +105,7 @@ def install_as_weaviate() -> None:
 
 
 class _SharedNames:
-    """An import finder and loader that gives our submodules a second name. It makes no second module."""
+    """An import hook that makes `weaviate.x` an alias of `weaviate_typed.x`, so both names give the same module."""
 
     def find_spec(self, name: str, path: object = None, target: object = None) -> ModuleSpec | None:  # noqa: ARG002
         """Return a spec for a name below `weaviate`, if this package has such a module."""
@@ -109,13 +117,13 @@ class _SharedNames:
         return spec
 
     def create_module(self, spec: ModuleSpec) -> ModuleType:
-        """Return the module itself. Other threads could get hold of a placeholder that is exchanged later."""
+        """Return the real module. A placeholder that is replaced later could leak to other threads."""
         module = import_module(spec.loader_state.name)
         spec.loader_state = module.__spec__
         return module
 
     def exec_module(self, module: ModuleType) -> None:
-        """Give the module its own spec back, which Python has replaced by that of the second name."""
+        """Restore the module's original `__spec__`, which Python has replaced by the spec of the alias."""
         assert module.__spec__ is not None
         module.__spec__ = module.__spec__.loader_state
 

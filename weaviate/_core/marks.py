@@ -1,8 +1,11 @@
-"""The marks of a class that `schema.apply` made: as the copy for a request, and as the class behind its alias.
+"""Marks that `schema.apply` stores in the classes that it creates, so that it can recognize them later.
 
-Names prove nothing, because users also call their classes "Article_v2". An alias has no field for a mark, and the
-description of a class is the user's. So a mark is a word in `stopwords.removals`, where it has no effect. It ends with
-the name of its class, and does not count in another class that was created from the same definition.
+A copy mark says that a class is the copy for a certain migration. An alias mark says that `schema.apply` made an alias
+for the class.
+
+The class name can't serve as a mark, because users also call their classes "Article_v2". An alias has no spare field,
+and the class description belongs to the user. So a mark is a word in `stopwords.removals`, where it has no effect. A
+mark ends with the name of its class, so it is ignored in another class that was created from the same definition.
 """
 
 from __future__ import annotations
@@ -26,28 +29,28 @@ CHECKPOINT_UUID = "00000000-0000-4000-8000-000000000001"
 
 
 def alias_mark(alias: str, name: str) -> str:
-    """Return the mark of the class behind an alias."""
+    """Return the mark that says that `schema.apply` made `alias` for the class `name`."""
     return f"{_ALIAS}{alias}={name}"
 
 
 def copy_mark(request: str, name: str) -> str:
-    """Return the mark of the copy for the digest of a wanted class."""
+    """Return the mark that says that the class `name` is a migration's copy. `request` is the wanted class's digest."""
     return f"{_COPY}{request[:12]}={name}"
 
 
 def marks_of(definition: Mapping[str, Any]) -> list[str]:
-    """Return the marks of a class."""
+    """Return the marks that `schema.apply` stored in a class's stopword removals, if they name this class."""
     return [word for word in _removals(definition) if _is_mark(word) and word.endswith(f"={definition.get('class')}")]
 
 
 def marked_alias(definition: Mapping[str, Any]) -> str | None:
-    """Return the alias that `schema.apply` made for a class, or is about to."""
+    """Return the alias that `schema.apply` made or will make for a class, or None if the class has no alias mark."""
     marks = [word for word in marks_of(definition) if word.startswith(_ALIAS)]
     return marks[0].removeprefix(_ALIAS).partition("=")[0] if marks else None
 
 
 def with_marks(definition: JsonObject, marks: Iterable[str]) -> JsonObject:
-    """Return a class with these marks and no others."""
+    """Return a class definition whose `schema.apply` marks are replaced by `marks`."""
     words = [*(word for word in _removals(definition) if not _is_mark(word)), *marks]
     if words == _removals(definition):
         return definition
@@ -57,7 +60,7 @@ def with_marks(definition: JsonObject, marks: Iterable[str]) -> JsonObject:
 
 
 def under_alias(definition: JsonObject) -> JsonObject:
-    """Return a class as programs know it: under the alias that `schema.apply` made, if any, and without marks."""
+    """Return a class definition without marks, and renamed to its alias if `schema.apply` made one for it."""
     return with_marks(definition, ()) | {"class": marked_alias(definition) or definition["class"]}
 
 
@@ -68,7 +71,10 @@ def split_version(name: str) -> tuple[str, int]:
 
 
 def is_later_version(name: str, of: str) -> bool:
-    """Return True if `schema.apply` could have given this name to a copy of the class `of`."""
+    """Return True if `name` is `of` with a higher version suffix, such as "Article_v2" for "Article".
+
+    `schema.apply` gives such names to the copies of a class.
+    """
     (stem, number), (old_stem, old_number) = split_version(name), split_version(of)
     return stem == old_stem and number > old_number
 

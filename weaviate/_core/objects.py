@@ -1,4 +1,4 @@
-"""Stored objects: one form for their vectors, and one comparison, by the data types of their class."""
+"""Helpers for stored objects: read and convert their vectors, and compare objects by their class's data types."""
 
 from __future__ import annotations
 
@@ -50,7 +50,7 @@ def vectors_of(item: Mapping[str, Any]) -> JsonObject:
 
 
 def with_default_vector(item: JsonObject) -> JsonObject:
-    """Return an object of the REST API that has its vector `default` as `vector` too, where v3 programs read it."""
+    """Return a REST object with its vector named `default` also under the key `vector`, where v3 programs read it."""
     vector = section(item, "vectors").get(DEFAULT_VECTOR)
     return item if vector is None else item | {"vector": vector}
 
@@ -73,7 +73,7 @@ def as_row(item: JsonObject) -> JsonObject:
 
 
 def links_of(properties: JsonObject, names: Iterable[str]) -> list[tuple[str, str | None, str]]:
-    """Return the references in some properties, each as property, class and uuid."""
+    """Return the cross-references in the properties `names`, as tuples (property, target class or None, uuid)."""
     links = [(name, *target_of(each["beacon"])) for name in names for each in properties.get(name, ())]
     for _, class_name, uuid in links:
         beacon_of(uuid, class_name)  # raises for an invalid class now, when it fails only this object
@@ -88,7 +88,10 @@ class ObjectContent(NamedTuple):
 
     @classmethod
     def of(cls, item: JsonObject) -> ObjectContent:
-        """Return the content of an object in JSON. Servers drop null, and start property names in lower case."""
+        """Return the content of a REST object as the server stores it.
+
+        Null properties are dropped, and property names get a lowercase first letter.
+        """
         given = section(item, "properties").items()
         return cls({property_name_of(name): value for name, value in given if value is not None}, vectors_of(item))
 
@@ -96,8 +99,9 @@ class ObjectContent(NamedTuple):
 def differences(wanted: ObjectContent, stored: ObjectContent, definition: JsonObject) -> set[str]:
     """Return the names of the properties and vectors that writing `wanted` would change, add or remove.
 
-    Values are the same if the server stores the one as the other, which depends on their data type. Where `definition`
-    lacks it, they have to be equal. So `{}` for an unknown class finds too many differences, and never too few.
+    Values are normalized by their data type in `definition`, as the server does when it stores them. Values of an
+    unknown type must be exactly equal. So passing `{}` for an unknown class may report extra differences, but never
+    misses one.
     """
     vectors, known = wanted.vectors, vectors_by_name(definition)
     if UNNAMED in vectors and UNNAMED not in known and len(known) == 1:  # it stands for the only named vector
@@ -115,7 +119,7 @@ def _unequal_properties(wanted: JsonObject, stored: JsonObject, owner: JsonObjec
 
 
 def _is_same(wanted: Any, stored: Any, prop: JsonObject) -> bool:
-    """Compare values of a property, or items of its list."""
+    """Return True if the server would store `wanted` as `stored`. Both are values or list items of property `prop`."""
     if is_list(wanted) and is_list(stored):
         return len(wanted) == len(stored) and all(_is_same(a, b, prop) for a, b in zip(wanted, stored, strict=True))
     types: list[str] = prop.get("dataType") or ["text"]
@@ -134,7 +138,10 @@ def _is_same(wanted: Any, stored: Any, prop: JsonObject) -> bool:
 
 
 def _is_same_target(wanted: JsonObject, stored: JsonObject, classes: list[str]) -> bool:
-    """Compare references. Servers add the class to a beacon without one, and `href`."""
+    """Return True if two cross-references point to the same object.
+
+    The server adds `href`, and adds the class to a beacon that has none, so these differences are ignored.
+    """
     try:
         (name, uuid), (stored_name, stored_uuid) = target_of(wanted["beacon"]), target_of(stored["beacon"])
     except (AttributeError, KeyError, ValueError):
@@ -143,7 +150,7 @@ def _is_same_target(wanted: JsonObject, stored: JsonObject, classes: list[str]) 
 
 
 def _is_same_vector(wanted: Any, stored: Any) -> bool:
-    """Compare vectors or multi-vectors as the 32-bit floats that servers store."""
+    """Return True if two vectors or multi-vectors are equal as 32-bit floats, which is how servers store them."""
     if not (is_list(wanted) and is_list(stored)) or len(wanted) != len(stored):
         return False
     if wanted and is_list(wanted[0]):
@@ -155,7 +162,10 @@ def _is_same_vector(wanted: Any, stored: Any) -> bool:
 
 
 def stored_date(value: object) -> str | None:
-    """Return a date as the server writes it, or None. A day starts at midnight UTC; a time needs its zone."""
+    """Return a date string normalized as the server returns it, or None if `value` is not a valid date string.
+
+    A date without a time means midnight UTC. A date with a time must have a time zone.
+    """
     match = _DATE.fullmatch(value) if isinstance(value, str) else None
     if match is None:
         return None
@@ -199,16 +209,16 @@ _STORED_FORMS: Mapping[str, Callable[[Any], object]] = {
     "phoneNumber": lambda phone: (phone["input"], str(phone.get("defaultCountry") or "").upper()),
     "uuid": get_valid_uuid,
 }
-"""For each data type whose values servers change: what two values have in common that are stored alike."""
+"""A normalizer for each data type whose values the server changes. Values are the same if their normal forms are."""
 
 
 # Vectors as arrays of numpy, for `Config(vectors="numpy")`, and as parts of a table.
 
 
 def as_array(vector: Any) -> Any:
-    """Return numbers or packed 32-bit floats as a float32 array that can be changed. None stays None.
+    """Convert a list of numbers, or bytes of packed 32-bit floats, to a writable float32 array. None stays None.
 
-    A multi-vector, which is a list of either, gets two dimensions.
+    A multi-vector, which is a list of such lists or bytes, becomes an array with two dimensions.
     """
     import numpy as np
 
@@ -228,7 +238,7 @@ def with_each_vector(item: JsonObject, convert: Callable[[Any], Any]) -> JsonObj
 
 
 def with_lists(value: Any) -> Any:
-    """Return JSON that may contain arrays with lists in their place, which can be compared and encoded."""
+    """Return a JSON-like value with its numpy arrays replaced by lists, so that it can be compared and serialized."""
     if is_object(value):
         return {key: with_lists(item) for key, item in value.items()}
     if is_list(value):
@@ -237,7 +247,7 @@ def with_lists(value: Any) -> Any:
 
 
 class ColumnVector:
-    """A vector of a table: 32-bit floats, all finite."""
+    """A vector from a column of a table, held as a view of 32-bit floats that are all finite."""
 
     __slots__ = ("_floats",)
 
@@ -245,11 +255,11 @@ class ColumnVector:
         self._floats = floats
 
     def packed(self) -> bytes:
-        """Return the vector as messages have it."""
+        """Return the vector as packed 32-bit floats, the format of protobuf messages."""
         return self._floats.tobytes()
 
     def json(self) -> bytes:
-        """Return the vector as the REST API has it."""
+        """Return the vector as a JSON array, the format of the REST API."""
         import numpy as np
 
         return orjson.dumps(np.frombuffer(self._floats, "<f4"), option=orjson.OPT_SERIALIZE_NUMPY)

@@ -1,7 +1,7 @@
-"""Pickles of released versions, whose classes have moved or gained attributes since.
+"""Support for loading pickles of earlier releases, whose classes have since moved or gained attributes.
 
-A pickle has the module and name of each class, and the attributes of each object. Whoever moves a class leaves
-`former_names` behind, and whoever adds an attribute gives it a value in `upgrade_pickles`.
+A pickle has the module and name of each class, and the attributes of each object. If you move a class, add
+`former_names` to its old module. If you add an attribute, give it a value with `upgrade_pickles`.
 `tests/releases/test_pickles.py` loads the pickles of each release, and names what is missing.
 """
 
@@ -15,7 +15,10 @@ State: TypeAlias = dict[str, Any]
 
 
 def former_names(module: str, **homes: str) -> Callable[[str], Any]:
-    """Return the `__getattr__` of a module. Each keyword is a name that it had, with the module that has it now."""
+    """Return a module-level `__getattr__` that resolves names which have moved, so that old pickles still load.
+
+    Each keyword is a name that `module` used to have, and its value is the module that has the name now.
+    """
 
     def find(name: str) -> Any:
         if name not in homes:
@@ -26,9 +29,10 @@ def former_names(module: str, **homes: str) -> Callable[[str], Any]:
 
 
 def upgrade_pickles(upgrade: Callable[[State], State] = dict) -> Callable[[T], T]:
-    """Decorate a class. `upgrade` gets the attributes in a pickle of any version, and returns those of today.
+    """Return a class decorator that upgrades the attributes of old pickles when they are loaded.
 
-    The fields of a dataclass get their defaults first. If it has slots, new fields must be its last ones.
+    `upgrade` gets the attributes in a pickle of any version, and returns the attributes of the current version. The
+    missing fields of a dataclass with slots get their defaults first, so its new fields must be its last fields.
     """
 
     def set_state(self: Any, stored: State | list[Any]) -> None:

@@ -1,4 +1,4 @@
-"""Schemas in Python code, which commands name as "package.module:name"."""
+"""Loading of schemas that are defined in Python code, and given on the command line as "package.module:name"."""
 
 from __future__ import annotations
 

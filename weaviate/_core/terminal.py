@@ -1,4 +1,4 @@
-"""Terminals: output in any encoding, progress bars, and errors of commands that show no key."""
+"""Terminal helpers: output in any encoding, progress bars, and command-line errors that hide secrets."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ _VARIABLE_NAME = re.compile(r"[A-Z]{1,12}\d?(_[A-Z]{0,12}\d?)*")
 
 
 class CommandParser(argparse.ArgumentParser):
-    """A parser whose errors don't repeat the value of an option such as `--api-key`, which ends up in logs."""
+    """An argument parser that hides the values of options such as `--api-key` in its errors, which may be logged."""
 
     _given: Sequence[str] = ()
 
@@ -36,14 +36,17 @@ class CommandParser(argparse.ArgumentParser):
         super().error(self.without_secrets(message))
 
     def without_secrets(self, message: str) -> str:
-        """Return an error of this parser as it may be shown."""
+        """Return an error message with secret arguments replaced by stars, and with control characters escaped."""
         return printable(without_secrets(message, self._given))
 
 
 def without_secrets(message: str, arguments: Sequence[str], *, are_valid: bool = False) -> str:
-    """Return a message with stars in place of the arguments that may be keys.
+    """Return `message` with stars in place of the command-line arguments that may be secrets.
 
-    Without quotes, `--header Name: key` is two arguments. If they `are_valid`, the key was taken for a file name.
+    These are passwords in URLs, and the values of header options and of options such as `--api-key`.
+
+    `are_valid` means that the arguments were parsed without an error. Then only passwords in URLs and an unquoted
+    `--header Name: key` are hidden. The shell splits that header in two, and its key was taken for a file name.
     """
     words = [part for word in arguments for part in (word.split("=", 1) if word.startswith("-") else [word])]
     secrets = [found[1] for word in words if (found := _PASSWORD_IN_URL.match(word))]
@@ -59,14 +62,20 @@ def without_secrets(message: str, arguments: Sequence[str], *, are_valid: bool =
 
 
 def unset_variable(name: str) -> str:
-    """Return the error for an environment variable without a value. A key that was given as its name is not shown."""
+    """Return the error message for an environment variable that is not set.
+
+    `name` is shown only if it looks like a variable name, because the user may have passed the key itself.
+    """
     if _VARIABLE_NAME.fullmatch(name):
         return f"the environment variable {name} is not set"
     return "the environment variable is not set: give its name, such as WEAVIATE_API_KEY, and not the key itself"
 
 
 def escape_unknown_characters() -> None:
-    """Let stdout write escapes for what its encoding lacks. On Windows, redirected output has a code page."""
+    """Make stdout write backslash escapes for characters that its encoding lacks, instead of raising an error.
+
+    This matters on Windows, where redirected output uses a legacy code page.
+    """
     if getattr(sys.stdout, "errors", None) in {"strict", "surrogateescape"}:
         _reconfigure(errors="backslashreplace")
 
@@ -83,7 +92,7 @@ def _reconfigure(**settings: str) -> None:
 
 
 def is_shown(wanted: bool | None) -> bool:
-    """Return True if a progress bar is wanted. None means on terminals."""
+    """Return True if a progress bar should be shown. If `wanted` is None, it is shown when stderr is a terminal."""
     return sys.stderr.isatty() if wanted is None else wanted
 
 
@@ -91,9 +100,10 @@ def is_shown(wanted: bool | None) -> bool:
 def progress_bar(
     title: str, total: int | Callable[[], int | None] | None, *, wanted: bool | None
 ) -> Generator[Callable[[int], None]]:
-    """Show a progress bar, and yield a function that advances it. With None, only on a terminal that has `rich`.
+    """Show a progress bar on stderr, and yield a function that advances the bar by a count.
 
-    If `total` takes time to find out, it can be a function, which is only called for a progress bar that is shown.
+    If `wanted` is None, the bar is shown only on a terminal, and only if `rich` is installed. `total` can be a function
+    if it is slow to compute. That function is called only if the bar is shown.
     """
     if not is_shown(wanted):
         yield lambda _: None

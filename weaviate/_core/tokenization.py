@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 WORD, WORD_PATTERN = re.compile(r"[^\W_]+"), re.compile(r"(?:[^\W_]|[*?])+")
 OTHER_PUNCTUATION = re.compile(r"[^\x00-\x7f\w]")
 SEPARATOR, EMPTY_TOKEN = b"\xff", b"\xfe"
-"""Bytes that UTF-8 does not have."""
+"""Bytes that never occur in UTF-8. In encoded text, they separate tokens and stand for an empty token."""
 WORD_BYTES = bytes(code if code > 127 or chr(code).isalnum() else SEPARATOR[0] for code in range(256))
 DECORATED_LETTER = re.compile(r"LATIN (?:SMALL|CAPITAL) LETTER ([A-Z]) WITH .*(?:STROKE|HOOK)")
 SPELLED_OUT = {"æ": "ae", "œ": "oe", "ß": "ss", "ð": "d", "þ": "th", "\N{LATIN SMALL LETTER DOTLESS I}": "i"}
@@ -29,7 +29,10 @@ class Words(str):
 
 @dataclass(frozen=True, slots=True)
 class Analyzer:
-    """Turns the texts of a property into tokens. If it `folds`, é becomes e, unless it is in `unfolded`."""
+    """Splits the texts of a property into tokens, as the server does.
+
+    If `folds` is True, accented letters become ASCII (é becomes e), except for the letters in `unfolded`.
+    """
 
     tokenization: str
     folds: bool
@@ -43,18 +46,18 @@ class Analyzer:
         return cls(definition["tokenization"], settings.get("asciiFold", False), unfolded)
 
     def tokens(self, text: str) -> list[str]:
-        """Split a text."""
+        """Split a text into tokens."""
         return TOKENIZERS[self.tokenization](self._folded(text))
 
     def encoded(self, text: str) -> bytes:
-        """Return the tokens of a text with one or more of `SEPARATOR` between them."""
+        """Return the tokens of a text as UTF-8 bytes, with one or more `SEPARATOR` bytes between tokens."""
         if self.tokenization != "word":
             return SEPARATOR.join(map(encoded_token, self.tokens(text)))
         lowered = text.lower() if text.isascii() else OTHER_PUNCTUATION.sub(" ", lower_case(self._folded(text)))
         return lowered.encode().translate(WORD_BYTES)
 
     def patterns(self, text: str) -> list[str]:
-        """Split a text with wildcards."""
+        """Split the pattern of a `Like` filter into tokens, and keep the wildcards * and ?."""
         return PATTERN_TOKENIZERS[self.tokenization](self._folded(text))
 
     def _folded(self, text: str) -> str:
@@ -66,7 +69,7 @@ class Analyzer:
 
 
 def encoded_token(token: str) -> bytes:
-    """Return a token as `Analyzer.encoded` has it."""
+    """Return a token as UTF-8 bytes, or `EMPTY_TOKEN` for an empty token, as in `Analyzer.encoded`."""
     return token.encode() or EMPTY_TOKEN
 
 
@@ -90,7 +93,10 @@ def stopwords_of(definition: Mapping[str, Any], inverted_index: Mapping[str, Any
 
 
 def lower_case(text: str) -> str:
-    """Lower each letter by itself, as the server does. `str.lower` adds a dot to İ, and has a final form of Σ."""
+    """Lowercase a text letter by letter, as the server does.
+
+    `str.lower` differs from the server: it adds a combining dot for İ, and turns Σ at the end of a word into ς.
+    """
     return text.replace("İ", "i").replace("Σ", "\N{GREEK SMALL LETTER SIGMA}").lower()
 
 

@@ -34,7 +34,7 @@ def random_uuid() -> str:
 
 
 def random_uuid_stream() -> Iterator[str]:
-    """Yield random uuids. Writing each digit for many of them at once takes a fraction of the time."""
+    """Yield random version 4 uuids without end. They are generated 256 at a time, which is faster than one by one."""
     text = bytearray((b"-" * 36 + b" ") * _AT_ONCE)
     while True:
         content = bytearray(os.urandom(16 * _AT_ONCE))
@@ -47,7 +47,7 @@ def random_uuid_stream() -> Iterator[str]:
 
 
 def derived_uuid(value: Any, namespace: str) -> str:
-    """Return what `generate_uuid5` does, in less time."""
+    """Return the version 5 uuid of `namespace + str(value)`. This is a faster equivalent of `generate_uuid5`."""
     return _formatted(sha1(_NAMESPACE + (namespace + str(value)).encode(), usedforsecurity=False).hexdigest(), "5")
 
 
@@ -72,7 +72,7 @@ def is_uuid(value: Any) -> bool:
 
 
 def is_blank(key: Any) -> bool:
-    """Return True for what stands in for a missing key: None, an empty string, spaces, NaN, and NA of pandas."""
+    """Return True if a key counts as missing: None, an empty or whitespace string, NaN, or NA or NaT of pandas."""
     if isinstance(key, str):
         return not key.strip()
     if isinstance(key, float):
@@ -81,7 +81,7 @@ def is_blank(key: Any) -> bool:
 
 
 def read_uuid(value: Any) -> str:
-    """Return a value from a column of uuids. Raises `ValueError` if it is not a uuid."""
+    """Return a value from a uuid column as a canonical uuid. Raises `ValueError` if it is not a uuid."""
     try:
         return get_valid_uuid(value.strip() if isinstance(value, str) else value)
     except (TypeError, ValueError):
@@ -98,16 +98,16 @@ def in_both_cases(uuids: Iterable[str]) -> list[str]:
 
 
 def uuid_text(number: int) -> str:
-    """Return a number as a uuid."""
+    """Format a 128-bit integer as a uuid string."""
     text = f"{number:032x}"
     return f"{text[:8]}-{text[8:12]}-{text[12:16]}-{text[16:20]}-{text[20:]}"
 
 
 def uuid_number(text: str) -> int:
-    """Return a uuid as a number."""
+    """Parse a uuid string into a 128-bit integer."""
     return int(text.replace("-", ""), 16)
 
 
 def uuid_before(number: int) -> str:
-    """Return the cursor for a list that begins with a uuid. That for the first of all is ""."""
+    """Return the `after` cursor for a page that starts at the uuid `number`: the previous uuid, or "" for 0."""
     return uuid_text(number - 1) if number else ""
