@@ -100,10 +100,10 @@ _MODULES = {
     **dict.fromkeys(("backup", "classification", "cluster", "connect", "contextionary"), ()),
     **dict.fromkeys(("local", "rbac", "types", "util", "warnings"), ()),
 }
-"""The modules that `import weaviate` makes available, with their names in `__all__`.
+"""The submodules that `import weaviate` makes available, each with the names from `__all__` that it defines.
 
-The modules are not in `__all__` themselves, or a star import would hide others. Type checkers read only the imports
-above and a literal `__all__`, so neither can be computed. A test compares all three.
+The submodules are not in `__all__`, because a star import would then shadow standard modules such as `types`. Type
+checkers read only the imports above and a literal `__all__`, so neither can be computed. A test compares all three.
 """
 
 _V4_NAMES = ("connect_to_", "use_async_with_", "WeaviateClient", "WeaviateAsyncClient", "collections", "outputs")

@@ -122,7 +122,7 @@ async def _open_transport(server: ServerArguments, config: Config) -> AsyncTrans
 
 
 def _provider_transports(server: ServerArguments) -> TransportFactory:
-    """Return what creates transports to identity providers. A user's httpx transport is used for them as well."""
+    """Return a factory of transports to identity providers. It uses the user's httpx transport, if there is one."""
     if server.transport is not None and not _is_custom(server.transport):
         from weaviate.connect.user_transport import AsyncUserTransport
 

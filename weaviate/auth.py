@@ -27,9 +27,10 @@ class AuthApiKey:
 
 @dataclass
 class AuthBearerToken:
-    """An access token from elsewhere that is valid for `expires_in` seconds.
+    """An existing OpenID Connect access token, which is valid for `expires_in` seconds.
 
-    It is refreshed if there is a refresh token. Without one, it is sent until the server refuses it.
+    If `refresh_token` is given, the client refreshes the access token. Otherwise the client sends the access token
+    until the server rejects it.
     """
 
     access_token: str = field(repr=False)

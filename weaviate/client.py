@@ -165,12 +165,12 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
         tenant: str | EllipsisType | None = ...,
         repairs: bool | None = None,
     ) -> Self:
-        """Return a client with other settings that shares connections and credentials. Closing it does nothing.
+        """Return a copy with other settings that shares connections and credentials. Closing the copy does nothing.
 
-        `headers` are added to those of this client. `retry=False` turns retries off. `tenant` is the tenant of all
-        query builders, objects and batches that name none, and `tenant=None` removes it. `query.raw` and `client.rest`
-        send only what you give them. `repairs=False` turns the workarounds for faults of the server off. Its batch
-        starts with the settings of `batch.configure`.
+        `headers` are added to this client's headers. `retry=False` turns retries off. `tenant` is the default tenant of
+        query builders, objects and batches, and `tenant=None` removes the default. `query.raw` and `client.rest` don't
+        use the default tenant. `repairs=False` turns off the workarounds for server bugs. The new client has its own
+        batch, which starts with the settings that this client got from `batch.configure`.
 
         >>> import weaviate
         >>> client = weaviate.Client(":memory:")
@@ -195,7 +195,10 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
 
     @cached_property
     def _configure_batch(self) -> Callable[[Any], None]:
-        """Set by `with_options`. As a cached property, it is not pickled, and neither is a callback."""
+        """A function that applies inherited settings to a new batch. It does nothing unless `with_options` sets it.
+
+        It is a cached property so that it is not pickled, because the settings may include a callback.
+        """
         return lambda _: None
 
     @cached_property
@@ -218,7 +221,7 @@ class BaseClient(ABC, Generic[ConnectionT, TransportT, ApiT_co, RestT_co]):
 
 
 class Client(BaseClient[Connection, "BlockingTransport", GeneratedApi[RestT_co], RestT_co]):
-    """A connection to one Weaviate server, or to one that lives in this process.
+    """A client for one Weaviate server, or for local mode, which runs inside this process.
 
     `url`: the address of a server, `"http://localhost:8080"`, or `":memory:"` for a server inside this process.
     `path`: a file in which the server inside this process stores its objects.
@@ -294,7 +297,7 @@ class Client(BaseClient[Connection, "BlockingTransport", GeneratedApi[RestT_co],
 
     @resource
     def alias(self) -> Aliases:
-        """Create, switch and delete second names of classes."""
+        """Create, switch and delete aliases, which are alternative names for classes."""
         from weaviate.alias import Aliases
 
         return Aliases(self._connection)
@@ -353,7 +356,7 @@ class Client(BaseClient[Connection, "BlockingTransport", GeneratedApi[RestT_co],
         """Call any operation of the REST API, typed: `client.rest.schema.dump()`.
 
         `Client(url, api=my_api)` uses the operations generated for another server version. The type of that client is
-        `weaviate.Client[my_api.RestApi]`, which fits wherever a `weaviate.Client` does.
+        `weaviate.Client[my_api.RestApi]`, which type checkers accept wherever they expect a `weaviate.Client`.
         """
         from weaviate.connect.operations import RestApi
 
@@ -376,7 +379,7 @@ class Client(BaseClient[Connection, "BlockingTransport", GeneratedApi[RestT_co],
         return cast("responses.Meta", self._connection.get_meta())
 
     def get_open_id_configuration(self) -> JsonObject | None:
-        """Return the OpenID Connect configuration of the server, or None."""
+        """Return the OpenID Connect configuration of the server, or None if the server has none."""
         response = self._connection.send(startup.OPENID)
         if response.status_code == 404:
             return None
@@ -479,7 +482,7 @@ class ServerArguments:
         return EmbeddedTransport(self.database, self._transport(config))
 
     def provider_transports(self) -> TransportFactory:
-        """Return what creates transports to identity providers. A user's httpx transport is used for them as well."""
+        """Return a factory of transports to identity providers. It uses the user's httpx transport, if there is one."""
         if self.transport is not None and not isinstance(self.transport, Transport):
             from weaviate.connect.user_transport import UserTransport
 
@@ -500,7 +503,7 @@ class ServerArguments:
         )
 
     def provider_http(self, transport: type[HttpT]) -> Callable[[ServerUrl], HttpT]:
-        """Return what creates transports over HTTP to identity providers."""
+        """Return a factory of HTTP transports to identity providers. They don't send the client certificate."""
         from weaviate.connect.identity_provider import MAX_RESPONSE_BYTES
         from weaviate.connect.network import Network
 

@@ -2,8 +2,8 @@
 
     python -m weaviate.compat DIR --version 3.23.1
 
-writes a wheel named `weaviate-client` to DIR. It has no code and depends on weaviate-typed. With it installed, packages
-that accept that version can be installed, and installers do not put the original over this package.
+writes a wheel named `weaviate-client` to DIR. It has no code and depends on weaviate-typed. The wheel satisfies other
+packages' requirement for that version of weaviate-client, so installers don't overwrite this package with the original.
 """
 
 from __future__ import annotations

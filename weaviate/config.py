@@ -14,11 +14,11 @@ _VECTOR_TYPES = ("list", "numpy")
 _QUERY_APIS = ("auto", "graphql", "search")
 
 MAX_CONNECTIONS = 100
-"""The size of a connection pool that the user did not set."""
+"""The size of the connection pool if the user does not set `session_pool_maxsize`."""
 
 
 class _V3Default(int):
-    """A default of the v3 client. Programs can read it as a number, and the client can tell that nobody chose it."""
+    """An int that marks a default value of the v3 client, to distinguish it from the same number set by the user."""
 
 
 _POOL_SIZE_NOT_SET = _V3Default(20)
@@ -33,9 +33,9 @@ def _check_choice(value: object, choices: tuple[str, ...], name: str) -> None:
 class ConnectionConfig:
     """Size of the connection pool.
 
-    `session_pool_maxsize` is the highest number of connections at the same time. If it is not given, the pool grows
-    beyond the default, as that of the v3 client does, up to 100 connections. `session_pool_connections` has no effect,
-    because a client connects to one server.
+    `session_pool_maxsize` is the highest number of connections at the same time. If it is not given, it reads as 20, as
+    in the v3 client, but the pool grows to up to 100 connections. `session_pool_connections` has no effect, because a
+    client connects to one server.
     """
 
     session_pool_connections: int = 20
@@ -79,12 +79,14 @@ class Config:
     `retry`: None turns retries off.
     `total_timeout`: seconds for a call with all its retries, by default three times the read timeout.
     `max_response_bytes`: the largest response that is read.
-    `validation`: how queries and schemas are checked before they are sent.
+    `validation`: how queries and schemas are checked before they are sent. "static" checks keys and types, and warns
+    about unknown keys. "schema" raises for unknown keys of a query, and also checks queries against the server's
+    classes. "off" sends unknown keys as they are.
     `raise_graphql_errors`: raise `WeaviateGraphQLError` if a query returns errors, instead of returning them.
-    `query_api`: the API that answers queries: "graphql", "search" (search messages, which servers since 1.38.3 take
-    with or without GraphQL), or "auto" for the one that fits the server and the query.
-    Batches also use messages where the server takes them, except with "graphql".
-    `repairs`: work around the known faults of the server. False sends each query and filter as it was written.
+    `query_api`: the API that answers queries: "graphql", "search" (gRPC messages over HTTP, which servers 1.38.3 and
+    later accept even if GraphQL is disabled), or "auto" for the one that fits the server and the query. Batches are
+    also sent as messages if the server accepts them, unless this is "graphql".
+    `repairs`: work around known server bugs. False sends each query and filter as it was written.
     `vectors`: "numpy" returns the vectors of queries and objects as float32 arrays, which takes less time than lists.
     `tracing`: create spans if the program uses OpenTelemetry.
     `trace_queries`: add the texts of queries, with their values, to the spans of OpenTelemetry and to the debug log.

@@ -1,4 +1,4 @@
-"""Pickled clients of version 0.4.0 look for their generated packages here."""
+"""A forwarding module for clients pickled by version 0.4.0. The code is now in `weaviate.connect.generated_api`."""
 
 from weaviate._core.pickles import former_names
 

@@ -17,7 +17,10 @@ if TYPE_CHECKING:
 
 @pytest.fixture
 def weaviate_local_options() -> dict[str, Any]:
-    """Override this fixture to give the others a `vectorizer`, `generator`, `reranker` or `production_schema`."""
+    """Return the options of the local-mode fixtures, which are empty by default.
+
+    Override this fixture to set `vectorizer`, `generator`, `reranker` or `production_schema`.
+    """
     return {}
 
 
@@ -45,7 +48,10 @@ def weaviate_local_async(request: pytest.FixtureRequest, weaviate_local_options:
 
 @pytest.fixture
 def weaviate_local_server(weaviate_local_options: dict[str, Any]) -> Iterator[RunningServer]:
-    """Return an empty server on free ports. Override this fixture to give `serve` a file or settings."""
+    """Return an empty local-mode server that listens on free ports.
+
+    Override this fixture to pass a file or other settings to `weaviate.local.serve`.
+    """
     from weaviate.local import serve
 
     with serve(**weaviate_local_options) as server:
@@ -66,7 +72,10 @@ def weaviate_v4_async(request: pytest.FixtureRequest, weaviate_local_server: Run
 
 
 def _connected(request: pytest.FixtureRequest, name: str) -> Any:
-    """Let the plugin that runs the test, pytest-asyncio or anyio, connect a client: it needs the same event loop."""
+    """Return the connected asyncio client for the fixture `name`, from a hidden fixture of pytest-asyncio or anyio.
+
+    The plugin that runs the test has to connect the client, because both must use the same event loop.
+    """
     if "anyio_backend" in request.fixturenames:
         return request.getfixturevalue(f"_{name}_by_anyio")
     if not request.config.pluginmanager.has_plugin("asyncio"):
@@ -75,7 +84,10 @@ def _connected(request: pytest.FixtureRequest, name: str) -> Any:
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Add the fixtures behind those for asyncio. pytest-asyncio runs only those that have its own decorator."""
+    """Register the hidden fixtures that connect asyncio clients, once for anyio and once for pytest-asyncio.
+
+    Two sets are needed because pytest-asyncio runs only fixtures that have its own decorator.
+    """
     plugins = config.pluginmanager
     plugins.register(_connecting_plugin(pytest.fixture, "anyio"))
     if plugins.has_plugin("asyncio"):

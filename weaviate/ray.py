@@ -49,17 +49,20 @@ if TYPE_CHECKING:
     from weaviate.types import AnyDict, ClassName
 
 SAMPLES = 10
-"""The number of failed rows that `WeaviateDatasink.result` has."""
+"""The maximum number of failed rows that `WeaviateDatasink.result` keeps as samples."""
 
 ERROR_COLUMN = "_error"
-"""The column that files of failed rows have for the reasons."""
+"""The column that holds the error message in files of failed rows."""
 
 ROWS_PER_TASK = 1000
-"""A task reads at least about this many rows."""
+"""The approximate minimum number of rows for each read task, which limits the number of tasks."""
 
 
 class _SharedCounts:
-    """The actor that counts the uuids of all tasks. A task that Ray repeats gets the same responses again."""
+    """A Ray actor that counts the uuids of all write tasks, to find duplicates across tasks.
+
+    Its responses are cached, so a task that Ray retries gets the same responses again.
+    """
 
     def __init__(self) -> None:
         self._counter = CompactCounter()
@@ -78,7 +81,7 @@ class _SharedCounts:
 
 
 class _TaskCounter:
-    """The `UuidCounter` of one task."""
+    """The `UuidCounter` of one write task, which forwards its calls to the `_SharedCounts` actor."""
 
     def __init__(self, actor: Any, task: int) -> None:
         self._actor, self._task = actor, task
@@ -99,9 +102,9 @@ class WeaviateDatasink(Datasink[ImportResult]):
     Each task has one connection to the server, and `concurrency` limits the number of tasks in the cluster. Tasks use
     the settings of `client.batch`: after `client.batch.configure(num_workers=2)`, each has two connections.
 
-    Ray repeats a task if its worker dies. A row has the same uuid each time, so nothing is stored twice. If rows can't
-    be stored, the others are, and `BatchError` is raised at the end: `error.failed` has samples of these rows, and
-    `error.result` the counts.
+    Ray retries a task if its worker dies. A row has the same uuid each time, so nothing is stored twice. If some rows
+    fail, the other rows are still stored, and `BatchError` is raised at the end: `error.failed` has samples of these
+    rows, and `error.result` the counts.
 
     `client`: a client of a server that all workers can reach.
     `uuid`: the column with the uuid, by default `id`. "content", the default for datasets without this column, derives
@@ -112,7 +115,7 @@ class WeaviateDatasink(Datasink[ImportResult]):
     """
 
     result: ImportResult | None = None
-    """The number of rows that were read and stored, and samples of the others. None until the last task has ended."""
+    """The counts of rows that were read and stored, and samples of failed rows. None until the last task has ended."""
 
     def __init__(
         self,
@@ -140,7 +143,7 @@ class WeaviateDatasink(Datasink[ImportResult]):
         return f"{type(self).__name__}({self._client!r}, {self._class_name!r})"
 
     def on_write_start(self, schema: Any = None) -> None:
-        """Check that the dataset has the columns for uuids and vectors."""
+        """Check that the dataset has the uuid and vector columns, and start the actor that counts uuids."""
         columns: list[str] = [] if schema is None else schema.names
         vectors = self._vector.values() if isinstance(self._vector, Mapping) else [self._vector]
         for argument, column in (("uuid", self._uuid), *(("vector", name) for name in vectors)):
@@ -217,7 +220,7 @@ class WeaviateDatasink(Datasink[ImportResult]):
         parquet.write_table(table, f"{folder}/{name}", filesystem=filesystem)
 
     def on_write_complete(self, write_result: WriteResult[ImportResult]) -> None:
-        """Report the rows that were not stored."""
+        """Set `result`. If rows failed, raise `BatchError`, or warn if they were saved to `failed_rows`."""
         if self._counts is not None:  # raises if the actor has died: later tasks then missed ids of the others
             ray.get(self._counts.add.remote(-1, 0, [], 0))
         self._end_counts()
@@ -272,7 +275,7 @@ class WeaviateDatasource(Datasource):
         return f"{type(self).__name__}({self._client!r}, {self._class_name!r})"
 
     def estimate_inmemory_data_size(self) -> int:
-        """Return the number of objects, multiplied by the size of the first ones."""
+        """Estimate the dataset's size in bytes: the number of objects times the average size of the first objects."""
         size: int = self._count * self._sample.nbytes // max(1, self._sample.num_rows)
         return size
 
@@ -303,7 +306,7 @@ class WeaviateDatasource(Datasource):
 
     @cached_property
     def _sample(self) -> ArrowTable:
-        """Some objects. The blocks of all tasks have the types of these columns."""
+        """The first batch of up to 100 objects. The blocks of all tasks are cast to this table's column types."""
         options: ExportOptions = {**self._options, "batch_size": 100}
         with self._client.data_object.export(self._class_name, **options) as export:
             sample = next(export, export).to_arrow()
@@ -316,7 +319,10 @@ class WeaviateDatasource(Datasource):
         return connection.run(QueryApi(connection).count(self._class_name, tenant, self._options.get("where")))
 
     def _last_uuid(self, first: int) -> int:
-        """Return about the last uuid of the class. Uuids that begin with the time are close together."""
+        """Return roughly the highest uuid in the class, as an integer, found by binary search from `first`.
+
+        Tasks split only the range that is in use, because time-based uuids cover a small part of all uuids.
+        """
         last, end = first, END
         while end - last > max(1, (last - first) // 100):
             middle = (last + end) // 2
@@ -328,7 +334,10 @@ class WeaviateDatasource(Datasource):
         return last
 
     def _object_after(self, uuid: int) -> int | None:
-        """Return the first uuid after another one."""
+        """Return the lowest uuid in the class that is greater than `uuid`, or None if there is none.
+
+        Both are integers.
+        """
         objects = self._client.data_object.iterate(
             self._class_name, tenant=self._tenant, batch_size=1, after=uuid_text(uuid)
         )
@@ -376,7 +385,7 @@ def _reader(
 
 
 def _with_tensors(schema: Any) -> Any:
-    """Return the columns with vectors as tensors, which Ray turns into arrays with two dimensions."""
+    """Return an Arrow schema with its vector columns typed as tensors, which Ray reads as two-dimensional arrays."""
     pa = optional_package("pyarrow")
     for number, field in enumerate(schema):
         if pa.types.is_fixed_size_list(field.type):
@@ -386,6 +395,6 @@ def _with_tensors(schema: Any) -> Any:
 
 
 def _check_pickling(client: Client[Any]) -> Client[Any]:
-    """Return a client that tasks can use. Raises for clients of local mode."""
+    """Return `client` if it can be pickled for Ray's workers. Raises for a client in local mode, which can't."""
     import_module("ray.cloudpickle").dumps(client)
     return client

@@ -1,9 +1,9 @@
 """The types of the dicts that the client returns, for annotations. At run time, results are plain dicts and lists.
 
 They come from the server's OpenAPI document, and describe the results of `schema.get`, `get_meta`, `get_nodes_status`,
-`get_class_shards`, backups and batch deletes: `client.get_meta()["version"]` is a `str`. They fit `dict[str, Any]`, and
-take unknown keys, which are `Any`. Servers leave out some empty values and send others as None, which the types don't
-show.
+`get_class_shards`, backups and batch deletes: `client.get_meta()["version"]` is a `str`. They are assignable to
+`dict[str, Any]`, and allow unknown keys, whose values are `Any`. Servers leave out some empty values and send others as
+None, which the types don't show.
 """
 
 from weaviate_rest.results import (

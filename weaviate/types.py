@@ -54,12 +54,12 @@ def is_list(value: object) -> TypeGuard[list[Any]]:
 
 
 def is_mapping(value: object) -> TypeGuard[Mapping[Any, Any]]:
-    """Return True for a dict or another mapping, which arguments may be."""
+    """Return True for a dict or any other mapping."""
     return isinstance(value, (dict, Mapping))  # the first test is faster
 
 
 def is_list_or_tuple(value: object) -> TypeGuard[Sequence[Any]]:
-    """Return True for a list or a tuple, which arguments may be."""
+    """Return True for a list or a tuple."""
     return isinstance(value, (list, tuple))
 
 
@@ -73,9 +73,9 @@ def _escaped(letter: str) -> str:
 
 
 class resource(cached_property[T_co]):  # noqa: N801 - a decorator
-    """A `cached_property` that gives all threads the same value. From Python 3.12 on, each could get its own.
+    """A `cached_property` that gives all threads the same value. In Python 3.12 and later, the standard one may not.
 
-    It has no overloads, which would make Jupyter offer the names of the descriptor too.
+    `__get__` has no overloads, because with them Jupyter would also suggest the descriptor's own attributes.
     """
 
     def __get__(self, instance: object, owner: type | None = None) -> T_co:  # type: ignore[override]
@@ -85,10 +85,10 @@ class resource(cached_property[T_co]):  # noqa: N801 - a decorator
 
 
 class SequenceNotStr(Protocol[T_co]):
-    """A list, tuple or set. A `str` is refused by type checkers, although it is a sequence of `str`."""
+    """A list, tuple or set. Type checkers report an error for a `str`, although it is a sequence of `str`."""
 
     def __contains__(self, item: object, /) -> bool:
-        """Return True if the item is in it. `str` does not take any object here."""
+        """Return True if the collection has `item`. `str` accepts only a `str` here, so it fails this protocol."""
         ...
 
     def __iter__(self) -> Iterator[T_co]:
@@ -123,7 +123,7 @@ variable that holds a dict: `dict[str, str]`, `dict[str, object]`, a row of `df.
 
 
 class ConsistencyLevel(str, Enum):
-    """The replicas that must acknowledge a read or a write. QUORUM is more than half of them."""
+    """The number of replicas that must acknowledge a read or a write. QUORUM is more than half of the replicas."""
 
     ALL = "ALL"
     ONE = "ONE"

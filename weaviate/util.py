@@ -1,4 +1,4 @@
-"""Helpers for programs: uuids, beacons, files as base64, versions. The functions are those of the v3 client."""
+"""Helpers for uuids, beacons, base64-encoded files and versions. They are the same functions as in the v3 client."""
 
 from __future__ import annotations
 

@@ -3,7 +3,7 @@
 __version__ = "0.6.0"
 
 REPOSITORY = ""
-"""The https address of the git repository. While it is empty, errors and the site speak of a clone."""
+"""The https URL of the git repository. If it is empty, error messages and the docs say to install from a clone."""
 
 ON_INDEX = False
 """True if the package is on the package index."""
@@ -13,7 +13,10 @@ BESIDE = __name__.startswith("weaviate_typed")
 
 
 def requirement(extra: str = "", beside: bool = BESIDE) -> str:
-    """Return what `pip install` takes for this package, with an extra of `pyproject.toml` if one is given."""
+    """Return the argument for `pip install` that installs this package, with the optional `extra`.
+
+    With `beside`, it installs weaviate-typed-beside instead.
+    """
     extras = f"[{extra}]" if extra else ""
     name = "weaviate-typed-beside" if beside else "weaviate-typed"
     if ON_INDEX:
@@ -42,4 +45,4 @@ V4_NAME = (
     "{} is part of weaviate-client 4. This is weaviate-typed, which has the API of weaviate-client 3: use "
     "weaviate.Client('http://localhost:8080'). " + (_NAME_OF_V4 if BESIDE else KEEP_BOTH)
 )
-"""The error for names that programs for weaviate-client 4 import."""
+"""The error message for a program that imports a name which only weaviate-client 4 has."""

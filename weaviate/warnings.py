@@ -17,7 +17,7 @@ _PACKAGE = __name__.partition(".")[0]
 
 @dataclass(frozen=True, slots=True)
 class _Warning:
-    """A warning. Call it with the values for the placeholders of its text."""
+    """A warning template. Calling it fills the placeholders of `text` with the arguments, and emits the warning."""
 
     category: type[Warning]
     text: str
@@ -27,7 +27,7 @@ class _Warning:
 
 
 class Warnings:
-    """All warnings, with the names of the v3 client."""
+    """All warnings of this package. Warnings that the v3 client also has keep their v3 names."""
 
     auth_with_anon_weaviate = _Warning(
         UserWarning,
@@ -156,7 +156,7 @@ _Warnings = Warnings
 
 
 def warn_caller(text: str, category: type[Warning]) -> None:
-    """Give a warning at the line of the program that led to it."""
+    """Emit a warning that points to the line of the user's program that called into this package."""
     warnings.warn(printable(text), category, stacklevel=_stack_level())
 
 

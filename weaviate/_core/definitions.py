@@ -84,8 +84,9 @@ def has_several_shards(definition: Mapping[str, Any]) -> bool:
 def expiry_filter(definition: Mapping[str, Any]) -> str | None:
     """Return the date property or timestamp by which queries hide a class's expired objects (`deleteOn` of its TTL).
 
-    Return None if queries don't hide them. Servers remove expired objects after they apply the limit, so a short page
-    may not be the last page: https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L616
+    Return None if queries don't hide expired objects. Servers remove expired objects after they apply the limit, so a
+    short page may not be the last page:
+    https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/traverser/explorer.go#L616
     """
     settings = section(definition, "objectTtlConfig")
     return settings.get("deleteOn") if settings.get("enabled") and settings.get("filterExpiredObjects") else None

@@ -1,7 +1,7 @@
 # Made by `scripts/codegen`. Not to be edited: change the source and run it again.
 # Source: alias.py
 # pyright: reportPrivateUsage=false
-"""`client.alias`: second names for classes."""
+"""`client.alias`: aliases, which are alternative names for classes."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ if TYPE_CHECKING:
 
 
 class AsyncAliases:
-    """Create, read, switch and delete aliases (server 1.32 and later). Queries and writes take them like class names."""
+    """Create, read, switch and delete aliases (server 1.32 and later). Queries and writes accept them as class names."""
 
     def __init__(self, connection: AsyncConnection) -> None:
         self._connection = connection
 
     async def create(self, alias: ClassName, class_name: ClassName) -> None:
-        """Give a class a second name. No class or alias may have that name."""
+        """Create an alias for a class. The name must not be in use by a class or another alias."""
         body = {"alias": class_name_of(alias, "alias"), "class": class_name_of(class_name)}
         await self._run(typed_result(operations.aliases_create.build(body=body), f"Create alias {body['alias']}"))
 
@@ -37,7 +37,7 @@ class AsyncAliases:
         return None if found is None else Alias(found.alias or name, found.class_ or "")
 
     async def get_all(self, class_name: ClassName | None = None) -> list[Alias]:
-        """Return all aliases, or those of one class, ordered by name."""
+        """Return all aliases, or only the aliases of `class_name`, ordered by name."""
         wanted = None if class_name is None else class_name_of(class_name)
         found = (await self._run(typed_result(operations.aliases_get.build(), "Get aliases"))).aliases or []
         pairs = sorted((each.alias or "", each.class_ or "") for each in found)
@@ -53,7 +53,7 @@ class AsyncAliases:
         await self._run(typed_result(operations.aliases_update.build(name, body=body), f"Update alias {name}"))
 
     async def delete(self, alias: ClassName) -> None:
-        """Delete an alias. Its class stays. An unknown alias is no error."""
+        """Delete an alias, but not its class. Does nothing if the alias does not exist."""
         name = class_name_of(alias, "alias")
         await self._run(typed_or_none(operations.aliases_delete.build(name), f"Delete alias {name}"))
 

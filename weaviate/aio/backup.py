@@ -64,7 +64,7 @@ class AsyncBackup:
         """Start a backup and return its status. By default it has all classes and all database users.
 
         `include_users` are names of users, with the wildcards * and ?. `wait_for_completion` returns when the backup is
-        complete, and raises `BackupFailedException` if it fails. See `BackupOptions` for the others.
+        complete, and raises `BackupFailedException` if it fails. See `BackupOptions` for the other options.
         """
         name, storage = _check_place(backup_id, backend)
         body = {"id": name, **_chosen_classes(include_classes, exclude_classes)}
@@ -129,7 +129,10 @@ class AsyncBackup:
         )
 
     async def get_all(self, backend: str) -> list[BackupInfo]:
-        """List the backups in a storage, also running and failed ones, the oldest first (since 1.30.12 and 1.31.5)."""
+        """Return all backups in a storage backend, oldest first, including running and failed backups.
+
+        Needs server 1.30.12, or 1.31.5 and later.
+        """
         _, storage = _check_place("", backend)
         require_server("1.30.12, 1.31.5", "backup.get_all", self._connection.server_version)
         found = await self._connection.run(typed_result(operations.backups_list.build(storage), "List backups"))
@@ -137,7 +140,7 @@ class AsyncBackup:
         return sorted(backups, key=lambda each: (each.started_at.timestamp() if each.started_at else 0, each.backup_id))
 
     async def cancel(self, backup_id: str, backend: str, **location: Unpack[BackupLocation]) -> None:
-        """Stop a backup that is running. The server refuses it for one that is complete."""
+        """Cancel a running backup. The server returns an error if the backup is already complete."""
         name, storage = _check_place(backup_id, backend)
         require_server("1.24.25, 1.25.17, 1.26.5", "backup.cancel", self._connection.server_version)
         operation = operations.backups_cancel.build(storage, name, **self._checked(location))

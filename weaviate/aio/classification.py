@@ -25,9 +25,9 @@ if TYPE_CHECKING:
 
 
 class AsyncConfigBuilder:
-    """A classification to start. Every `with_*` method changes the builder and returns it.
+    """A builder that configures and starts a classification. Every `with_*` method changes the builder and returns it.
 
-    Filters are those of queries: `{"path": ["name"], "operator": "Equal", "valueText": "x"}`.
+    Filters have the same form as in queries: `{"path": ["name"], "operator": "Equal", "valueText": "x"}`.
     """
 
     def __init__(self, connection: AsyncConnection, classification: object) -> None:
@@ -79,7 +79,7 @@ class AsyncConfigBuilder:
         return self._filter("trainingSetWhere", where_filter)
 
     def with_target_where_filter(self, where_filter: Where | AnyDict | Condition[Any]) -> Self:
-        """Filter the objects that references may lead to."""
+        """Filter the objects that the classification may choose as targets of cross-references."""
         return self._filter("targetWhere", where_filter)
 
     def with_wait_for_completion(self) -> Self:
@@ -88,13 +88,16 @@ class AsyncConfigBuilder:
         return self
 
     def with_settings(self, settings: AnyDict) -> Self:
-        """Add settings of the type."""
+        """Add settings that are specific to the classification type, such as `{"k": 3}` for "knn"."""
         if not isinstance(settings, Mapping):  # pyright: ignore[reportUnnecessaryIsInstance]
             raise TypeError(f"settings must be a dict, {type_name(settings)} was given")
         return self._merge("settings", settings)
 
     async def do(self) -> JsonObject:
-        """Start the classification and return it. `ValueError` if a required setting is missing."""
+        """Start the classification, and return it with its status.
+
+        Raises `ValueError` if a required setting is missing.
+        """
         for key, method in _REQUIRED.items():
             if not self._config.get(key):
                 raise ValueError(f"the classification has no {key}: call {method}")
@@ -111,7 +114,7 @@ class AsyncConfigBuilder:
 
 
 class AsyncClassification:
-    """The classifications of the server."""
+    """Start classifications, and check their status."""
 
     def __init__(self, connection: AsyncConnection) -> None:
         self._connection = connection
@@ -121,22 +124,22 @@ class AsyncClassification:
         return AsyncConfigBuilder(self._connection, self)
 
     async def get(self, classification_uuid: UUID) -> responses.Classification:
-        """Return a classification."""
+        """Return a classification's settings and status."""
         return cast(
             "responses.Classification",
             await self._connection.run(get_classification(get_valid_uuid(classification_uuid))),
         )
 
     async def is_complete(self, classification_uuid: UUID) -> bool:
-        """Return True if a classification has completed, False also if the connection fails."""
+        """Return True if a classification has completed. Returns False if the server can't be reached."""
         return await self._has_status(classification_uuid, "completed")
 
     async def is_failed(self, classification_uuid: UUID) -> bool:
-        """Return True if a classification has failed, False also if the connection fails."""
+        """Return True if a classification has failed. Returns False if the server can't be reached."""
         return await self._has_status(classification_uuid, "failed")
 
     async def is_running(self, classification_uuid: UUID) -> bool:
-        """Return True if a classification is running, False also if the connection fails."""
+        """Return True if a classification is running. Returns False if the server can't be reached."""
         return await self._has_status(classification_uuid, "running")
 
     async def _has_status(self, classification_uuid: UUID, status: str) -> bool:

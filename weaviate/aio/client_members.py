@@ -69,7 +69,7 @@ class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, AsyncGeneratedA
 
     @resource
     def alias(self) -> AsyncAliases:
-        """Create, switch and delete second names of classes."""
+        """Create, switch and delete aliases, which are alternative names for classes."""
         from weaviate.aio.alias import AsyncAliases
 
         return AsyncAliases(self._connection)
@@ -128,7 +128,7 @@ class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, AsyncGeneratedA
         """Call any operation of the REST API, typed: `client.rest.schema.dump()`.
 
         `Client(url, api=my_api)` uses the operations generated for another server version. The type of that client is
-        `weaviate.Client[my_api.RestApi]`, which fits wherever a `weaviate.Client` does.
+        `weaviate.Client[my_api.RestApi]`, which type checkers accept wherever they expect a `weaviate.Client`.
         """
         from weaviate.connect.operations import AsyncRestApi
 
@@ -151,7 +151,7 @@ class AsyncClientMembers(BaseClient[AsyncConnection, TransportT, AsyncGeneratedA
         return cast("responses.Meta", await self._connection.get_meta())
 
     async def get_open_id_configuration(self) -> JsonObject | None:
-        """Return the OpenID Connect configuration of the server, or None."""
+        """Return the OpenID Connect configuration of the server, or None if the server has none."""
         response = await self._connection.send(startup.OPENID)
         if response.status_code == 404:
             return None

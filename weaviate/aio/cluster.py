@@ -18,7 +18,7 @@ if TYPE_CHECKING:
 
 
 class AsyncCluster:
-    """The nodes of the server."""
+    """Read the status of the server's nodes."""
 
     def __init__(self, connection: AsyncConnection) -> None:
         self._connection = connection
@@ -26,7 +26,7 @@ class AsyncCluster:
     async def get_nodes_status(
         self, class_name: ClassName | None = None, output: str | None = None
     ) -> responses.ListOf[responses.NodeStatus]:
-        """Return the nodes with their status and version, and with `class_name` what they hold of a class.
+        """Return the status and version of each node. With `class_name`, shards and counts cover only that class.
 
         `output` is "minimal" or "verbose". Newer servers list shards only with "verbose".
         """

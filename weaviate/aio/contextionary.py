@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 
 
 class AsyncContextionary:
-    """The concepts that the module text2vec-contextionary knows."""
+    """Read and extend the concepts (words) that the module text2vec-contextionary knows."""
 
     def __init__(self, connection: AsyncConnection) -> None:
         self._connection = connection

@@ -50,7 +50,7 @@ class AsyncRoles:
         return await self.get(role) is not None
 
     async def delete(self, role: str) -> None:
-        """Delete a role, and revoke it from its users and groups. An unknown role is no error."""
+        """Delete a role, and revoke it from its users and groups. Does nothing if the role does not exist."""
         await self._run(typed_result(operations.delete_role.build(role), f"Delete role {role}"))
 
     async def add_permissions(self, role: str, permissions: PermissionList) -> None:
@@ -59,14 +59,17 @@ class AsyncRoles:
         await self._run(typed_result(operation, f"Add permissions to role {role}"))
 
     async def remove_permissions(self, role: str, permissions: PermissionList) -> None:
-        """Remove permissions as they were added. Removing one for "Article" does not narrow one for "*"."""
+        """Remove permissions from a role. Each must be given exactly as it was added.
+
+        For example, removing a permission for "Article" does not restrict a permission for "*".
+        """
         operation = operations.remove_permissions.build(role, body={"permissions": self._bodies(permissions)})
         await self._run(typed_result(operation, f"Remove permissions from role {role}"))
 
     async def has_permissions(self, role: str, permissions: PermissionList) -> bool:
         """Return True if a role has each of these permissions exactly as they were added.
 
-        Patterns are not matched: a role with a permission for "*" may read Article, but has none for "Article".
+        Patterns are not matched: for a role that may read "*", asking about "Article" returns False.
         """
         return await self._run(_has_all(role, self._bodies(permissions)))
 

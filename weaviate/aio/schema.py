@@ -88,7 +88,8 @@ class AsyncSchema:
     async def create(self, schema: Mapping[str, Any] | str | PathLike[str]) -> None:
         """Create all classes of `{"classes": [...]}`, then the cross-references between them.
 
-        If the server refuses a cross-reference, the classes stay without it. The same call adds it later.
+        If the server rejects a cross-reference, the call raises, and the classes exist without that cross-reference.
+        Repeat the call to add it.
         """
         document = await json_object_async(schema, "schema")
         if "classes" not in document:
@@ -99,14 +100,14 @@ class AsyncSchema:
     async def create_class(self, schema_class: ClassSettings | AnyDict | str | PathLike[str]) -> None:
         """Create one class. Unknown keys cause a warning and are sent as they are.
 
-        Cross-references are added in a second step, so that a class may refer to itself. If the server refuses one,
-        because the other class does not exist yet, the class stays without it, and the error names it. Create the other
-        class and repeat the call to add it.
+        Cross-references are added in a second step, so that a class may refer to itself. If the server rejects a
+        cross-reference because the other class does not exist yet, the class stays without it, and the error names it.
+        Create the other class and repeat the call to add it.
         """
         await self._create([self._checked(await json_object_async(schema_class, "schema_class"))])
 
     async def delete_class(self, class_name: ClassName) -> None:
-        """Delete a class with all its objects. It is no error if the class does not exist.
+        """Delete a class with all its objects. Does nothing if the class does not exist.
 
         An alias that `apply` made is deleted with its class. For any other alias, this warns and deletes nothing.
         """
@@ -123,9 +124,10 @@ class AsyncSchema:
         return await self._connection.run(class_exists(class_name_of(class_name)))
 
     async def contains(self, schema: Mapping[str, Any] | str | PathLike[str] | None = None) -> bool:
-        """Return True if the server has these classes with at least these properties, or without an argument any class.
+        """Return True if the server has all classes of `schema`, each with at least the given properties.
 
         `schema` is `{"classes": [...]}` or one class. Only names are compared, and an alias counts as its class.
+        Without `schema`, return True if the server has any class.
         """
         wanted = None if schema is None else await json_object_async(schema, "schema")
         stored = await self.get()
@@ -186,23 +188,27 @@ class AsyncSchema:
         confirm: Callable[[MigrationPlan], bool] | None = None,
         progress: bool | None = None,
     ) -> MigrationPlan:
-        """Change the server's classes to the wanted ones, keep their objects, and return the plan that was carried out.
+        """Migrate the server's classes to the `wanted` definitions, keep their objects, and return the executed plan.
 
-        `wanted` is `{"classes": [...]}`, one class, or a module of typed classes. Classes, properties and settings that
-        it lacks stay. `rename={"Article.title": "headline"}` keeps the values of a renamed property, and
-        `drop=["Article.subtitle"]` removes one.
+        If the server can't make a change in place, the class is copied. Where possible, the old name becomes an alias
+        of the copy. The plan says what other programs will notice.
 
-        What the server can't change takes a copy of the class, whose name becomes an alias of the copy where that is
-        possible. With `alias=False` the class is created again instead. The plan says what other programs will notice.
-        `confirm` gets it before any change, and returns True to go on. It also gets the new plan if the server refuses
-        a change in place; without it, the call then stops. `progress` shows a bar, by default on terminals.
+        `wanted`: `{"classes": [...]}`, one class, or a module of typed classes. Classes, properties and settings that
+        it does not mention stay as they are.
+        `rename`: properties to rename with their values, as in `{"Article.title": "headline"}`.
+        `drop`: properties to remove, as in `["Article.subtitle"]`.
+        `alias`: False creates the class again under its own name and refills it, instead of making an alias.
+        `accept`: the risks to data that should not stop the migration: "writers" (other programs write while a class is
+        refilled), "replicas" (replicas differ) and "ttl" (the time to live of objects starts again).
+        `switch`: False stops after the copy is made and checked. Repeat the call without it to finish.
+        `keep_old`: True keeps the class that an alias pointed to before.
+        `backup`: a file such as "old.jsonl", in which the old classes are saved.
+        `confirm`: a function that gets the plan before any change, and returns True to go on. If the server rejects a
+        change in place, the function also gets the new plan. Without `confirm`, the call stops in that case.
+        `progress`: show a progress bar. By default, it is shown on terminals.
 
-        `switch=False` copies, checks and stops; the same call without it finishes. `keep_old=True` keeps the class that
-        an alias led to, and `backup="old.jsonl"` saves the old classes in a file.
-
-        Raises `MigrationError` if the plan is not possible or not confirmed, if values can't be converted, or if data
-        would be wrong: because of "writers" during a refill, "replicas" that differ, or a "ttl" that starts again.
-        `accept` lists those to go on with. After any error or interruption, the same call continues.
+        Raises `MigrationError` if the plan is not possible or not confirmed, if values can't be converted, or for a
+        risk that is not in `accept`. After any error or interruption, repeat the call to resume.
         """
         from weaviate.migration.migration_plan import ApplyOptions, accepted_harms, backup_path
         from weaviate.migration.plan_execution import apply_schema
@@ -253,7 +259,10 @@ class AsyncSchema:
         await self._connection.run(through_alias(schema_calls.add_tenants, class_name_of(class_name), _statuses(given)))
 
     async def remove_class_tenants(self, class_name: ClassName, tenants: Sequence[Tenant | str]) -> None:
-        """Delete tenants with all their objects. Unknown names are no error. Follows only aliases of `apply`."""
+        """Delete tenants with all their objects. Unknown tenants are ignored.
+
+        `class_name` can be an alias only if `apply` made that alias. Any other alias raises an error.
+        """
         given = [item.name if isinstance(item, Tenant) else item for item in _listed(tenants, "Tenant or str")]
         names = [check_type(name, str, "the name of a tenant") for name in given]
         await self._connection.run(delete_tenants(class_name_of(class_name), names))
@@ -279,7 +288,7 @@ class AsyncSchema:
         )
 
     async def _run_flow(self, flow: Flow[Any]) -> Any:
-        """Run a flow for `verify` of generated modules, which gets either kind of client."""
+        """Run a flow. `verify` of generated modules calls this, because both the sync and the async client have it."""
         return await self._connection.run(flow)
 
     def _checked(self, definition: Mapping[str, Any]) -> JsonObject:
@@ -312,7 +321,7 @@ class AsyncSchema:
             await self._create_complex_properties_from_class(definition)
 
     async def _unfinished(self, classes: list[JsonObject]) -> list[JsonObject]:
-        """Return what is left to do if an earlier call has created these classes without all cross-references."""
+        """Return the classes that an earlier call created without all cross-references, each with the missing ones."""
         if not any(map(references_of, classes)):
             return []
         try:

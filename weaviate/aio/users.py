@@ -97,7 +97,7 @@ class AsyncUsers:
         return await self.get(user) is not None
 
     async def delete(self, user: str) -> None:
-        """Delete a user, whose key stops working. An unknown user is no error."""
+        """Delete a user, whose key stops working. Does nothing if the user does not exist."""
         await self._run(typed_or_none(operations.delete_user.build(user), f"Delete user {user}"))
 
     async def rotate_key(self, user: str) -> str:
@@ -107,11 +107,14 @@ class AsyncUsers:
         ).apikey
 
     async def deactivate(self, user: str, *, revoke_key: bool = False) -> None:
-        """Refuse the requests of a user until `activate`. After `revoke_key`, the user also needs `rotate_key`."""
+        """Deactivate a user, so that the server rejects the user's requests until `activate` is called.
+
+        With `revoke_key`, the API key also becomes invalid, and the user needs a new key from `rotate_key`.
+        """
         await self._run(_deactivate(user, revoke_key=check_type(revoke_key, bool, "revoke_key")))
 
     async def activate(self, user: str) -> None:
-        """Accept the requests of a user again. An active user is no error."""
+        """Activate a user, so that the server accepts the user's requests again. Does nothing for an active user."""
         await self._run(_activate(user))
 
     async def assign_roles(self, user: str, roles: str | Iterable[str], *, oidc: bool = False) -> None:

@@ -48,7 +48,7 @@ POLL_SECONDS = 1.0
 
 @dataclass(frozen=True, slots=True)
 class BackupInfo:
-    """A backup in a storage. `status` is "SUCCESS" if it is complete. What a server does not tell is None."""
+    """A backup in a storage backend. `status` is "SUCCESS" if it is complete. Fields that the server omits are None."""
 
     backup_id: str
     status: str
@@ -83,7 +83,7 @@ class Backup:
         """Start a backup and return its status. By default it has all classes and all database users.
 
         `include_users` are names of users, with the wildcards * and ?. `wait_for_completion` returns when the backup is
-        complete, and raises `BackupFailedException` if it fails. See `BackupOptions` for the others.
+        complete, and raises `BackupFailedException` if it fails. See `BackupOptions` for the other options.
         """
         name, storage = _check_place(backup_id, backend)
         body = {"id": name, **_chosen_classes(include_classes, exclude_classes)}
@@ -144,7 +144,10 @@ class Backup:
         )
 
     def get_all(self, backend: str) -> list[BackupInfo]:
-        """List the backups in a storage, also running and failed ones, the oldest first (since 1.30.12 and 1.31.5)."""
+        """Return all backups in a storage backend, oldest first, including running and failed backups.
+
+        Needs server 1.30.12, or 1.31.5 and later.
+        """
         _, storage = _check_place("", backend)
         require_server("1.30.12, 1.31.5", "backup.get_all", self._connection.server_version)
         found = self._connection.run(typed_result(operations.backups_list.build(storage), "List backups"))
@@ -152,7 +155,7 @@ class Backup:
         return sorted(backups, key=lambda each: (each.started_at.timestamp() if each.started_at else 0, each.backup_id))
 
     def cancel(self, backup_id: str, backend: str, **location: Unpack[BackupLocation]) -> None:
-        """Stop a backup that is running. The server refuses it for one that is complete."""
+        """Cancel a running backup. The server returns an error if the backup is already complete."""
         name, storage = _check_place(backup_id, backend)
         require_server("1.24.25, 1.25.17, 1.26.5", "backup.cancel", self._connection.server_version)
         operation = operations.backups_cancel.build(storage, name, **self._checked(location))
@@ -183,7 +186,10 @@ def _info(body: JsonObject) -> BackupInfo:
 
 
 def _run(start: Flow[Response], status: Operation[Any], name: str, *, wait: bool) -> Flow[JsonObject]:
-    """Start a backup or restore. With `wait`, ask for the status until it is final."""
+    """Start a backup or restore, and return its status.
+
+    With `wait`, poll until it has ended, and raise if it failed.
+    """
     context = f"Start {name}"
     started = decode_object(expect((yield from start), context, 200), context)
     while wait:
@@ -212,7 +218,7 @@ def _status(operation: Operation[Any], name: str) -> Flow[JsonObject]:
 
 
 def _check_place(backup_id: str, backend: str) -> tuple[str, str]:
-    """Return the name and the storage of a backup."""
+    """Validate `backup_id` and `backend`, and return both, with the id in lowercase."""
     check_type(backup_id, str, "backup_id")
     if backend not in STORAGE_NAMES:
         raise ValueError(f"backend must be one of {', '.join(STORAGE_NAMES)}, {backend!r} was given")
@@ -226,7 +232,10 @@ def _chosen_classes(include: Any, exclude: Any) -> JsonObject:
 
 
 def _chosen_users(users: Sequence[str] | str, server_version: str) -> list[str]:
-    """Check the names of users. The server would save all users for an empty list, and older ones for any list."""
+    """Validate `include_users`, and return it as a list.
+
+    Raises for an empty list and for servers before 1.39, because the server would back up all users in both cases.
+    """
     names = [check_type(user, str, "include_users") for user in ([users] if isinstance(users, str) else users)]
     if not names:
         raise ValueError("include_users is empty: name at least one user, or leave it out to save all")
@@ -239,13 +248,16 @@ def _class_names(names: Any, argument: str) -> list[str]:
     return [class_name_of(name, argument) for name in listed]
 
 
-# The names under which backups know classes. Servers refuse to include an alias, and ignore one that is excluded.
+# Aliases must be resolved to class names: servers reject an alias in `include`, and ignore an alias in `exclude`.
 
 
 def send_with_stored_names(
     build: Callable[..., Operation[Any]], body: JsonObject, stored_names: Callable[[list[str]], Flow[list[str]]]
 ) -> Flow[Response]:
-    """Start a backup or a restore whose body may name aliases."""
+    """Start a backup or restore, with aliases in the body replaced by class names, and return the response.
+
+    `stored_names` resolves aliases. `exclude` is resolved first, and `include` only after the server returns 422.
+    """
     if body["exclude"]:
         body = body | {"exclude": (yield from stored_names(body["exclude"]))}
     response = yield build(body=body)
@@ -256,13 +268,17 @@ def send_with_stored_names(
 
 
 def names_on_server(names: list[str]) -> Flow[list[str]]:
-    """Return the classes that these names stand for now. Patterns with wildcards stay."""
+    """Return `names` with each alias replaced by the class that it points to now. Wildcard patterns are unchanged."""
     classes = yield from resolve_all(name for name in names if name.isidentifier())
     return [classes.get(name, name) for name in names]
 
 
 def names_in_backup(storage: str, backup_id: str, names: list[str]) -> Flow[list[str]]:
-    """Return the classes of a backup that these names stand for. Their aliases may have been deleted or moved since."""
+    """Return `names` with each alias of `schema.apply` replaced by its class in the backup, such as "Article_v2".
+
+    The backup's class list decides, because an alias may have been deleted or switched since the backup. The current
+    alias is used only if the backup has several versions of the class.
+    """
     response = yield operations.backups_list.build(storage)
     if response.status_code in {403, 404, 405, 422, 501}:  # not for this role, or not in this version
         return names

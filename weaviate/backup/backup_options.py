@@ -1,4 +1,4 @@
-"""The options of backups and restores. Servers ignore those that they don't know, so their versions are checked."""
+"""The options of backups and restores. Servers ignore unknown options, so the client checks the server's version."""
 
 from __future__ import annotations
 
@@ -24,19 +24,20 @@ Compression: TypeAlias = Literal[
 
 
 class BackupLocation(TypedDict, total=False):
-    """Another `bucket` or `path` than the server is configured for (server 1.27.2 and later)."""
+    """Options that override the `bucket` or `path` that the server uses for backups (server 1.27.2 and later)."""
 
     bucket: str | None
     path: str | None
 
 
 class BackupOptions(BackupLocation, total=False):
-    """The options of `backup.create`, beside `bucket` and `path`.
+    """The options of `backup.create`, in addition to `bucket` and `path`.
 
-    `base_backup_id`: save only what changed since this backup, which a restore needs too (server 1.36.3 and later).
+    `base_backup_id`: make an incremental backup on top of this backup, which a restore then needs too (server 1.36.3
+    and later).
     `compression`: gzip by default. Zstandard and "NoCompression" need server 1.34.1.
     `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
-    `extra_body`: more fields of the request, by the server's names, for what a newer server has gained.
+    `extra_body`: additional fields of the request body, under the server's names, for options of newer servers.
     """
 
     base_backup_id: str | None
@@ -46,13 +47,13 @@ class BackupOptions(BackupLocation, total=False):
 
 
 class RestoreOptions(BackupLocation, total=False):
-    """The options of `backup.restore`, beside `bucket` and `path`.
+    """The options of `backup.restore`, in addition to `bucket` and `path`.
 
     `restore_users`, `restore_roles`: replace the server's users or roles by those of the backup (1.31.2 and later).
     `overwrite_aliases`: point existing aliases back to the restored classes (server 1.32.5 and later).
     `node_mapping`: the new name of each node, for a cluster with other names.
     `cpu_percentage`: the share of the server's CPUs to use, from 1 to 80.
-    `extra_body`: more fields of the request, by the server's names, for what a newer server has gained.
+    `extra_body`: additional fields of the request body, under the server's names, for options of newer servers.
     """
 
     restore_users: bool
@@ -78,7 +79,10 @@ _OPTIONS: dict[str, tuple[type, str, str]] = {
 
 
 def options_body(options: Mapping[str, Any], kind: type, server_version: str) -> JsonObject:
-    """Check options of one of the three kinds, and return them as a part of a request."""
+    """Validate backup or restore options, and return them as fields of the request body.
+
+    `kind` is the `TypedDict` that lists the allowed options: `BackupOptions`, `RestoreOptions` or `BackupLocation`.
+    """
     body: JsonObject = {}
     for name, value in options.items():
         if name not in kind.__annotations__:
@@ -95,7 +99,10 @@ def options_body(options: Mapping[str, Any], kind: type, server_version: str) ->
 
 
 def with_extra_body(body: JsonObject, extra: object, place: str = "extra_body") -> JsonObject:
-    """Return a request with more fields. Those that it has can't be replaced: the call relies on them as it waits."""
+    """Return a request body with the fields of `extra` merged in, at any depth.
+
+    Raises `ValueError` if `extra` would replace an existing field, because the call relies on those while it waits.
+    """
     if extra is None:
         return body
     if not is_mapping(extra):
@@ -131,5 +138,5 @@ def _value(name: str, value: Any, server_version: str) -> Any:
 
 
 def location_of(options: BackupLocation) -> BackupLocation:
-    """Return the options that say where a backup is."""
+    """Return only the options `bucket` and `path`."""
     return {"bucket": options.get("bucket"), "path": options.get("path")}

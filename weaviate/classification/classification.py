@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 class Classification:
-    """The classifications of the server."""
+    """Start classifications, and check their status."""
 
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
@@ -25,21 +25,21 @@ class Classification:
         return ConfigBuilder(self._connection, self)
 
     def get(self, classification_uuid: UUID) -> responses.Classification:
-        """Return a classification."""
+        """Return a classification's settings and status."""
         return cast(
             "responses.Classification", self._connection.run(get_classification(get_valid_uuid(classification_uuid)))
         )
 
     def is_complete(self, classification_uuid: UUID) -> bool:
-        """Return True if a classification has completed, False also if the connection fails."""
+        """Return True if a classification has completed. Returns False if the server can't be reached."""
         return self._has_status(classification_uuid, "completed")
 
     def is_failed(self, classification_uuid: UUID) -> bool:
-        """Return True if a classification has failed, False also if the connection fails."""
+        """Return True if a classification has failed. Returns False if the server can't be reached."""
         return self._has_status(classification_uuid, "failed")
 
     def is_running(self, classification_uuid: UUID) -> bool:
-        """Return True if a classification is running, False also if the connection fails."""
+        """Return True if a classification is running. Returns False if the server can't be reached."""
         return self._has_status(classification_uuid, "running")
 
     def _has_status(self, classification_uuid: UUID, status: str) -> bool:

@@ -33,9 +33,9 @@ _REQUIRED = {
 
 
 class ConfigBuilder:
-    """A classification to start. Every `with_*` method changes the builder and returns it.
+    """A builder that configures and starts a classification. Every `with_*` method changes the builder and returns it.
 
-    Filters are those of queries: `{"path": ["name"], "operator": "Equal", "valueText": "x"}`.
+    Filters have the same form as in queries: `{"path": ["name"], "operator": "Equal", "valueText": "x"}`.
     """
 
     def __init__(self, connection: Connection, classification: object) -> None:  # noqa: ARG002 - v3 has the argument
@@ -87,7 +87,7 @@ class ConfigBuilder:
         return self._filter("trainingSetWhere", where_filter)
 
     def with_target_where_filter(self, where_filter: Where | AnyDict | Condition[Any]) -> Self:
-        """Filter the objects that references may lead to."""
+        """Filter the objects that the classification may choose as targets of cross-references."""
         return self._filter("targetWhere", where_filter)
 
     def with_wait_for_completion(self) -> Self:
@@ -96,13 +96,16 @@ class ConfigBuilder:
         return self
 
     def with_settings(self, settings: AnyDict) -> Self:
-        """Add settings of the type."""
+        """Add settings that are specific to the classification type, such as `{"k": 3}` for "knn"."""
         if not isinstance(settings, Mapping):  # pyright: ignore[reportUnnecessaryIsInstance]
             raise TypeError(f"settings must be a dict, {type_name(settings)} was given")
         return self._merge("settings", settings)
 
     def do(self) -> JsonObject:
-        """Start the classification and return it. `ValueError` if a required setting is missing."""
+        """Start the classification, and return it with its status.
+
+        Raises `ValueError` if a required setting is missing.
+        """
         for key, method in _REQUIRED.items():
             if not self._config.get(key):
                 raise ValueError(f"the classification has no {key}: call {method}")
@@ -124,7 +127,7 @@ def _names(names: Sequence[str], argument: str) -> list[str]:
 
 
 def get_classification(uuid: str) -> Flow[JsonObject]:
-    """Return a classification."""
+    """Fetch a classification's settings and status."""
     response = yield operations.classifications_get.build(uuid)
     return decode_object(expect(response, "Get classification", 200), "Get classification")
 

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 class Contextionary:
-    """The concepts that the module text2vec-contextionary knows."""
+    """Read and extend the concepts (words) that the module text2vec-contextionary knows."""
 
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
@@ -52,7 +52,7 @@ def _why_missing(response: Response) -> str:
 def _operation(
     method: str, path: str, path_values: dict[str, str] | None = None, body: object = None
 ) -> Operation[object]:
-    """Return an operation of the module. The server's OpenAPI document does not have them."""
+    """Build an operation for an endpoint of the module. These endpoints are not in the server's OpenAPI document."""
     return Operation(
         operation_id=f"text2vec-contextionary {method} {path}",
         method=method,

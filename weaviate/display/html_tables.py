@@ -1,4 +1,4 @@
-"""Values as HTML. Every name and value passes through `value_html`, so stored texts never become markup."""
+"""HTML tables for notebooks. `value_html` escapes every name and value, so stored text can't inject markup."""
 
 from __future__ import annotations
 
@@ -35,7 +35,10 @@ def _text(value: object) -> str:
 
 
 def rows_html(title: str, rows: Sequence[Mapping[str, Any]], total: int) -> str:
-    """Return a table of the first rows of `total`. Nested dicts give columns such as "details.price"."""
+    """Return an HTML table of `rows`, which are the first of `total` rows. A note counts the rows that are not shown.
+
+    Nested dicts become columns such as "details.price".
+    """
     flat = [_flattened(row) for row in rows]
     names = dict.fromkeys(name for row in flat for name in row)
     head = "".join(_cell("th", name) for name in names)
@@ -46,7 +49,7 @@ def rows_html(title: str, rows: Sequence[Mapping[str, Any]], total: int) -> str:
 
 
 def record_html(title: str, values: Mapping[str, Any]) -> str:
-    """Return a table with a line for each value."""
+    """Return an HTML table with one row for each name and value."""
     lines = "".join(f"<tr>{_cell('th', name)}{_cell('td', value)}</tr>" for name, value in _flattened(values).items())
     return _titled(title, f"<table><tbody>{lines}</tbody></table>")
 
@@ -83,11 +86,11 @@ def _titled(title: str, content: str) -> str:
     return f'<div class="tex2jax_ignore mathjax_ignore"><p><b>{value_html(title)}</b></p>{content}</div>'
 
 
-# The answer of a query as a table. Answers are plain dicts and lists, which can't show themselves.
+# The answer of a query as a table. Answers are plain dicts and lists, which have no HTML form.
 
 
 class AnswerTable:
-    """An answer that notebooks show as a table.
+    """A wrapper that makes notebooks show a query result as a table.
 
     `answer`: the result of `do()` or of `data_object.get`, or a list of dicts or typed objects.
     `limit`: the largest number of rows for each class.
@@ -110,7 +113,7 @@ class AnswerTable:
 
 
 def _parts(answer: object) -> Iterator[tuple[str, Sequence[object]]]:
-    """Yield the beginning of a title and the rows, for the errors and for each class."""
+    """Yield a title prefix and the rows for each table of a query result: its errors, and each class."""
     if isinstance(answer, (list, tuple)):
         rows = cast("Sequence[Any]", answer)
         is_multi_get = bool(rows) and all(isinstance(each, list) for each in rows)

@@ -42,7 +42,7 @@ SECONDS_TO_START = 60.0
 # These timeouts are options of the command:
 # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/server.go#L93-L94
 LIMITS = ("--read-timeout=600s", "--write-timeout=600s")
-"""The server drops requests that take longer. Its default of 60 s is too short for slow vectorizers."""
+"""Timeouts after which the server drops a request. Its default of 60 s is too short for slow vectorizers."""
 
 POLL = 0.05
 STARTS = 3
@@ -55,7 +55,8 @@ class EmbeddedDB:
     """A Weaviate server in a child process.
 
     If the port is in use, the server that listens there is used and never stopped. A server that was started here ends
-    with `stop`, with this object, and with this process, even if that is killed.
+    when `stop` is called, when this object is garbage collected, or when this process ends, even if the process is
+    killed.
     """
 
     def __init__(self, options: EmbeddedOptions) -> None:
@@ -66,7 +67,7 @@ class EmbeddedDB:
         self._writer = Writer(options.version, None)
         self.url = f"http://{f'[{self.host}]' if ':' in self.host else self.host}:{self.port}"
         self.log = self._folder / "weaviate-embedded.log"
-        """The server's output. That of the start before is in a file with `.1` at its end."""
+        """The file with the server's output. The log of the previous start has the suffix `.1`."""
         self.process: subprocess.Popen[bytes] | None = None
         self._stop: Callable[[], object] | None = None
         self._lock = threading.Lock()
@@ -123,7 +124,10 @@ class EmbeddedDB:
             self._stop()
 
     def _choose_writer(self) -> Writer:
-        """Return the version and the node for the data folder. Existing data keeps both, unless others are given."""
+        """Return the Weaviate version and the node name to start the server with.
+
+        An existing data folder keeps the version and node name that wrote it, unless the user sets them.
+        """
         version, before = self.options.version, Writer.of(self._folder)
         if before is not None and isinstance(version, DefaultVersion):
             version = before.version
@@ -204,7 +208,10 @@ class EmbeddedDB:
         raise self._failure(f"was not ready after {SECONDS_TO_START:.0f} s")
 
     def _running_version(self) -> str:
-        """Return the release that runs, or what was started if that is a URL or the server does not name a release."""
+        """Return the version that the running server reports.
+
+        Return the requested version instead if that is a download URL, or if the server reports no release version.
+        """
         started = self._writer.version
         if "://" not in started:
             with suppress(WeaviateConnectionError):
@@ -253,7 +260,7 @@ class EmbeddedTransport:
         self.closed = False
 
     def send(self, request: Request, deadline: Deadline) -> Response:
-        """Exchange one request for one response."""
+        """Send a request and return its response. If the server process has ended, restart it first."""
         if not self.closed:
             self.database.ensure_running()
         return self.inner.send(request, deadline)
@@ -265,7 +272,7 @@ class EmbeddedTransport:
         self.database.stop()
 
     def __reduce__(self) -> tuple[Callable[[Transport], Transport], tuple[Transport]]:
-        """A copy in another process uses the server, but does not start or stop it."""
+        """Pickle only the inner transport, so that a copy in another process does not start or stop the server."""
         return itself, (self.inner,)
 
 
@@ -277,7 +284,7 @@ class AsyncEmbeddedTransport:
         self.inner = inner
 
     async def send(self, request: Request, deadline: Deadline) -> Response:
-        """Exchange one request for one response."""
+        """Send a request and return its response. If the server process has ended, restart it first."""
         import asyncio
 
         if not self.database.is_running():
@@ -298,7 +305,10 @@ def itself(inner: Transport) -> Transport:
 
 
 def stop_process(process: subprocess.Popen[bytes], owner: int) -> None:
-    """Stop the server of a process and wait for its end. Does nothing in a forked child."""
+    """Stop the server that the wrapper `process` runs, and wait until it ends.
+
+    Does nothing unless `owner` is the id of this process, so a forked child does not stop its parent's server.
+    """
     if os.getpid() == owner and process.stdin is not None:
         with suppress(OSError):  # the process has ended
             process.stdin.write(b"\n")  # closing is not enough: forked children have the pipe open too
@@ -314,7 +324,7 @@ def tail(log: Path) -> str:
 
 
 def is_free(port: int) -> bool:
-    """Return True if a server can listen on the port. Port 0 is none."""
+    """Return True if a server can listen on the port. Return False for port 0."""
     try:
         socket.create_server(("", port)).close()
     except OSError:
@@ -323,7 +333,7 @@ def is_free(port: int) -> bool:
 
 
 def free_ports(count: int) -> list[int]:
-    """Return free ports in a row: the server needs its data port right after its gossip port."""
+    """Return `count` consecutive free ports. The server needs its data port to follow its gossip port."""
     # A node that was not told the data port of a member adds one to its gossip port:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/cluster/state.go#L311
     while True:
@@ -340,26 +350,29 @@ def free_ports(count: int) -> list[int]:
 
 # The Weaviate version and the node name that an embedded server's data folder was written with.
 #
-# Weaviate opens data only for a node with the same name, and upgrades it for good. So a note beside the data has both.
+# Weaviate opens data only under the same node name, and upgrades it irreversibly. So a file in the folder records both.
 
 
 _NOTE = "weaviate-embedded.json"
 _VERSION_BEFORE_RAFT = "1.23.0"
-"""The default of the first release of this package. It wrote no note, and Weaviate 1.23 no folder `raft`."""
+"""The version assumed for a data folder that has neither `weaviate-embedded.json` nor a `raft` folder.
+
+It was the default in the first release of this package, which did not write that file. Weaviate 1.23 has no Raft.
+"""
 
 _NODE = re.compile(rb"Embedded_at_\d+")
 
 
 @dataclass(frozen=True, slots=True)
 class Writer:
-    """The server that wrote a data folder. `node` is None if its name is not known."""
+    """The Weaviate version and the node name that wrote a data folder. `node` is None if the name is unknown."""
 
     version: str
     node: str | None
 
     @classmethod
     def of(cls, folder: Path) -> Writer | None:
-        """Return what wrote the data in a folder, or None if there is none."""
+        """Return the version and node name that wrote the data in a folder, or None if the folder has no data."""
         if (note := _read_note(folder)) is not None:
             return note
         if (folder / "raft").is_dir():
@@ -369,7 +382,7 @@ class Writer:
         return None
 
     def save(self, folder: Path) -> None:
-        """Keep this in the note of a data folder."""
+        """Write the version and the node name to the file `weaviate-embedded.json` in a data folder."""
         temporary = folder / f".{_NOTE}.{os.getpid()}"
         temporary.write_text(json.dumps(asdict(self)), "utf-8")
         temporary.replace(folder / _NOTE)
@@ -386,7 +399,10 @@ def _read_note(folder: Path) -> Writer | None:
 
 
 def _find_node(folder: Path) -> str | None:
-    """Return the name of the node, which clients for Python derive from the port, from the server's own files."""
+    """Search the server's data files for the node name, and return it, or None if it is not found.
+
+    Python clients name the node "Embedded_at_<port>".
+    """
     for file in _files_with_nodes(folder):
         if found := _NODE.search(file.read_bytes()):
             return found[0].decode()

@@ -32,7 +32,10 @@ CHUNK = 2**20
 
 
 def find_binary(version: str, folder: Path, *, releases: str = RELEASES, newest: str = NEWEST) -> Path:
-    """Return the binary that WEAVIATE_BINARY names, or that of a version, which is downloaded to `folder` if needed."""
+    """Return the path of the server binary for `version`, which is downloaded to `folder` unless it is cached there.
+
+    If the environment variable WEAVIATE_BINARY is set, return that path instead.
+    """
     if named := os.environ.get(BINARY_VARIABLE):
         if not os.access(named, os.X_OK) or Path(named).is_dir():
             raise WeaviateStartUpError(f"{BINARY_VARIABLE} must be the path of an executable file, it is {named!r}")

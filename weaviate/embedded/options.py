@@ -18,7 +18,7 @@ LATEST = "latest"
 
 
 class DefaultVersion(str):
-    """The version for new data folders. Its type tells it from the same version that a program asked for."""
+    """The default version for new data folders. The type distinguishes it from the same version set by the user."""
 
     __slots__ = ()
 

@@ -1,8 +1,8 @@
 """Runs the server as a child process, and stops it when standard input ends. Run as a script, see `EmbeddedDB`.
 
-Standard input ends with a line from the client, or when the client's process ends, even by SIGKILL, so no server is
-left running. On Linux the server is also killed if this script is. It runs without the packages of the client, and
-imports only the standard library.
+The client stops the server by writing a line. Standard input also closes when the client's process ends, even by
+SIGKILL, so no server is left running. On Linux the server is also killed if this script is killed. The script runs
+without the packages of the client, and imports only the standard library.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ PR_SET_PDEATHSIG = 1
 
 
 def kill_with_parent() -> Callable[[], None] | None:
-    """Return a function that a new process calls to be killed when its parent ends. None where this is unsupported."""
+    """Return a `preexec_fn` that makes Linux kill a child process when its parent ends. None on other systems."""
     if sys.platform != "linux":
         return None
     import ctypes

@@ -25,7 +25,7 @@ _KEYS = {
     "tenants": {"collection": "class_name", "tenant": "tenant"},
     "users": {"users": "user"},
 }
-"""For the last word of an action: the server's keys that limit it, and their fields in `Permission`."""
+"""For each resource (the last word of an action): the server's keys that restrict it, and their `Permission` fields."""
 
 _FIXED = {"data": {"object": "*"}, "groups": {"groupType": "oidc"}}
 _SINCE = {"aliases": "1.32", "groups": "1.32.5", "mcp": "1.37.1", "namespaces": "1.38", "replicate": "1.31"}
@@ -35,7 +35,8 @@ _SINCE = {"aliases": "1.32", "groups": "1.32.5", "mcp": "1.37.1", "namespaces": 
 class Permission:
     """One action, such as "read_data", and the names that it is limited to. `Permissions` creates them.
 
-    Fields that don't apply to the action are None. `other` keeps the limits that only newer servers have.
+    Fields that don't apply to the action are None. `other` holds restrictions from newer servers that have no field
+    here.
     """
 
     action: str
@@ -74,7 +75,8 @@ PermissionList: TypeAlias = Permission | Iterable[Permission | Iterable[Permissi
 class Permissions:
     """Creates permissions, one for each action that is True.
 
-    Names are patterns: "*" matches all, "Article*" all that begin so, and servers also read regular expressions.
+    Names are patterns: "*" matches all, "Article*" matches names that start with "Article", and servers also accept
+    regular expressions.
 
     >>> Permissions.data("Note", tenant="anna", read=True)
     [Permission(action='read_data', class_name='Note', tenant='anna')]
@@ -90,7 +92,10 @@ class Permissions:
         update: bool = False,
         delete: bool = False,
     ) -> list[Permission]:
-        """Objects and their references. Queries need `read` here and in `classes`, imports `create` and `update`."""
+        """Return permissions for objects and their cross-references.
+
+        Queries need `read` both here and in `classes`. Imports need `create` and `update`.
+        """
         actions = {"create": create, "read": read, "update": update, "delete": delete}
         return _allowed("data", actions, class_name=class_name_of(class_name), tenant=tenant)
 
@@ -98,7 +103,7 @@ class Permissions:
     def classes(
         class_name: ClassName, *, create: bool = False, read: bool = False, update: bool = False, delete: bool = False
     ) -> list[Permission]:
-        """The definitions of classes (collections). `delete` deletes a class with its objects."""
+        """Return permissions for class (collection) definitions. `delete` allows deleting a class with its objects."""
         actions = {"create": create, "read": read, "update": update, "delete": delete}
         return _allowed("collections", actions, class_name=class_name_of(class_name))
 
@@ -112,7 +117,7 @@ class Permissions:
         update: bool = False,
         delete: bool = False,
     ) -> list[Permission]:
-        """The tenants of a class and their activity status. For their objects, see `data`."""
+        """Return permissions for the tenants of a class and their activity status. For their objects, see `data`."""
         actions = {"create": create, "read": read, "update": update, "delete": delete}
         return _allowed("tenants", actions, class_name=class_name_of(class_name), tenant=tenant)
 
@@ -126,7 +131,7 @@ class Permissions:
         update: bool = False,
         delete: bool = False,
     ) -> list[Permission]:
-        """Aliases that point to these classes."""
+        """Return permissions for the aliases that match `alias` and point to classes that match `class_name`."""
         actions = {"create": create, "read": read, "update": update, "delete": delete}
         return _allowed("aliases", actions, alias=class_name_of(alias, "alias"), class_name=class_name_of(class_name))
 
@@ -140,7 +145,10 @@ class Permissions:
         update: bool = False,
         delete: bool = False,
     ) -> list[Permission]:
-        """Roles. With the scope "match", only those whose permissions the user has too."""
+        """Return permissions to manage roles.
+
+        With the scope "match", a user can manage only roles whose permissions that user has too.
+        """
         actions = {"create": create, "read": read, "update": update, "delete": delete}
         return _allowed("roles", actions, role=role, scope=scope)
 
@@ -154,7 +162,10 @@ class Permissions:
         delete: bool = False,
         assign_and_revoke: bool = False,
     ) -> list[Permission]:
-        """Users. `update` rotates keys and deactivates; `assign_and_revoke` changes their roles."""
+        """Return permissions to manage users.
+
+        `update` allows rotating keys and deactivating users. `assign_and_revoke` allows changing their roles.
+        """
         actions = {
             "create": create,
             "read": read,
@@ -166,7 +177,7 @@ class Permissions:
 
     @staticmethod
     def groups(group: str, *, read: bool = False, assign_and_revoke: bool = False) -> list[Permission]:
-        """The roles of OIDC groups."""
+        """Return permissions to read, assign and revoke the roles of OIDC groups."""
         actions = {"read": read, "assign_and_revoke": assign_and_revoke}
         return _allowed("groups", actions, group=group)
 
@@ -180,34 +191,37 @@ class Permissions:
         update: bool = False,
         delete: bool = False,
     ) -> list[Permission]:
-        """Moving and copying the replicas of shards."""
+        """Return permissions for the operations that move and copy shard replicas."""
         actions = {"create": create, "read": read, "update": update, "delete": delete}
         return _allowed("replicate", actions, class_name=class_name_of(class_name), shard=shard)
 
     @staticmethod
     def mcp(*, create: bool = False, read: bool = False, update: bool = False) -> list[Permission]:
-        """The tools of the server's Model Context Protocol endpoint."""
+        """Return permissions for the tools of the server's Model Context Protocol endpoint."""
         actions = {"create": create, "read": read, "update": update}
         return _allowed("mcp", actions)
 
     @staticmethod
     def backups(class_name: ClassName) -> list[Permission]:
-        """Creating and restoring backups of classes."""
+        """Return the permission to create and restore backups of classes."""
         return _allowed("backups", {"manage": True}, class_name=class_name_of(class_name))
 
     @staticmethod
     def namespaces(namespace: str) -> list[Permission]:
-        """Managing namespaces."""
+        """Return the permission to manage namespaces."""
         return _allowed("namespaces", {"manage": True}, namespace=namespace)
 
     @staticmethod
     def cluster() -> list[Permission]:
-        """Reading the statistics of the cluster."""
+        """Return the permission to read the cluster's statistics."""
         return [Permission("read_cluster")]
 
     @staticmethod
     def nodes(class_name: ClassName | None = None) -> list[Permission]:
-        """Reading the status of nodes. With `class_name`, the verbose status, which has the shards of these classes."""
+        """Return the permission to read the status of nodes.
+
+        With `class_name`, it allows the verbose status, which lists the shards of the matching classes.
+        """
         if class_name is None:
             return [Permission("read_nodes", verbosity="minimal")]
         return [Permission("read_nodes", class_name=class_name_of(class_name), verbosity="verbose")]
@@ -227,7 +241,7 @@ def _subject(action: str) -> str:
 
 
 def permission_bodies(permissions: Any, server_version: str) -> list[JsonObject]:
-    """Return a `PermissionList` as the server takes it."""
+    """Flatten a `PermissionList`, and return each permission in the JSON form of the REST API."""
     if isinstance(permissions, Permission):
         return [_body(permissions, server_version)]
     kind = type_name(permissions)
@@ -246,7 +260,7 @@ def _body(permission: Permission, server_version: str) -> JsonObject:
 
 
 def read_permission(body: JsonObject) -> Permission:
-    """Return a permission of a response."""
+    """Parse a permission from its JSON form in a response."""
     subject = _subject(body["action"])
     keys, fixed = _KEYS.get(subject, {}), _FIXED.get(subject, {})
     limits: JsonObject = body.get(subject) or {}

@@ -65,7 +65,7 @@ class Roles:
         return self.get(role) is not None
 
     def delete(self, role: str) -> None:
-        """Delete a role, and revoke it from its users and groups. An unknown role is no error."""
+        """Delete a role, and revoke it from its users and groups. Does nothing if the role does not exist."""
         self._run(typed_result(operations.delete_role.build(role), f"Delete role {role}"))
 
     def add_permissions(self, role: str, permissions: PermissionList) -> None:
@@ -74,14 +74,17 @@ class Roles:
         self._run(typed_result(operation, f"Add permissions to role {role}"))
 
     def remove_permissions(self, role: str, permissions: PermissionList) -> None:
-        """Remove permissions as they were added. Removing one for "Article" does not narrow one for "*"."""
+        """Remove permissions from a role. Each must be given exactly as it was added.
+
+        For example, removing a permission for "Article" does not restrict a permission for "*".
+        """
         operation = operations.remove_permissions.build(role, body={"permissions": self._bodies(permissions)})
         self._run(typed_result(operation, f"Remove permissions from role {role}"))
 
     def has_permissions(self, role: str, permissions: PermissionList) -> bool:
         """Return True if a role has each of these permissions exactly as they were added.
 
-        Patterns are not matched: a role with a permission for "*" may read Article, but has none for "Article".
+        Patterns are not matched: for a role that may read "*", asking about "Article" returns False.
         """
         return self._run(_has_all(role, self._bodies(permissions)))
 
@@ -122,6 +125,6 @@ def _has_all(role: str, permissions: list[JsonObject]) -> Flow[bool]:
 
 
 def read_role(body: JsonObject) -> Role:
-    """Return a role of a response."""
+    """Parse a role from its JSON form in a response."""
     permissions: list[JsonObject] = body.get("permissions") or []
     return Role(body["name"], tuple(sorted(map(read_permission, permissions), key=repr)))

@@ -24,10 +24,11 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True)
 class User:
-    """A user with an API key. `is_static` is True for one from the server's environment, whose key can't change here.
+    """A database user with an API key.
 
-    `key_prefix` is the beginning of the key. `last_used_at` is None unless it was asked for and the key was used.
-    A key stops working at `expires_at`, whatever `is_active` says. Servers before 1.41 have no such time.
+    `is_static` is True for a user defined in the server's environment variables, whose key the client can't change.
+    `key_prefix` is the beginning of the key. `last_used_at` is None unless you pass `with_last_used=True` and the key
+    was used. A key stops working at `expires_at`, whatever `is_active` says. Servers before 1.41 have no expiry.
     """
 
     name: str
@@ -123,7 +124,7 @@ class Users:
         return self.get(user) is not None
 
     def delete(self, user: str) -> None:
-        """Delete a user, whose key stops working. An unknown user is no error."""
+        """Delete a user, whose key stops working. Does nothing if the user does not exist."""
         self._run(typed_or_none(operations.delete_user.build(user), f"Delete user {user}"))
 
     def rotate_key(self, user: str) -> str:
@@ -131,11 +132,14 @@ class Users:
         return self._run(typed_result(operations.rotate_user_api_key.build(user), f"Rotate key of user {user}")).apikey
 
     def deactivate(self, user: str, *, revoke_key: bool = False) -> None:
-        """Refuse the requests of a user until `activate`. After `revoke_key`, the user also needs `rotate_key`."""
+        """Deactivate a user, so that the server rejects the user's requests until `activate` is called.
+
+        With `revoke_key`, the API key also becomes invalid, and the user needs a new key from `rotate_key`.
+        """
         self._run(_deactivate(user, revoke_key=check_type(revoke_key, bool, "revoke_key")))
 
     def activate(self, user: str) -> None:
-        """Accept the requests of a user again. An active user is no error."""
+        """Activate a user, so that the server accepts the user's requests again. Does nothing for an active user."""
         self._run(_activate(user))
 
     def assign_roles(self, user: str, roles: str | Iterable[str], *, oidc: bool = False) -> None:

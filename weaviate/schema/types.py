@@ -13,7 +13,10 @@ ReplicationConfig: TypeAlias = definitions.ReplicationConfig
 VectorConfig: TypeAlias = definitions.VectorConfig
 
 CheckedDefinition: TypeAlias = settings.Class[settings.ClassName]
-"""A class definition that takes no unknown key or value. Its parameter is a `Literal` of the referenced classes."""
+"""A class definition in which type checkers report unknown keys and values.
+
+Its type parameter is a `Literal` of the class names that cross-references may point to.
+"""
 
 ClassSettings: TypeAlias = settings.Class[Any]
 PropertySettings: TypeAlias = settings.Property[Any]

@@ -15,13 +15,20 @@ if TYPE_CHECKING:
 _CLOSED = frozenset(
     {"Class", "InvertedIndexConfig", "MultiTenancyConfig", "NestedProperty", "Property", "ReplicationConfig"}
 )
-"""Other objects get new keys with most versions and modules. There, only a key close to a known one is a mistake."""
+"""The parts of a definition in which every unknown key causes a warning.
+
+Other parts gain keys with most versions and modules, so there only a key similar to a known key causes a warning.
+"""
 
 
 def warn_of_unknown_keys(
     definition: Mapping[str, Any], kind: str, place: str, *, only_misspelled: bool = False
 ) -> None:
-    """Warn of the keys that no server version knows, each with the closest known key. `kind` is a name in `KEYS`."""
+    """Warn about the keys of a definition that no server version knows, and suggest the closest known keys.
+
+    `kind` is a name in `KEYS`, such as "Class". `place` describes the definition in the warning. With
+    `only_misspelled`, only keys that are similar to a known key are reported.
+    """
     found = [(text, close) for text, close in _unknown(definition, kind, place, "") if close or not only_misspelled]
     if found:
         lines = [f"{text} (did you mean {close!r}?)" if close else text for text, close in found]

@@ -35,7 +35,7 @@ _OTHER_LANGUAGES = {
     }.items()
     for brackets in ("", "[]")
 }
-"""Types of Python and databases, and the data types that hold their values."""
+"""Type names from Python and other databases, each with the Weaviate data type to suggest instead."""
 
 
 class Property:
@@ -68,7 +68,10 @@ class Property:
 
 
 def check_data_types(properties: Iterable[Mapping[str, Any]], new_classes: Collection[str] = ()) -> Flow[None]:
-    """Raise `SchemaValidationException` for the types of other languages, such as "str", unless a class is named so."""
+    """Raise `SchemaValidationException` if a property's data type is a name from another language, such as "str".
+
+    The name is accepted if a class on the server or in `new_classes` has it.
+    """
     mistakes = [
         (item.get("name"), name, _OTHER_LANGUAGES[name.lower()])
         for item in properties
