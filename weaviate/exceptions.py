@@ -14,6 +14,10 @@ WeaviateBaseError
 │   └── GraphQLRequiredError                               the GraphQL API is off, and a clause needs it
 ├── WeaviateGraphQLError                                   the server answered a query with errors
 ├── BatchError                                             objects or references of a batch were not stored
+├── TenantNotFoundError                                    the class does not have the tenant
+├── TenantNotActiveError                                   the tenant is COLD or offloaded
+├── ClassNotFoundError                                     the class does not exist
+├── ReadOnlyShardError                                     a read-only shard rejected a write
 ├── ServerTooOldError                  (ValueError)        a call needs a newer server, and was not sent
 ├── ObjectAlreadyExistsException
 ├── AuthenticationFailedException
@@ -25,17 +29,22 @@ WeaviateBaseError
 ├── AdditionalPropertiesException
 ├── WeaviateStartUpError
 └── WeaviateEmbeddedInvalidVersion
+
+`TenantNotFoundError`, `TenantNotActiveError`, `ClassNotFoundError` and `ReadOnlyShardError` name the cause of an error.
+An error with one of these causes has two classes. For example, a read for a missing tenant raises an error that is both
+a `TenantNotFoundError` and an `UnexpectedStatusCodeException`.
 """
 
 from __future__ import annotations
 
 from typing import TYPE_CHECKING, Any, Protocol
 
+from weaviate._core.error_causes import Cause, cause_of
 from weaviate._core.hints import with_advice
 from weaviate.types import is_list, is_object, printable
 
 if TYPE_CHECKING:
-    from collections.abc import Mapping, Sequence
+    from collections.abc import Iterable, Mapping, Sequence
 
     from weaviate.batch.results import FailedItem, ImportResult
 
@@ -78,6 +87,14 @@ class WeaviateBaseError(Exception):
     def __init__(self, message: str = "") -> None:
         super().__init__(message)
         self.message = message
+        # As `OSError` picks its subclass by errno, an error picks its subclass by its cause.
+        subclasses = _SUBCLASSES_BY_CAUSE.get(type(self))
+        if subclasses and (cause := self._find_cause()):
+            self.__class__ = subclasses[cause]
+
+    def _find_cause(self) -> Cause | None:
+        """Return the cause of this error, or None if the cause has no exception class."""
+        return cause_of(str(self.message))
 
     def __str__(self) -> str:
         return "\n".join(map(printable, str(self.message).split("\n")))  # servers quote the values of rows
@@ -91,6 +108,28 @@ def _restore(kind: type[WeaviateBaseError], arguments: tuple[Any, ...], attribut
     error.args = arguments
     error.__dict__.update(attributes)
     return error
+
+
+class TenantNotFoundError(WeaviateBaseError):
+    """The class does not have the tenant that the call names. Create the tenant with `schema.add_class_tenants`."""
+
+
+class TenantNotActiveError(WeaviateBaseError):
+    """The tenant exists, but is COLD or offloaded. Set its status to HOT with `schema.update_class_tenants`."""
+
+
+class ClassNotFoundError(WeaviateBaseError):
+    """The server does not know a class that the call names. A node that is still starting can also report this."""
+
+
+class ReadOnlyShardError(WeaviateBaseError):
+    """The server rejected a write because the shard is read-only, for example because the disk is almost full."""
+
+
+def _single_cause(errors: Iterable[Any]) -> Cause | None:
+    """Return the known cause among the errors of a response. Return None if there is no such cause, or several."""
+    causes = {cause_of(message_of(error)) for error in errors} - {None}
+    return causes.pop() if len(causes) == 1 else None
 
 
 class WeaviateConnectionError(WeaviateBaseError, ConnectionError):
@@ -151,6 +190,13 @@ class UnexpectedStatusCodeException(WeaviateBaseError):
         if explanation := note or redirect_advice(response) or ERROR_CODE_EXPLANATION.get(response.status_code):
             text += f" {explanation}"
         super().__init__(with_advice(text))
+
+    def _find_cause(self) -> Cause | None:
+        errors = self.json.get("error") if is_object(self.json) else None
+        if is_list(errors):
+            return _single_cause(errors)
+        # Status 404 for a class has no body. The caller's context then says whether the class is missing.
+        return cause_of(str(self.context)) if self.status_code == 404 else None
 
     @property
     def status_code(self) -> int:
@@ -247,6 +293,9 @@ class WeaviateGraphQLError(WeaviateBaseError):
         self.data = data
         super().__init__("; ".join(with_advice(message_of(error)) for error in errors))
 
+    def _find_cause(self) -> Cause | None:
+        return _single_cause(self.errors)
+
 
 class ResultValueError(WeaviateBaseError, ValueError):
     """An object does not fit the class that was given to `into`: a required value is missing or not valid."""
@@ -259,6 +308,11 @@ class BatchError(WeaviateBaseError):
         self.failed = failed
         first = f", first: {printable(failed[0].reason)}" if failed else ""
         super().__init__(f"{len(failed)} item(s) of the batch failed{first}")
+
+    def _find_cause(self) -> Cause | None:
+        """Return the cause only if all items failed because of it."""
+        causes = {cause_of(reason) for reason in {item.reason for item in self.failed}}
+        return causes.pop() if len(causes) == 1 else None
 
 
 class ServerTooOldError(WeaviateBaseError, ValueError):
@@ -331,3 +385,32 @@ class WeaviateEmbeddedInvalidVersion(WeaviateBaseError):
     def __init__(self, url: str) -> None:
         self.url = url
         super().__init__(f"invalid version {url!r}: use 'x.y.z', 'latest' or a URL that ends in .tar.gz or .zip")
+
+
+_CAUSE_CLASSES = {
+    Cause.TENANT_NOT_FOUND: TenantNotFoundError,
+    Cause.TENANT_NOT_ACTIVE: TenantNotActiveError,
+    Cause.CLASS_NOT_FOUND: ClassNotFoundError,
+    Cause.READ_ONLY_SHARD: ReadOnlyShardError,
+}
+
+
+def _add_subclasses(general: type[WeaviateBaseError]) -> dict[Cause, type[Any]]:
+    """Create a subclass of `general` for each cause. Each subclass also derives from the class of its cause.
+
+    A subclass becomes an attribute of `general`, such as `BatchError.TenantNotFoundError`. Pickle finds the subclass
+    by that name, and a traceback shows both classes.
+    """
+    subclasses: dict[Cause, type[Any]] = {}
+    for cause, specific in _CAUSE_CLASSES.items():
+        name = specific.__name__
+        namespace = {"__module__": __name__, "__qualname__": f"{general.__name__}.{name}", "__doc__": ""}
+        subclasses[cause] = type(name, (specific, general), namespace)
+        setattr(general, name, subclasses[cause])
+    return subclasses
+
+
+_SUBCLASSES_BY_CAUSE: dict[type[WeaviateBaseError], dict[Cause, type[Any]]] = {
+    general: _add_subclasses(general)
+    for general in (UnexpectedStatusCodeException, WeaviateGraphQLError, BatchError, QueryValueError)
+}

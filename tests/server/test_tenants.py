@@ -3,7 +3,7 @@
 import pytest
 
 from weaviate import Tenant, TenantActivityStatus
-from weaviate.exceptions import UnexpectedStatusCodeException
+from weaviate.exceptions import TenantNotFoundError, UnexpectedStatusCodeException, WeaviateGraphQLError
 
 HOT, COLD = TenantActivityStatus.HOT, TenantActivityStatus.COLD
 
@@ -98,3 +98,9 @@ def test_one_tenant_is_found_by_its_name(client, shared):
 def test_one_tenant_of_a_class_without_tenants_is_an_error(client, make_class):
     with pytest.raises(UnexpectedStatusCodeException):
         client.schema.tenant_exists(make_class(), "ada")
+
+
+def test_a_v3_query_returns_the_error_for_a_missing_tenant(client, shared):
+    answer = client.query.get(shared, ["title"]).with_tenant("nobody").do()
+
+    assert isinstance(WeaviateGraphQLError(answer["errors"]), TenantNotFoundError)

@@ -33,8 +33,8 @@ data_object.replace                  1       1      1      1      1        1!   
 data_object.delete                   1       1      1      1      1        1!     1     1     1                1
 data_object.validate                 1       1      1      1      1         1     1     1     1                1
 data_object.validate:wrong           1       1      1      1      1         1     1     1     1                1
-data_object.exists                   1       1      1      1      1        1!     1     1     1                1
-data_object.exists:missing           1       1      1      1      1        1!     1     1     1                1
+data_object.exists                   1       1      1      1      1        2!     1     1     1                1
+data_object.exists:missing           1       1      1      1      1        2!     1     1     1                1
 data_object.get_by_id                1       1      1      1      1        1!     1     1     1                1
 data_object.get                      1       1      1      1      1        1!     1     1     4                4
 data_object.iterate                  2       2      2      2      2        1!     2     2     9                9
@@ -187,7 +187,7 @@ MISSES = (False, [], [DRAFT], ["Waves"])
 """The results of calls that miss the first object."""
 
 CAUSES = {
-    "inactive": "is not active|Check if object exists.*422",  # a response to HEAD has no text
+    "inactive": "is not active",
     **dict.fromkeys(["role", "viewer", "own"], "forbidden action"),
     "429": "too many requests",
     "503": "status code: 503",

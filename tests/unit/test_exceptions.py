@@ -2,6 +2,7 @@
 
 import inspect
 import pickle
+from dataclasses import replace
 
 import httpx
 import pytest
@@ -207,3 +208,57 @@ def test_errors_of_queries_say_what_to_do(message, advice):
 
     assert text.startswith(message)
     assert text.endswith(advice)
+
+
+NO_TENANT = 'determine shard: tenant not found: "anna"'
+
+
+def rejection(message):
+    return UnexpectedStatusCodeException("Get object", answer(422, {"error": [{"message": message}]}))
+
+
+@pytest.mark.parametrize(
+    ("error", "general"),
+    [
+        (rejection(NO_TENANT), UnexpectedStatusCodeException),
+        (WeaviateGraphQLError([{"message": NO_TENANT}], {"Get": None}), WeaviateGraphQLError),
+        (BatchError([replace(FAILED, reason=NO_TENANT)]), BatchError),
+    ],
+)
+def test_an_error_with_a_cause_keeps_both_classes_in_a_pickle(error, general):
+    copy = pickle.loads(pickle.dumps(error))
+
+    assert isinstance(copy, exceptions.TenantNotFoundError)
+    assert isinstance(copy, general)
+    assert (type(copy), str(copy), vars(copy)) == (type(error), str(error), vars(error))
+
+
+def test_a_batch_error_has_a_cause_only_if_all_items_share_it():
+    assert type(BatchError([replace(FAILED, reason=NO_TENANT), FAILED])) is BatchError
+
+
+def test_a_subclass_of_the_user_keeps_its_class():
+    class OwnError(WeaviateGraphQLError):
+        pass
+
+    assert type(OwnError([{"message": NO_TENANT}])) is OwnError
+
+
+@pytest.mark.parametrize(
+    "message",
+    [
+        "invalid object: invalid date property 'day' on class 'Note': the given value is 'x: store is read-only'",
+        "class Note does not have named vector tenant not found configured",
+        'Argument "limit" has invalid value "x: tenant not active".',
+        "update vector: connection to: OpenAI API failed with status: 404 error: tenant not found",
+    ],
+)
+def test_the_words_of_users_and_providers_select_no_cause(message):
+    assert type(rejection(message)) is UnexpectedStatusCodeException
+
+
+def test_the_name_of_a_tenant_selects_no_other_cause():
+    error = rejection('tenant not found: "x: store is read-only"')
+
+    assert isinstance(error, exceptions.TenantNotFoundError)
+    assert not isinstance(error, exceptions.ReadOnlyShardError)

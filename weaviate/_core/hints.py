@@ -8,11 +8,10 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
+from weaviate._core.error_causes import LACK_OF_RESOURCES, TENANT_NOT_ACTIVE, TENANT_NOT_FOUND
+
 if TYPE_CHECKING:
     from collections.abc import Iterable
-
-LACK_OF_RESOURCES = r"store is read-only|^shard is read-only|: read only\b|memory pressure|no space left on device"
-"""The errors of a server whose disk or memory is full."""
 
 _ADVICE = (
     (
@@ -53,7 +52,8 @@ _ADVICE = (
         r"request was without tenant|the request needs a tenant",
         'Name the tenant: with_tenant("name") in a query, tenant="name" in other calls',
     ),
-    (r"tenant not found|has no tenant\b", "Check its name, or create it with schema.add_class_tenants"),
+    (TENANT_NOT_FOUND, "Check its name, or create it with schema.add_class_tenants"),
+    (TENANT_NOT_ACTIVE, "Set its status to HOT with schema.update_class_tenants"),
     (r"vector lengths don.t match|dimensions, the class has", "Use the same model for objects and queries"),
     (r"both near<Media> and keyword|either bm25 or near", "To search by keywords and by vector, use with_hybrid"),
     (r"Searching by property .(\w+). requires inverted index", r"Also check that the class has a property '\1'"),

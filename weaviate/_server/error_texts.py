@@ -9,7 +9,14 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING
 
-from weaviate._core.hints import LACK_OF_RESOURCES
+from weaviate._core.error_causes import (
+    LACK_OF_RESOURCES,
+    NO_INDEX,
+    READ_ONLY,
+    TENANT_NOT_ACTIVE,
+    TENANT_NOT_FOUND,
+    class_lookup_failure,
+)
 
 if TYPE_CHECKING:
     from weaviate.connect.transport import Response
@@ -54,7 +61,7 @@ def is_not_in_schema(text: str) -> bool:
 
 def is_tenant_missing(text: str) -> bool:
     """Return True if a class does not have the tenant of a request."""
-    return _has("tenant not found|has no tenant ", text)
+    return _has(TENANT_NOT_FOUND, text)
 
 
 def takes_no_tenant(text: str) -> bool:
@@ -69,7 +76,7 @@ def is_target_missing(text: str, uuid: str) -> bool:
 
 def has_no_index(text: str) -> bool:
     """Return True if a node has a class in its schema, and has not loaded or created its data."""
-    return _has("non-existing index|(could not|cannot) find index for class", text)
+    return _has(NO_INDEX, text)
 
 
 def is_missing_on_a_node(text: str) -> bool:
@@ -79,7 +86,7 @@ def is_missing_on_a_node(text: str) -> bool:
 
 def is_class_missing(text: str, name: str = r"\S+") -> bool:
     """Return True if a batch delete or a message did not find a class. A starting node also says that of an alias."""
-    is_missing = _has(rf"failed to get class: {name}(?!\w)|could not find class {name} in schema", text)
+    is_missing = _has(class_lookup_failure(name), text)
     return is_missing and not is_forbidden(text)
 
 
@@ -143,7 +150,7 @@ _OF_ONE_ITEM = (
     r"^invalid |^(nested )?property |^'[^']*' is |^object has an empty class|^auto-schema|not present in schema"
     r"|no such prop|forbidden action"
     # tenants and references
-    r"|multi-tenancy|tenant not active|object with id|^(source|target)\b|^reference property is not"
+    rf"|multi-tenancy|{TENANT_NOT_ACTIVE}|object with id|^(source|target)\b|^reference property is not"
     # vectors
     r"|vector with length|vector lengths|vector dimensions|insert to (multi )?vector index|named vector"
     r"|does not have configuration for vector|multiple vectors"
@@ -154,9 +161,7 @@ _OF_ONE_ITEM = (
 
 def is_shard_refusal(text: str) -> bool:
     """Return True if a shard has refused its whole part of a batch, because it is read-only or does not load."""
-    return _has(
-        "^((store|shard) is read-only|(memory pressure: cannot|Unable to|acquiring permit to) load shard)", text
-    )
+    return _has(f"^({READ_ONLY}|(memory pressure: cannot|Unable to|acquiring permit to) load shard)", text)
 
 
 def concerns_one_item(text: str) -> bool:

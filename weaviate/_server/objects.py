@@ -19,6 +19,7 @@ from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import (
     ResponseCannotBeDecodedException,
     UnexpectedStatusCodeException,
+    WeaviateBaseError,
     WeaviateConnectionError,
 )
 
@@ -73,10 +74,25 @@ def object_exists(
         class_name or "", uuid, consistency_level=consistency_level, tenant=tenant
     )
     response = yield scoped(operation, class_name)
+    if response.status_code == 422 and tenant is not None:
+        response = yield from _with_reason(response, uuid, class_name, tenant)
     exists = expect(response, "Check if object exists", 204, 404).status_code == 204
     if exists and class_name is None and (name := (yield from class_to_ask(uuid, tenant))):
         return (yield from object_exists(uuid, name, consistency_level=consistency_level, tenant=tenant))
     return exists
+
+
+def _with_reason(rejection: Response, uuid: str, class_name: str | None, tenant: str) -> Flow[Response]:
+    """Repeat a rejected HEAD request as GET, because only a body says whether the tenant is missing or inactive.
+
+    Return the response to GET if it has the same status. Otherwise, return `rejection`.
+    """
+    operation = operations.objects_class_get.build(class_name or "", uuid, tenant=tenant)
+    try:
+        response = yield scoped(operation, class_name)
+    except WeaviateBaseError:
+        return rejection
+    return response if response.status_code == rejection.status_code else rejection
 
 
 def is_stored(sent: JsonObject, consistency_level: str | None) -> Flow[bool]:

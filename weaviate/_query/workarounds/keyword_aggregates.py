@@ -10,7 +10,7 @@ from weaviate._core.hints import did_you_mean
 from weaviate._core.tokenization import TOKENIZERS, Analyzer, stopwords_of
 from weaviate._query.class_request import Workaround, rows_of
 from weaviate._query.conditions import combined, condition, listed, narrowed, no_object
-from weaviate._server.catalog import visible_class
+from weaviate._server.catalog import look_up_class
 from weaviate.connect import operations
 from weaviate.connect.operations import decode_object, expect
 from weaviate.exceptions import QueryValueError, ServerTooOldError
@@ -43,10 +43,10 @@ class KeywordAggregate(Workaround):
             raise QueryValueError(
                 f"an aggregate with bm25 is of all objects that have the words: leave {others[0]} out"
             )
-        if not (definition := (yield from visible_class(request.class_name))):
-            raise QueryValueError(
-                f"bm25 needs the definition of {request.class_name}: it does not exist, or you may not read it"
-            )
+        definition, may_exist = yield from look_up_class(request.class_name)
+        if not definition:
+            reason = "it does not exist, or you may not read it" if may_exist else "it does not exist"
+            raise QueryValueError(f"bm25 needs the definition of {request.class_name}: {reason}")
         release = self.server.connection.apis.release
         words = yield from _keyword_filter(request.arguments["bm25"], definition, release)
         return (yield from rows_of(request.changed(bm25=None, where=narrowed(request.where, words))))

@@ -1,0 +1,102 @@
+"""Recognize the causes of errors that have an exception class of their own, such as a missing tenant.
+
+Servers have no error codes for these causes, so the text of the error decides. The patterns cover the texts of Weaviate
+1.24 to 1.40 and of local mode. `tests/server/test_error_causes.py` provokes the errors on real servers.
+"""
+
+from __future__ import annotations
+
+import re
+from enum import Enum, auto
+
+
+class Cause(Enum):
+    """A cause of an error. `weaviate.exceptions` has a class for each member."""
+
+    TENANT_NOT_FOUND = auto()
+    TENANT_NOT_ACTIVE = auto()
+    CLASS_NOT_FOUND = auto()
+    READ_ONLY_SHARD = auto()
+
+
+# Key phrases. The hints and the retry rules search for the same phrases anywhere in a text.
+
+TENANT_NOT_FOUND = r"(?:tenant not found|has no tenant\b)"
+TENANT_NOT_ACTIVE = r"tenant not active"
+READ_ONLY = r"(?:store|shard) is read-only"
+NO_INDEX = r"(?:non-existing index|(?:could not|cannot) find index for class)"
+
+LACK_OF_RESOURCES = r"store is read-only|^shard is read-only|: read only\b|memory pressure|no space left on device"
+"""The pattern for the errors of a server whose disk or memory is full."""
+
+
+def class_lookup_failure(name: str) -> str:
+    """Return the pattern for the error of a batch delete or a message that did not find a class.
+
+    `name` is a pattern for the name of the class.
+    """
+    return rf"failed to get class: {name}(?!\w)|could not find class {name} in schema"
+
+
+# Whole messages
+
+_NAME = r"""["']?[\w:-]+["']?"""
+
+_MESSAGES = {
+    Cause.TENANT_NOT_FOUND: (
+        rf"(?:class {_NAME} )?{TENANT_NOT_FOUND}(?::? [\"'\\].*)?",
+        # An update of tenants, in 1.24, in later versions, and in local mode.
+        r"tenant '.*' not found",
+        r"TYPE_UPDATE_TENANT: shard not found: .*",
+        r"tenants that do not exist: .*",
+    ),
+    Cause.TENANT_NOT_ACTIVE: (
+        rf"{TENANT_NOT_ACTIVE}(?:: [\"'\\].*)?",
+        rf"tenant {_NAME} of class {_NAME} is not active.*",
+    ),
+    Cause.CLASS_NOT_FOUND: (
+        class_lookup_failure(_NAME),
+        rf"(?:cannot get shards status for a |delete from )?{NO_INDEX}.*",  # noqa: S608 - not SQL
+        rf"(?:invalid object: |source |target )?(?:class|collection) {_NAME} not (?:found|present) in schema",
+        rf"class(?: {_NAME}:| is nil:)? not found",
+        rf"class:? {_NAME} (?:doesn't exist|does not exist(?: in schema)?)",
+        rf"(?:msg:validate inputs code:400 err:)?no such class with name {_NAME} found in the schema.*",
+        rf"Cannot query field {_NAME} on type .(?:Get|Aggregate)ObjectsObj\b.*",
+        # A server without any class has no GraphQL schema.
+        r"no graphql provider present.*|there is no GraphQL without classes.*|the server has no classes.*",
+        # The client's own messages, after a lookup of the class has returned status 404.
+        rf"The class {_NAME} does not exist.*|Get class {_NAME}, which does not exist",
+        rf"bm25 needs the definition of {_NAME}: it does not exist",
+    ),
+    Cause.READ_ONLY_SHARD: (rf"(?:the )?{READ_ONLY}.*", r"(?<=: )read only\b.*"),
+}
+"""For each cause, the patterns for the end of a message."""
+
+# Each layer of the server puts its own words before an error, as in `delete from index "note": determine shard: `.
+# These prefixes have only plain words and quoted identifiers. A message that quotes a user's value has other
+# punctuation before the value, or says that the value is invalid, or that a provider has failed.
+_PREFIX = r"""(?:(?!invalid |failed(?! to ))[\w .,:=()/-]|"[\w.:-]+")*?"""
+
+# The client's own words before a message: of a query that was checked against the schema, and of a failed row of an
+# update, whose reason is the text of an `UnexpectedStatusCodeException`.
+_CLIENT_PREFIX = (
+    r"the query does not fit the server's schema: "
+    r"|[\w :,.-]+! Unexpected status code: \d+, with response body: \{'error': \[\{'message': ['\"]"
+)
+
+_NOT_AFTER_A_WORD = r"(?<!\w)(?<!\w )"
+"""A cause starts a new part of the message. In the middle of a sentence, the same words are a user's value."""
+
+_ENDINGS = "|".join(f"(?P<{cause.name}>{'|'.join(patterns)})" for cause, patterns in _MESSAGES.items())
+
+
+def cause_of(message: str) -> Cause | None:
+    """Return the cause that one error message states, or None if the message states no known cause.
+
+    A phrase inside a quoted value does not count. For example, the message
+    `invalid date property 'day': the given value is 'tenant not found'` has no known cause.
+    """
+    found = re.fullmatch(f"(?:{_CLIENT_PREFIX})?{_PREFIX}{_NOT_AFTER_A_WORD}(?:{_ENDINGS})", message, re.DOTALL)
+    if found is None or found.lastgroup is None:
+        return None
+    return Cause[found.lastgroup]
