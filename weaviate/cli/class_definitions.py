@@ -1,4 +1,4 @@
-"""Class definitions on their way from one server to another: what is copied, and what counts as different."""
+"""Compare class definitions of two servers for `weaviate copy`, and adapt definitions to the target server."""
 
 from __future__ import annotations
 
@@ -23,12 +23,15 @@ if TYPE_CHECKING:
 
 __all__ = ["as_allowed", "differences", "names_of_hashes", "portable"]
 
-# What doesn't change the contents of a class.
+# Settings that don't affect the contents of a class.
 _NOT_COMPARED = CHOSEN_BY_THE_SERVER | COMPRESSION | {"description", "replicationConfig", "vectorIndexType"}
 
 
 def differences(wanted: JsonObject, existing: JsonObject) -> list[str]:
-    """Return what is different at the target, without the settings that its version of the server does not have."""
+    """Describe each difference between the wanted class definition and the target's existing definition.
+
+    Ignores settings that don't affect the stored data, and settings that the target's server version does not have.
+    """
     stored = vectors_by_name(existing)
     vectors = {name: _comparable(vector, stored.get(name, vector)) for name, vector in vectors_by_name(wanted).items()}
     found = mismatches(*(omit_everywhere(_NOT_COMPARED, each) for each in (with_vectors(wanted, vectors), existing)))
@@ -36,7 +39,11 @@ def differences(wanted: JsonObject, existing: JsonObject) -> list[str]:
 
 
 def _comparable(vector: JsonObject, stored: JsonObject) -> JsonObject:
-    """Return a vector without the settings that another type of index lacks, or has with other defaults."""
+    """Return a vector's settings for a comparison with `stored`.
+
+    If the index types differ, only the distance and the multi-vector flag of the index settings are kept. Other index
+    settings may be missing or have other defaults.
+    """
     if vector.get("vectorIndexType") == stored.get("vectorIndexType"):
         return vector
     distance, multivector = section(vector, "vectorIndexConfig").get("distance"), {"enabled": is_multi_vector(vector)}

@@ -1,4 +1,4 @@
-"""The arguments of the `weaviate` command, and what happens on errors and Ctrl-C."""
+"""The entry point of the `weaviate` command: argument parsing, subcommands, and handling of errors and Ctrl-C."""
 
 from __future__ import annotations
 
@@ -32,11 +32,11 @@ if TYPE_CHECKING:
 Namespace = argparse.Namespace
 
 INTERRUPTED = 130
-"""The exit status after Ctrl-C, as of shells."""
+"""The exit status after Ctrl-C, by the convention of shells."""
 
 
 class Parser(CommandParser):
-    """A parser whose errors take one line."""
+    """An argument parser that prints each error as one line, without the usage text."""
 
     def error(self, message: str) -> NoReturn:
         """Print the error and exit with status 2."""
@@ -77,7 +77,8 @@ def main(arguments: Sequence[str] | None = None) -> int:
             return 2
         except (WeaviateBaseError, OSError, ValueError, ImportError, NotImplementedError) as error:
             _complain(args, _message(error))
-            return 2 if getattr(args, "action", args.command) in {"check", "diff"} else 1  # there, 1 is a finding
+            # For these commands, 1 means that they found something.
+            return 2 if getattr(args, "action", args.command) in {"check", "diff"} else 1
 
 
 def _program() -> str:
@@ -91,7 +92,7 @@ def _warn(args: Namespace, message: Warning | str, *_: object) -> None:
 
 def _message(error: Exception) -> str:
     """Return the text of an error without hints for Python programs."""
-    note = getattr(error, "note", None)  # of a `FileError`, whose module is not always loaded
+    note = getattr(error, "note", None)  # a `FileError` has a note, but its module is not always loaded
     if note is not None:
         return str(note.for_shell())
     text = str(error).partition(" See batch.failed")[0]
@@ -313,7 +314,7 @@ def _as_programs_know(client: Client, classes: Sequence[JsonObject]) -> list[Jso
 
 
 def _shown(definition: JsonObject) -> str:
-    """Return a class with one line for each property."""
+    """Format a class definition as text, with one line for each property."""
     properties: list[JsonObject] = definition.get("properties") or []
     vectors: list[str] = list(definition.get("vectorConfig") or ())
     notes = [f"vectors: {', '.join(vectors)}"] if vectors else []
@@ -371,7 +372,7 @@ _COMMANDS: dict[str, tuple[str, Callable[[argparse.ArgumentParser], None], Calla
 }
 
 
-# Runs the commands of weaviate-cli 2, which are called `weaviate` too: `weaviate ping`, `weaviate schema import`.
+# Delegation to weaviate-cli 2, whose program is also called `weaviate`: `weaviate ping`, `weaviate schema import`.
 
 
 _COMMANDS_OF_WEAVIATE_CLI = frozenset({"--config-file", "classification", "config", "data", "init", "ping", "version"})

@@ -43,9 +43,11 @@ def add_connection_options(parser: argparse.ArgumentParser, side: str = "") -> N
 def connect(
     place: str, args: argparse.Namespace, side: str = "", *, must_exist: bool = False, is_read_only: bool = False
 ) -> Client:
-    """Return a client for a URL or a local file, with the options of `add_connection_options`.
+    """Return a client for `place`, a URL or a local-mode file, with the options of `add_connection_options`.
 
-    `is_read_only`: a file that does not exist is not created, and counts as empty.
+    `side`: "from" or "to", if the command connects to two servers.
+    `must_exist`: raise `UsageError` if the file does not exist.
+    `is_read_only`: if the file does not exist, use an empty in-memory database and don't create the file.
     """
     from weaviate.auth import AuthApiKey
     from weaviate.client import Client

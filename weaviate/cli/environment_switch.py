@@ -1,6 +1,6 @@
 """`weaviate-typed switch`: call `install_as_weaviate` in every process of an environment.
 
-The switch is one `.pth` file, whose line Python runs at start-up. No package owns it, so installers leave it.
+The switch is one `.pth` file, which Python runs at startup. No package owns the file, so installers don't remove it.
 """
 
 from __future__ import annotations
@@ -19,8 +19,9 @@ if TYPE_CHECKING:
 
 _FILE_NAME = "weaviate-typed-switch.pth"
 
-# The finder waits for the first import of the name, and steps aside if the package is gone. It imports the package in
-# `create_module`, because `find_spec` holds the lock of all imports, and programs call it only to look.
+# The finder waits for the first import of `weaviate`, and does nothing if this package was uninstalled. It imports the
+# package in `create_module`, because `find_spec` holds the global import lock, and programs also call `find_spec` just
+# to check if a package exists.
 _FINDER = """\
 import sys
 class WeaviateSwitch:
@@ -57,7 +58,7 @@ def add_switch_options(parser: ArgumentParser) -> None:
 
 
 def run_switch(args: Namespace) -> int:
-    """Write or remove the file, and print what new processes get."""
+    """Run `switch on`, `off` or `status`: write or remove the `.pth` file, and print the state."""
     file = _own_folder() / _FILE_NAME
     if args.state == "off":
         file.unlink(missing_ok=True)

@@ -46,7 +46,7 @@ _PARQUET_DATE = re.compile(r"(?!0000)[^.]*(\.\d{1,6})?Z")
 
 
 def file_format(place: str) -> str:
-    """Return "parquet", "jsonl", "csv" or "xlsx" by the ending of a file. `-` has JSON lines."""
+    """Return "parquet", "jsonl", "csv" or "xlsx" for a file name's extension. Standard output (`-`) is "jsonl"."""
     if place == STANDARD_OUTPUT:
         return "jsonl"
     ending = Path(place).suffix.lower().removeprefix(".").replace("ndjson", "jsonl")
@@ -56,12 +56,12 @@ def file_format(place: str) -> str:
 
 
 def columns_of(definition: JsonObject, *, vectors: bool) -> list[str]:
-    """Return the columns of the objects of a class."""
+    """Return the column names for an export of a class: `id`, the properties, and optionally the vectors."""
     return ["id", *properties_by_name(definition), *map(vector_column, vectors_by_name(definition) if vectors else ())]
 
 
 class FileExport:
-    """Writes an export, and reports the values that its format can't hold, with the ids of their objects."""
+    """Writes exported objects to a file. Warns about values that the file format can't preserve, with object ids."""
 
     def __init__(
         self,
@@ -76,11 +76,14 @@ class FileExport:
         self._changes = Counter[str]()
 
     def schema(self) -> bytes:
-        """Return the definitions of the class and of those that it refers to."""
+        """Return the definitions of the exported class and of the classes that it refers to, encoded as JSON."""
         return encode_classes(self._definition, self._referred_class)
 
     def check_schema_beside(self, place: str) -> None:
-        """Warn if an earlier export left another definition, which an import of the new file would use."""
+        """Warn if the schema file beside the export file `place` has a different class definition.
+
+        An earlier export may have left that schema file, and an import of the new file would use it.
+        """
         beside = schema_path(place)
         if file_format(place) != "parquet" and beside.is_file() and beside.read_bytes() != self.schema():
             self._report.say(f"{beside} has another definition, which an import would use: add --schema, or delete it")
@@ -95,9 +98,10 @@ class FileExport:
         return None
 
     def write(self, place: str, *, for_spreadsheets: bool) -> None:
-        """Write all objects. A file appears when it is complete.
+        """Write all objects to the file `place`, or to stdout for `-`. The file appears only when it is complete.
 
-        `for_spreadsheets`: write a CSV file that Excel opens with the right letters, and without formulas.
+        `for_spreadsheets`: write a CSV file for Excel, with a byte order mark, and with text that looks like a formula
+        escaped.
         """
         writers: dict[str, Callable[[IO[bytes]], None]] = {
             "csv": partial(self._write_csv, for_spreadsheets=for_spreadsheets),
@@ -157,7 +161,7 @@ class FileExport:
             writer.writerows(map(_spreadsheet_cell if for_spreadsheets else _cell, values) for values in self._cells())
 
     def _write_sheet(self, file: IO[bytes]) -> None:
-        """Write an Excel file. Its texts are never formulas."""
+        """Write an Excel file. Strings are stored as text, even if they look like formulas."""
         book = optional_package("openpyxl").Workbook(write_only=True)
         sheet = book.create_sheet("Objects")
         new_cell = partial(optional_package("openpyxl.cell").WriteOnlyCell, sheet)
@@ -214,7 +218,7 @@ def _cell(value: Any) -> str:
 
 
 def _spreadsheet_cell(value: Any) -> str:
-    """Return a cell with an apostrophe before texts that a spreadsheet would compute."""
+    """Format a CSV cell, with an apostrophe before a string that a spreadsheet would evaluate as a formula."""
     return f"'{value}" if isinstance(value, str) and value.startswith(_FORMULA_STARTS) else _cell(value)
 
 

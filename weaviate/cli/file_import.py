@@ -1,4 +1,4 @@
-"""`weaviate import`: write the objects of a file, or show what they would be."""
+"""`weaviate import`: store the rows of a file as objects, or preview them in a dry run."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ _WORKERS = 4
 
 
 class FileImport(BulkImport):
-    """The import of `client.batch.import_objects`, which reports to a terminal."""
+    """Runs the same import as `client.batch.import_objects`, and reports progress and failures to the terminal."""
 
     def __init__(
         self, client: Client, path: str, request: ImportRequest, report: RunReport, objects_per_minute: float | None
@@ -47,22 +47,22 @@ class FileImport(BulkImport):
         super().__init__(self._threads, path, request, on_failure=self._fail)
 
     def say(self, note: Note) -> None:
-        """Print a note with the options of the command."""
+        """Print a note about the import, worded with command-line options instead of Python arguments."""
         self._report.say(note.for_shell())
 
     def progress_bar(self) -> AbstractContextManager[Callable[[int], None]]:
-        """Show the number of rows."""
+        """Return a context manager that yields a callback, which adds a number of rows to the progress display."""
         return nullcontext(partial(self._report.advance, self.rows.request.class_name or "import"))
 
     def queue_rest(self, error: BaseException) -> None:
-        """Remember that objects without a response are not refused from now on."""
+        """Handle an import that `error` ends early. From now on, objects without a response count as unconfirmed."""
         self._has_ended_early = True
         super().queue_rest(error)
 
     def _fail(self, failed: FailedItem) -> None:
         if "id" in failed.item:
             self._report.fail_item(failed, f"line {failed.line}", is_early=self._has_ended_early)
-        else:  # it was not sent, and is kept as the file has it
+        else:  # the row was not sent, so it is saved as it was read
             self._report.fail(failed.object, f"line {failed.line}: {failed.reason}")
 
     def store(self) -> None:
@@ -73,7 +73,7 @@ class FileImport(BulkImport):
             self._report.account(self.rows.final_tally())
 
     def check(self) -> None:
-        """Print where each column goes with its data type, and the first objects. Check all others."""
+        """Do a dry run: print each column's property and data type and the first objects, and validate all rows."""
         shown = 0
         for read in self._read_all():
             name, tenant = read.destination.class_name, read.destination.tenant
@@ -108,7 +108,7 @@ def _print(line: str) -> None:
 
 
 def add_file_options(parser: argparse.ArgumentParser) -> None:
-    """Add the options for files that don't say everything themselves."""
+    """Add the options that control how the file is parsed, such as its encoding, separator and column names."""
     group = parser.add_argument_group("how to read the file")
     group.add_argument(
         "--rename",

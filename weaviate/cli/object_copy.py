@@ -1,4 +1,4 @@
-"""The objects of `weaviate copy`: write those that differ at the target, then compare both sides again."""
+"""Copy objects for `weaviate copy`: write the objects that differ at the target, then compare both sides again."""
 
 from __future__ import annotations
 
@@ -34,12 +34,16 @@ T = TypeVar("T")
 _ROUNDS = 10
 _WORKERS = 4
 _PART, _LINKED_PART, _MOST_FAILURES = 50_000, 2_000, 1_000
-"""A `with` block of the batch ends after so many objects, objects with references, or failures."""
+"""The numbers of objects, objects with references, and failures at which a `with` block of the batch ends."""
 
 
 @dataclass
 class Written:
-    """The writes of a run to a class or tenant: fingerprints of the originals, and the uuids that it created."""
+    """A record of this run's writes to one class or tenant.
+
+    `fingerprints` maps each written uuid to the fingerprint of its source object. `created` has the uuids that were new
+    at the target.
+    """
 
     fingerprints: dict[str, int | None] = field(default_factory=dict[str, int | None])
     created: set[str] = field(default_factory=set[str])
@@ -47,7 +51,7 @@ class Written:
 
 @dataclass
 class CopyCheck:
-    """The numbers of objects that the last comparison found."""
+    """The result of the final comparison of source and target, as counts. `str()` gives the summary for the user."""
 
     checked: int = 0
     different: int = 0
@@ -71,14 +75,17 @@ class CopyCheck:
 
 
 class Side:
-    """The source or the target. What is sent through it outlasts a restart, so it must be safe to repeat."""
+    """The connection to the source or target server.
+
+    Calls are retried to survive a server restart, so they must be idempotent.
+    """
 
     def __init__(self, client: Client) -> None:
         self.connection = connection_of(client)
         self.patience = Patience(self.connection, "the copy")
 
     def run(self, flow: Callable[P, Flow[T]], *arguments: P.args, **options: P.kwargs) -> T:
-        """Run a flow for the schema, which the leader answers."""
+        """Run a schema operation, and retry it after transient errors. The cluster's leader answers these requests."""
         return self.connection.run(self.patience.retry_flow(partial(flow, *arguments, **options)))
 
 
@@ -91,11 +98,11 @@ class ClassEnd:
         self._side = side
 
     def run(self, flow: Callable[P, Flow[T]], *arguments: P.args, **options: P.kwargs) -> T:
-        """Run a flow for objects, which may need any node."""
+        """Run an operation on objects. It may need any node, so it is retried after more kinds of errors than usual."""
         return self._side.connection.run(self._side.patience.retry_any_error(partial(flow, *arguments, **options)))
 
     def replica_problem(self) -> str | None:
-        """Let the server repair replicas that are behind. Return why they may still differ."""
+        """Make the server repair stale replicas. Return the reason why replicas may still differ, or None."""
         try:
             self.run(Replicas(self._side.connection).repair, self.definition, [self.objects.tenant])
         except ReplicaError as error:
@@ -116,16 +123,22 @@ class ObjectCopy:
         self._hashes = names_of_hashes(source.definition)
 
     def write(self, writer: ObjectWriter, *, overwrite: bool) -> None:
-        """Write what the target lacks or has differently. What is newer there takes `overwrite`."""
+        """Write the objects that are missing or different at the target.
+
+        Objects that are newer at the target are replaced only if `overwrite` is True.
+        """
         name, objects = self._target.objects.name, self._new_objects(overwrite=overwrite)
         activity = name if self._tenant is None else f"{name}, tenant {self._tenant}"
         while writer.write_part(objects, reference_targets(self._target.definition), activity):
             pass
 
     def check(self, result: CopyCheck, *, delete: bool) -> None:
-        """Compare both sides, and complete references, whose targets are all there by now.
+        """Compare source and target, add missing cross-references, and add the counts to `result`.
 
-        Of the objects that only the target has, those are deleted that this run created, and with `delete` all.
+        Call this after all objects are written, so that the targets of the references exist.
+
+        An object that exists only at the target is deleted if this run created it, or if `delete` is True. Nothing is
+        deleted if replicas may differ.
         """
         problems = [problem for end in (self._source, self._target) if (problem := end.replica_problem())]
         for problem in problems:
@@ -151,7 +164,7 @@ class ObjectCopy:
 
     def _new_objects(self, *, overwrite: bool) -> Iterator[JsonObject]:
         for end in (self._source, self._target):
-            end.replica_problem()  # `check` reports what stays
+            end.replica_problem()  # `check` reports any problem that remains
         for pairs, contents in self._pages():
             unequal = self._target.run(self._target.objects.unequal, contents, pairs.copies)
             if not overwrite:
@@ -163,7 +176,7 @@ class ObjectCopy:
                 yield self._new_object(pairs.originals[uuid], content)
 
     def _is_newer(self, pairs: Pairs, uuid: str, content: ObjectContent) -> bool:
-        """Return True if the target has other values or vectors, which it got after the last change at the source."""
+        """Return True if the target's object differs in values or vectors, and is not older than the source's."""
         stored = pairs.copies.get(uuid)
         return (
             stored is not None
@@ -172,9 +185,9 @@ class ObjectCopy:
         )
 
     def _catch_up(self, pairs: Pairs) -> bool:
-        """Write objects again that changed between their read and their write. Return True if there were any.
+        """Rewrite objects that changed at the source after this run read them. Return True if there were any.
 
-        The next run would keep their outdated copies, because these have the later time.
+        Otherwise the next run would keep the stale copies, because the copies have the later update time.
         """
         known, outdated = self._written.fingerprints, dict[str, "ObjectContent"]()
         for uuid, item in pairs.originals.items():
@@ -183,11 +196,14 @@ class ObjectCopy:
                 if self._is_newer(pairs, uuid, content):
                     known[uuid], outdated[uuid] = fingerprint(item), content
         if outdated:
-            self._target.run(self._target.objects.write, outdated)  # the comparison counts what is refused
+            self._target.run(self._target.objects.write, outdated)  # the comparison counts rejected objects
         return bool(outdated)
 
     def _link(self, pairs: Pairs, unequal: dict[str, ObjectContent]) -> dict[str, JsonObject]:
-        """Write the objects again that differ only in references, and return them as they are stored."""
+        """Rewrite the objects that differ only in cross-references.
+
+        Return them by uuid, as the target now stores them.
+        """
         target = self._target.objects
         unlinked = {
             uuid: target.content(pairs.copies[uuid])._replace(properties=content.properties)
@@ -195,7 +211,8 @@ class ObjectCopy:
             if uuid in pairs.copies and target.differences(pairs.copies[uuid], content) <= self._references
         }
         stored, failed = self._target.run(target.write_verified, unlinked)
-        for uuid, reason in failed.items() if self._tenant else ():  # the writer has reported the others
+        # Without a tenant, the writer has reported the failures.
+        for uuid, reason in failed.items() if self._tenant else ():
             row = failed_row(self._new_object(pairs.originals[uuid], unequal[uuid]), reason)
             self._report.fail(row, f"{target.name} {uuid}: {reason}")
         return stored
@@ -225,10 +242,10 @@ def _delete(objects: ObjectAccess, uuid: str) -> Flow[None]:
 
 
 class ObjectWriter:
-    """Writes objects in batches. An object that exists is replaced, so that writing twice does no harm.
+    """Writes objects in batches. An existing object is replaced, so writes are idempotent.
 
-    References are sent after the object that they start from. The object that they lead to may come later, except
-    with tenants: their references are left to `ObjectCopy.check`.
+    A cross-reference is sent after its source object, and its target object may be written later. With tenants, the
+    target object must exist first, so `ObjectCopy.check` adds those references.
     """
 
     def __init__(self, client: Client, report: RunReport, objects_per_minute: float | None = None) -> None:
@@ -238,7 +255,11 @@ class ObjectWriter:
         self._report = report
 
     def write_part(self, objects: Iterator[JsonObject], references: Collection[str], activity: str) -> int:
-        """Store some of the objects and return their number. Failed and linked ones stay in memory until the end."""
+        """Store the next chunk of `objects`, and return how many objects it took from the iterator: 0 at the end.
+
+        Chunks limit memory use: failed objects and objects with references stay in memory until their chunk ends.
+        `references` has the names of the reference properties, and `activity` is the label of the progress display.
+        """
         linked: dict[str, JsonObject] = {}
         count = 0
         try:
@@ -267,7 +288,7 @@ class ObjectWriter:
             links = links_of(item["properties"], references)
             self._batch.add_data_object(omit(item["properties"], *references), name, uuid, vector, tenant)
         except (TypeError, ValueError) as error:
-            if isinstance(error, WeaviateBaseError):  # an earlier request failed for good
+            if isinstance(error, WeaviateBaseError):  # an earlier request failed permanently
                 raise
             self._report.fail(failed_row(item, str(error)), f"{name} {uuid}: {error}")
             return
@@ -277,7 +298,7 @@ class ObjectWriter:
             self._batch.add_reference(uuid, name, reference, to_uuid, to_class)
 
     def _report_failures(self, linked: dict[str, JsonObject], *, is_early: bool = False) -> None:
-        """Report each object that was not stored, or not with all of its references."""
+        """Report each object that was not stored, or that was stored without some of its references."""
         first: dict[str, FailedItem] = {}
         for failed in [*self._batch.failed_objects, *self._batch.failed_references]:
             first.setdefault(failed.uuid, failed)

@@ -28,10 +28,10 @@ _SECONDS_BETWEEN_UPDATES = 0.2
 
 
 def json_line(value: Any) -> bytes:
-    """Encode a row, also one with values that JSON or servers don't take."""
+    """Encode a row as one line of JSON. Values and keys that JSON does not support are converted to strings."""
     try:
         return orjson.dumps(value, str, orjson.OPT_SERIALIZE_NUMPY) + b"\n"
-    except TypeError:  # lone surrogates, integers of more than 64 bits, or keys that are no texts
+    except TypeError:  # lone surrogates, integers of more than 64 bits, or keys that are not strings
         return json.dumps(_with_text_keys(value), default=str).encode() + b"\n"
 
 
@@ -42,7 +42,7 @@ def _with_text_keys(value: Any) -> Any:
 
 
 def failed_row(item: JsonObject, error: str) -> JsonObject:
-    """Return a row for an object that was not stored. `weaviate import` takes its class and tenant from it."""
+    """Return the `--failed` file's row for an object, with the error, and the class and tenant for a new import."""
     return as_row(item) | {ABOUT: {"class": item["class"], "tenant": item.get("tenant"), "error": error}}
 
 
@@ -82,18 +82,22 @@ class RunReport:
             sys.stderr.flush()
 
     def account(self, tally: Tally) -> None:
-        """Take the final counts of an import."""
+        """Replace the counts of read, skipped and replaced rows with the final counts of an import."""
         self._read, self._skipped, self._replaced = tally.read, tally.skipped, tally.replaced
 
     def fail(self, line: Any, reason: str) -> None:
-        """Report that an object was not stored. `line` is what the file of failed objects gets."""
+        """Report that an object was not stored. `line` is the row to write to the file of failed objects."""
         self._failures += 1
         if self._failures <= _SHOWN_FAILURES:
             self.say(f"not stored: {' '.join(reason.split())}")
         self._keep(line)
 
     def fail_item(self, failed: FailedItem, place: str, *, is_early: bool) -> None:
-        """Report an item of a batch. If the command ends early, those that waited for a response have no status."""
+        """Report a failed batch item. `place` identifies the item in the message, such as "line 7".
+
+        `is_early` is True if the command was aborted. An item without a response then counts as unconfirmed, not
+        failed.
+        """
         row = failed_row(failed.item, failed.reason)
         if is_early and failed.status is None:
             self._unconfirmed += 1
@@ -113,12 +117,12 @@ class RunReport:
         self.say(f"skipped: {reason}")
 
     def discard(self, reason: str) -> None:
-        """Report that what was counted is lost. The error that ends the command then comes without a summary."""
+        """Print `reason` and reset the count, because the output was lost. No summary is printed before the error."""
         self._read = 0
         self.say(reason)
 
     def say(self, text: str) -> None:
-        """Write a line in place of the progress."""
+        """Print a line to stderr. On a terminal, it overwrites the progress line."""
         text = printable(text)
         sys.stderr.write(f"\r\x1b[K{text}\n" if self._has_terminal else f"{text}\n")
 

@@ -30,7 +30,7 @@ class _BackupChosenError(Exception):
 
 
 def add_diff_options(parser: ArgumentParser) -> None:
-    """Add the arguments that say what is wanted."""
+    """Add the arguments that `schema diff` and `schema apply` share: the wanted schema, and how to migrate to it."""
     parser.add_argument(
         "file",
         metavar="FILE",
@@ -83,7 +83,7 @@ def run_diff(args: Namespace) -> int:
 
 
 def run_apply(args: Namespace) -> int:
-    """Print the plan, ask, and carry it out."""
+    """Run `schema apply`: print the migration plan, ask for confirmation, and apply it. Return the exit status."""
     try:
         backup_path(args.backup)
     except ValueError as error:
@@ -150,7 +150,11 @@ def _load_module(path: str) -> ModuleType:
 
 
 def _confirm(args: Namespace, confirmed: list[object], plan: MigrationPlan) -> bool:
-    """Show a plan and ask. `confirmed` has the plans that the user has agreed to, without their counts."""
+    """Print a migration plan, and return True if the user confirms it.
+
+    Raises `_BackupChosenError` if the user wants a backup first. The plan is then added to `confirmed`, without its
+    object counts, so that the user is not asked again.
+    """
     content = [(each.changes, each.order) for each in plan.classes]
     if content in confirmed:
         return True
@@ -177,7 +181,7 @@ def _confirm(args: Namespace, confirmed: list[object], plan: MigrationPlan) -> b
 
 @contextmanager
 def _printing_log() -> Generator[None]:
-    """Print what a migration logs, without the cautions that the printed plan has."""
+    """Print a migration's log to stdout in a `with` block, without the warnings that the printed plan already shows."""
     handler, level, propagates = logging.StreamHandler(sys.stdout), LOG.level, LOG.propagate
     handler.addFilter(lambda record: record.name != PLAN_LOG.name)
     LOG.addHandler(handler)

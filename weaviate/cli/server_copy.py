@@ -33,7 +33,7 @@ if TYPE_CHECKING:
 
 
 class _Part(NamedTuple):
-    """A class under its names at both ends, or one of its tenants, with what this run wrote there."""
+    """One class or tenant to copy: the class names at the source and target, and a record of this run's writes."""
 
     source: str
     target: str
@@ -43,7 +43,7 @@ class _Part(NamedTuple):
 
 
 class ServerCopy:
-    """Copies what the target lacks, or has differently."""
+    """Copies the classes, tenants and objects that are missing or different at the target."""
 
     def __init__(self, source: Client, target: Client, writer: ObjectWriter, report: RunReport) -> None:
         self._source = Side(source)
@@ -51,13 +51,14 @@ class ServerCopy:
         self._writer = writer
         self._report = report
         self._inactive: set[tuple[str, str]] = set()
-        """The classes and names of the tenants that are inactive at the target."""
+        """The tenants that are inactive at the target, as (class name, tenant name)."""
         self._surplus_tenants: list[tuple[str, str]] = []
 
     def create_classes(self, class_names: Sequence[str] | None, *, any_definition: bool) -> dict[str, JsonObject]:
-        """Create these or all classes at the target unless they exist. Return them by their names at the source.
+        """Create the named classes, or all classes for None, at the target unless they exist.
 
-        Raises `UsageError` if an existing class is different.
+        Returns the class definitions, keyed by their names at the source. Raises `UsageError` if an existing class has
+        a different definition, unless `any_definition` is True.
         """
         target, inventory = self._target, self._target.run(catalog.read_inventory)
         classes = self._definitions(class_names, inventory.classes)
@@ -81,7 +82,11 @@ class ServerCopy:
         self._report.say(f"{name}: the target {text}")
 
     def _is_unfinished(self, wanted: JsonObject, stored: JsonObject) -> bool:
-        """Return True if a class lacks only what is added after its creation. Tenants and objects come after that."""
+        """Return True if an interrupted copy left the target's class incomplete.
+
+        Such a class has no tenants or objects, and lacks only the references or named vectors that are added after a
+        class is created.
+        """
         begun = wanted if section(stored, "vectorConfig") else without_named_vectors(wanted)
         references = reference_targets(wanted).keys() - properties_by_name(stored).keys()
         if (begun == wanted and not references) or differences(without_properties(begun, references), stored):
@@ -92,9 +97,12 @@ class ServerCopy:
         return not end.run(end.objects.page, "", vectors=False)
 
     def _definitions(self, class_names: Sequence[str] | None, at_target: Collection[str]) -> dict[str, JsonObject]:
-        """Return the classes by their names at the source. Each has the name that it gets at the target."""
+        """Return the definitions to copy, keyed by source class name.
+
+        Their "class" field is the name for the target.
+        """
         known = self._source.run(aliases.as_programs_know, [*self._source.run(catalog.read_classes).values()])
-        if class_names is None:  # an earlier copy under the stored name is continued
+        if class_names is None:  # continue an earlier copy that used the stored class name
             return {
                 name: item | {"class": name}
                 if name in at_target and not self._target.run(catalog.find_class, item["class"])
@@ -111,7 +119,10 @@ class ServerCopy:
         return chosen
 
     def _create_aliases(self, names: Collection[str]) -> None:
-        """Keep "Article" working where a class is copied as "Article_v2": without a mark, or for its references."""
+        """Copy the source's aliases for versioned classes, so that "Article" works if "Article_v2" keeps its name.
+
+        A class keeps its versioned name if it lacks the mark of `schema apply`, or if references lead to it.
+        """
         if all(split_version(name)[1] == 1 for name in names):
             return
         source, target = (each.run(catalog.read_inventory) for each in (self._source, self._target))
@@ -143,7 +154,10 @@ class ServerCopy:
         return result
 
     def _parts(self, source: str, definition: JsonObject) -> list[_Part]:
-        """Return a class or its tenants, and create those that the target lacks."""
+        """Return the parts to copy for a class: the class itself, or one part for each tenant.
+
+        Creates missing tenants.
+        """
         target = definition["class"]
         for property_name in names_of_hashes(definition):
             self._report.say(f"{target}.{property_name} stays empty: the server has only the hashes of these blobs")
@@ -163,7 +177,10 @@ class ServerCopy:
 
     @contextmanager
     def _opened(self, part: _Part) -> Generator[ObjectCopy]:
-        """Make an inactive tenant active for a while: at both ends, and in the classes that its references lead to."""
+        """Yield the `ObjectCopy` for a part, and activate its tenant during the `with` block if it is inactive.
+
+        The tenant is activated at the source, at the target, and in the target's classes that references lead to.
+        """
         tenant = part.tenant
         source, target = ClassEnd(self._source, part.source, tenant), ClassEnd(self._target, part.target, tenant)
         with ExitStack() as stack:
@@ -182,7 +199,7 @@ class ServerCopy:
 
 
 def _check_references(definition: JsonObject, names: Collection[str]) -> None:
-    """Raise `UsageError` if the class refers to others than `names`."""
+    """Raise `UsageError` if the class has a cross-reference to a class that is not in `names`."""
     for name, targets in reference_targets(definition).items():
         for target in targets:
             if target not in names:

@@ -38,7 +38,8 @@ class GatewayApp:
         url, limits = upstream_url(upstream), limits or Limits()
         self._transport = AsyncHttpTransport(url, Network(trust_env=True), max_connections=limits.max_connections)
         self._gateway = Gateway(str(url), self._transport, limits)
-        self._threads = ThreadPoolExecutor(2, "weaviate-gateway")  # those of the event loop stay free to resolve names
+        # The event loop's own threads stay free for DNS lookups.
+        self._threads = ThreadPoolExecutor(2, "weaviate-gateway")
 
     async def __call__(self, scope: Event, receive: Receive, send: Send) -> None:
         if scope["type"] == "lifespan":
@@ -56,10 +57,10 @@ class GatewayApp:
             await send({"type": "http.response.body", "body": response.content})
 
     async def _respond(self, head: Request, receive: Receive) -> Response | None:
-        """Return the response to a request, None if its caller has left."""
+        """Return the response to a request, or None if the client has disconnected."""
         admission = await drive_async(self._gateway.admit(head))
         if isinstance(admission, Response):
-            # A caller that waits for "100 Continue" sends no body, and its next request would be taken for one.
+            # A client that waits for "100 Continue" sends no body, so its next request would be read as the body.
             closing = {"connection": "close"} if "expect" in dict(head.headers) else {}
             return replace(admission, headers={**admission.headers, **closing})
         body = await _read_body(receive, admission)
@@ -77,7 +78,7 @@ class GatewayApp:
             disconnect.cancel()
 
     async def _drive_in_threads(self, steps: Steps[Response]) -> Response:
-        """Compute the steps in a thread, so that other callers don't wait. Their requests stay on the event loop."""
+        """Run the steps' CPU work in a thread, so that other clients don't wait. Their I/O stays on the event loop."""
         run, context = asyncio.get_running_loop().run_in_executor, copy_context()
         outcome: object = None
         while not isinstance(
@@ -91,7 +92,7 @@ class GatewayApp:
 
 
 def _next_step(steps: Steps[Response], outcome: object) -> Any:
-    """Continue with the result or the error of a step. Return the next step, or at the end the response."""
+    """Resume `steps` with the result or exception of the last step. Return the next step, or the final response."""
     try:
         return steps.throw(outcome) if isinstance(outcome, Exception) else steps.send(outcome)
     except StopIteration as stop:
@@ -103,7 +104,7 @@ def _only(step: Any) -> Steps[object]:
 
 
 def _head(scope: Event) -> Request:
-    """Return a request without its body, and without the path that the application is mounted at."""
+    """Build a request without a body from an ASGI scope. Removes the application's mount path from the URL."""
     raw_path: bytes = scope.get("raw_path") or quote(scope["path"]).encode()
     path = raw_path.decode("latin-1").removeprefix(quote(scope.get("root_path", "").rstrip("/")))
     parameters: str = scope["query_string"].decode("latin-1")
@@ -114,7 +115,10 @@ def _head(scope: Event) -> Request:
 
 
 async def _read_body(receive: Receive, limit: BodyLimit) -> bytes | Response | None:
-    """Return the body, a refusal if it is too large or stalls, or None if the caller has left."""
+    """Read the request body.
+
+    Returns an error response if the body is too large or times out, and None if the client has disconnected.
+    """
     parts: list[bytes] = []
     size = 0
     while True:

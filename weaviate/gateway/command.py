@@ -65,7 +65,7 @@ def serve(
     access_log: bool = True,
     shutdown_timeout: int = _SHUTDOWN_TIMEOUT,
 ) -> None:
-    """Answer requests until SIGTERM or SIGINT, then finish those that are running."""
+    """Run the gateway until SIGTERM or SIGINT, then finish the requests in flight."""
     url, limits = upstream_url(upstream), limits or Limits()
     transport = HttpTransport(url, Network(trust_env=True), max_connections=limits.max_connections)
     gateway = Gateway(str(url), transport, limits)
@@ -86,7 +86,7 @@ def serve(
 
 
 def _has_uvicorn() -> bool:
-    """Return True if the extra "gateway" is installed. Another package may have brought an older uvicorn."""
+    """Return True if a recent enough uvicorn is installed, as the extra "gateway" requires."""
     if find_spec("uvicorn") is None:
         return False
     return tuple(map(int, metadata.version("uvicorn").split(".")[:2])) >= _OLDEST_UVICORN
@@ -151,7 +151,7 @@ _CLIENT_CLOSED_REQUEST = 499
 
 @contextmanager
 def serving_grpc(host: str, port: int, upstream: ServerUrl, limits: Limits, shutdown_timeout: int) -> Generator[int]:
-    """Answer calls at the port that is returned. The end of the `with` block waits for those that are running."""
+    """Serve gRPC during a `with` block, and yield the port. Leaving the block waits for the calls in flight."""
     transport = AsyncHttpTransport(upstream, Network(trust_env=True), max_connections=limits.max_connections)
     gateway = Gateway(str(upstream), transport, limits)
 

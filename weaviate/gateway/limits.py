@@ -24,9 +24,9 @@ class Limits:
 
     `max_body_bytes`: the size of any request body.
     `max_query_bytes`: the size of a body with GraphQL queries.
-    `max_query_tokens`: the names, values and brackets in the queries and variables of a request that is translated.
-    A string counts as one, and so does a long vector.
-    `max_connections`: the connections of one process to the server. Further requests wait.
+    `max_query_tokens`: the number of names, values and brackets in the queries and variables of a request that is
+    translated. A string counts as one token, and so does a long vector.
+    `max_connections`: the number of connections from one process to the server. Further requests wait.
     """
 
     max_body_bytes: int = MAX_BODY_BYTES
@@ -41,7 +41,7 @@ class Limits:
 
 
 def has_more_tokens(limit: int, texts: Iterable[str], variables: Any) -> bool:
-    """Return True if queries and their variables have more tokens than `limit`. Reads no further than that."""
+    """Return True if the query texts and their variables have more than `limit` tokens. Stops counting at the limit."""
     tokens = chain(chain.from_iterable(map(_TOKEN.finditer, texts)), _values(variables))
     return any(True for _ in islice(tokens, limit, None))
 

@@ -1,4 +1,4 @@
-"""The rules of the gateway, as steps without I/O. The ASGI application and the servers with threads run them."""
+"""The gateway's request handling, as generators without I/O. The ASGI application and threaded servers run them."""
 
 from __future__ import annotations
 
@@ -56,10 +56,10 @@ if TYPE_CHECKING:
 
 
 _QUERIES = frozenset({"/v1/graphql", "/v1/graphql/batch"})
-_INTROSPECTION = re.compile(rb"__(?:schema|type)\b|\\u00[5-7]")  # JSON may escape their letters
+_INTROSPECTION = re.compile(rb"__(?:schema|type)\b|\\u00[5-7]")  # JSON may spell these names with Unicode escapes
 _TIMEOUTS = Timeouts(connect=10, read=600)
 _SMALL_BODY = 2**16
-"""Bytes. A larger body is read only after the server has accepted the credentials."""
+"""A size in bytes. A larger body is read only after the server has accepted the credentials."""
 
 _REFUSED_BY_A_PROXY = frozenset({301, 302, 303, 307, 308, 403})
 """Proxies that check credentials redirect to a login page, or answer "Forbidden"."""
@@ -68,14 +68,14 @@ _NOT_PASSED_ON = frozenset(
     {"accept-encoding", "connection", "content-encoding", "date", "expect", "host", "keep-alive"}
     | {"proxy-authorization", "proxy-connection", "server", "te", "trailer", "transfer-encoding", "upgrade"}
 )
-"""Headers about one connection, or set by the HTTP server and the transport."""
+"""Headers that are not forwarded: hop-by-hop headers, and headers that the HTTP server or the transport sets."""
 
 _LISTS = {"accept": ", ", "cookie": "; ", "forwarded": ", ", "via": ", ", "x-forwarded-for": ", "}
 """Headers that may come in several lines, with their separators. The transport sends one line for each name."""
 
 
 def upstream_url(upstream: str) -> ServerUrl:
-    """Check the URL of the server behind the gateway."""
+    """Parse the URL of the server behind the gateway. Raises `ValueError` if it is invalid or contains credentials."""
     url = ServerUrl.parse(upstream.rstrip("/").removesuffix("/v1"), "the upstream server")
     if url.authorization:
         raise ValueError("--upstream must not contain a user: each request brings its own credentials")
@@ -83,7 +83,7 @@ def upstream_url(upstream: str) -> ServerUrl:
 
 
 class InvalidBodyError(Exception):
-    """The body of a GraphQL request is not what servers accept."""
+    """The body of a GraphQL request does not have the form that Weaviate accepts."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,15 +104,15 @@ class _Query:
         return cls(text, variables, name)
 
     def answer(self, names: KnownNames) -> Flow[JsonObject]:
-        """Answer the query by search messages."""
+        """Translate the GraphQL query to search messages, send them, and return the result as a GraphQL response."""
         query: QueryLike = QueryText(self.text)
         if "$" in self.text:
-            # Messages may know enum values that the tables lack, so the translation checks them.
+            # Search messages may accept enum values that the checker does not know, so the translation checks them.
             checker = default_checker("off")
             try:
                 query = QueryDocument(inline_variables(query.ast(), self.variables, self.operation_name, checker))
             except (GraphQLError, RecursionError):
-                pass  # the answer has the error
+                pass  # `answer_by_messages` reports the error
             except (QueryTypeError, QueryValueError) as error:
                 return {"errors": [{"locations": [], "message": str(error), "path": None}]}
         try:
@@ -124,7 +124,7 @@ class _Query:
         return (yield from answer_by_messages(query, names, self.variables, self.operation_name))
 
     def _with_depth(self, query: QueryLike, names: KnownNames) -> Flow[JsonObject] | None:
-        """Return the flow for a query that has a hybrid search with a depth, and None for other queries."""
+        """Return the flow that answers a query with a hybrid search that sets `depth`, or None for other queries."""
 
         def ask(roots: Sequence[Field]) -> Flow[JsonObject]:
             return answer_by_messages(QueryDocument(document_of(roots)), names)
@@ -132,14 +132,14 @@ class _Query:
         try:
             roots = selected_fields(query.ast(), self.variables, self.operation_name).of_any().fields
         except INVALID_QUERY:
-            return None  # the answer has the error
+            return None  # `answer_by_messages` reports the error
         return cast("Flow[JsonObject] | None", answer_with_depth(roots, ask))
 
 
 class Gateway:
-    """Answers requests with the help of the server at `url`, which `transport` leads to.
+    """A proxy for the Weaviate server at `url`. It translates GraphQL queries if the server rejects GraphQL.
 
-    An HTTP server runs `admit` when it has the headers of a request, and `answer` when it has the body.
+    An HTTP server runs `admit` when it has read the headers of a request, and `answer` when it has read the body.
     """
 
     def __init__(
@@ -154,11 +154,11 @@ class Gateway:
         self._apis = ServerApis(clock)
         self._callers = Callers(clock, self._apis)
         self._unchanged = self._connect(())
-        # Without the default content type: servers refuse a body that has none, as any web page can send it.
+        # Omit the default content type. Any web page can send a body without a content type, so servers reject it.
         self._unchanged.headers = cluster_headers(self._url)
 
     def admit(self, head: Request) -> Steps[BodyLimit | Response]:
-        """Return the limit for the body of a request, or a refusal if the body is not to be read."""
+        """Check a request before its body is read. Return the size limit for the body, or an error response."""
         headers, request = dict(head.headers), _for_the_server(head)
         if not self._is_on_the_server(request.template):
             return _error(400, f"the path must begin with '/' and have no '..', {request.template!r:.200} was given")
@@ -187,14 +187,17 @@ class Gateway:
         return path.startswith("/") and not (self._url.prefix and ".." in re.split(r"[/\\;]", unquote(path)))
 
     def _check_credentials(self, request: Request) -> Steps[Response | None]:
-        """Return the refusal if the server, or a proxy in front of it, does not accept the caller."""
+        """Ask the server, or a proxy in front of it, to check the request's credentials.
+
+        Returns None if they are accepted. Otherwise returns the error response for the client.
+        """
         parameters = request.target.removeprefix(request.template)
         check = Request("GET", f"/v1/meta{parameters}", _without_content(request), template="/v1/meta", repeatable=True)
         response = yield from self._with_errors(check, self._pass_on(check))
         # Status 500 is from a module that is down, and comes after the check of the credentials.
         if response.status_code in {401, 407, 429} or response.status_code > 500:
             return response
-        if response.status_code in _REFUSED_BY_A_PROXY:  # it may refuse that path to everybody
+        if response.status_code in _REFUSED_BY_A_PROXY:  # the proxy may block /v1/meta for everybody
             check = replace(check, method="HEAD", target=request.target, template=request.template)
             status = (yield from self._with_errors(check, self._pass_on(check))).status_code
             if status in {401, *_REFUSED_BY_A_PROXY} or status > 501:
@@ -203,7 +206,7 @@ class Gateway:
         return None
 
     def _with_errors(self, request: Request, steps: Steps[Response]) -> Steps[Response]:
-        """Turn the exceptions of steps into responses."""
+        """Run `steps`, and convert an exception to a response with status 500, 502 or 504."""
         try:
             return (yield from steps)
         except WeaviateTimeoutError as error:
@@ -240,7 +243,11 @@ class Gateway:
         return replace(response, headers=headers)
 
     def _answer_queries(self, request: Request) -> Steps[Response]:
-        """Translate queries only if the server has refused GraphQL to this caller. It checks credentials first."""
+        """Forward GraphQL queries, or translate them if the server has rejected GraphQL for these credentials.
+
+        The server checks credentials before it rejects GraphQL, so only queries of authenticated callers are
+        translated.
+        """
         caller = self._callers.find(request)
         if caller is not None and caller.is_graphql_off:
             return (yield from self._translate(request, caller))
@@ -256,7 +263,10 @@ class Gateway:
         return response if (response.status_code, translated.status_code) == (403, 422) else translated
 
     def _translate(self, request: Request, caller: Caller) -> Steps[Response]:
-        """Answer queries by messages. The status is 422 if they are invalid, or the server has no messages."""
+        """Answer GraphQL queries by translating them to search messages.
+
+        The status is 422 if the body has the wrong form, or the server does not support search messages.
+        """
         try:
             response = yield from self._answer_body(request, caller)
         except orjson.JSONDecodeError as error:
@@ -264,9 +274,9 @@ class Gateway:
         except InvalidBodyError as error:
             response = _error(422, str(error))
         except UnauthorizedException:
-            return (yield from self._pass_on(request))  # the server has its own error for this
+            return (yield from self._pass_on(request))  # let the server return its own error
         except UnexpectedStatusCodeException as error:
-            caller.is_graphql_off = False  # the next request shows if it is back
+            caller.is_graphql_off = False  # the next request checks if GraphQL is on again
             response = _error(422 if error.status_code in {200, 404} else error.status_code, str(error))
         return _for_browsers(response, caller)
 
@@ -293,7 +303,10 @@ class Gateway:
 
 
 def _for_the_server(request: Request) -> Request:
-    """Return a request as it is passed on. HTTP servers read the bytes of a target as Latin-1."""
+    """Return the request to forward upstream: with a percent-encoded target, and without hop-by-hop headers.
+
+    HTTP servers decode the bytes of a target as Latin-1, so the target is encoded as Latin-1 here.
+    """
     target = quote(request.target, safe=string.punctuation, encoding="latin-1")
     headers: dict[str, str] = {}
     for name, value in request.headers:
@@ -306,13 +319,16 @@ def _for_the_server(request: Request) -> Request:
 
 
 def _with_deletion_time(request: Request) -> Request:
-    """Give a deletion by a filter the time that v3 clients leave out. Without it, replicas bring objects back."""
+    """Add the current time to a batch delete that has no timestamp. Other requests are returned unchanged.
+
+    v3 clients send no timestamp. Without it, replication can bring deleted objects back.
+    """
     if request.method != "DELETE" or request.template.rstrip("/") != "/v1/batch/objects":
         return request
     try:
         body = orjson.loads(request.content or b"")
     except orjson.JSONDecodeError:
-        return request  # the server has its own error for this
+        return request  # let the server return its own error
     if not is_object(body) or body.get("deletionTimeUnixMilli") is not None:
         return request
     return replace(request, content=orjson.dumps(body | {"deletionTimeUnixMilli": time.time_ns() // 10**6}))
@@ -345,7 +361,7 @@ def _json(status: int, body: Any) -> Response:
     return Response(status, {"content-type": "application/json"}, orjson.dumps(body))
 
 
-# The memory of the gateway. It is separate for each credential, and expires.
+# The gateway's cache. Each credential has its own entry, which expires.
 
 
 _LIFETIME = 10.0
@@ -356,7 +372,7 @@ _MAX_CALLERS = 1000
 
 @dataclass
 class Caller:
-    """A credential that the server accepted, and what the server showed to it."""
+    """Cached state for a credential that the server accepted: schema names, GraphQL availability and CORS headers."""
 
     expires: float
     names: KnownNames
@@ -365,7 +381,7 @@ class Caller:
 
 
 class Callers:
-    """The callers of the last seconds, by a hash of their credentials. Safe for use by several threads."""
+    """A thread-safe cache of recently accepted callers, keyed by a hash of their credentials."""
 
     def __init__(self, clock: Callable[[], float], apis: ServerApis) -> None:
         self._apis = apis
@@ -374,19 +390,19 @@ class Callers:
         self._callers: OrderedDict[bytes, Caller] = OrderedDict()
 
     def find(self, request: Request) -> Caller | None:
-        """Return the caller of a request, None if the server has not accepted it lately."""
+        """Return the cached caller for a request's credentials, or None if they were not accepted recently."""
         with self._lock:
             self._drop_oldest()
             return self._callers.get(_key(request))
 
     def accept(self, request: Request) -> Caller:
-        """Return the caller of a request whose credentials the server has just accepted."""
+        """Record that the server accepted a request's credentials, and return the cached caller."""
         with self._lock:
             self._drop_oldest()
             return self._callers.setdefault(_key(request), Caller(self._clock() + _LIFETIME, KnownNames(self._apis)))
 
     def forget(self, request: Request) -> None:
-        """Forget the caller of a request."""
+        """Remove a request's credentials from the cache."""
         with self._lock:
             self._callers.pop(_key(request), None)
 
@@ -398,5 +414,5 @@ class Callers:
 
 def _key(request: Request) -> bytes:
     headers = credential_in(request.headers)
-    parameters = request.target.partition("?")[2]  # servers take a key as `access_token` too
+    parameters = request.target.partition("?")[2]  # servers also accept an API key in `access_token`
     return hashlib.sha256(ascii((headers, parameters)).encode()).digest()

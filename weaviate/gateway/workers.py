@@ -1,6 +1,7 @@
 """Runs the gateway on uvicorn, in this process or in several.
 
-The supervisor of uvicorn keeps its port open while the workers finish, so new connections would wait and then be reset.
+The supervisor of uvicorn is not used. It keeps its port open while the workers finish, so new connections would wait
+and then be reset.
 """
 
 from __future__ import annotations
@@ -41,14 +42,14 @@ class WorkerSettings:
 
 @contextmanager
 def serving(host: str, port: int, settings: WorkerSettings) -> Generator[str]:
-    """Answer requests at the URL that is returned. The end of the `with` block waits for those that are running."""
+    """Serve the gateway during a `with` block, and yield its URL. Leaving the block waits for requests in flight."""
     try:
         family = socket.AF_INET6 if ":" in host else socket.AF_INET
         both = host == "::" and socket.has_dualstack_ipv6()
         listener = socket.create_server((host, port), family=family, backlog=_BACKLOG, dualstack_ipv6=both)
     except (OSError, OverflowError) as error:
         raise ValueError(f"can't listen at {host}:{port}: {error}") from error
-    listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # asyncio does it only for sockets of its own
+    listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)  # asyncio sets this only on sockets that it creates
     run = _in_a_thread if settings.workers == 1 else _in_processes
     with listener, run(listener, settings):
         yield f"http://{host_and_port(host, listener.getsockname()[1])}"
@@ -56,7 +57,7 @@ def serving(host: str, port: int, settings: WorkerSettings) -> Generator[str]:
 
 class _Server(uvicorn.Server):
     async def shutdown(self, sockets: list[socket.socket] | None = None) -> None:
-        """Close the port first. Open connections get a second for a request that is already on its way."""
+        """Close the port first, then give open connections one second to deliver a request that is in flight."""
         for server in self.servers:
             server.close()
         self.config.timeout_lame_duck = 1 if self.server_state.connections else 0
@@ -102,13 +103,13 @@ def _start_access_log() -> None:
 
 
 def _drop_parameters(record: logging.LogRecord) -> bool:
-    """Remove the query string from a line of the access log. It can contain a key."""
+    """Remove the query string from a line of the access log, because it can contain an API key."""
     record.args = tuple(each.partition("?")[0] if isinstance(each, str) else each for each in record.args or ())
     return True
 
 
 class _Worker:
-    """A process that answers requests until `pipe` is closed, which also happens if this process is killed."""
+    """A worker process. It serves requests until `pipe` is closed, which also happens if its parent is killed."""
 
     def __init__(self, listener: socket.socket, settings: WorkerSettings) -> None:
         context = multiprocessing.get_context("spawn")
