@@ -28,7 +28,7 @@ Generative searches return their prompts, and reranking compares words.
 
 
 def _serve(given: argparse.Namespace) -> None:
-    """Answer requests until SIGTERM or SIGINT."""
+    """Start the server with the parsed command-line options, and run it until SIGTERM or SIGINT."""
     path = given.path or data_file(os.environ)
     with serve(
         path,

@@ -1,7 +1,7 @@
 """The endpoints `/v1/backups/filesystem`. A backup or restore is finished when its request is answered.
 
-A backup is a folder with the files that the server writes too, `backup_config.json` and `restore_config.json`, and with
-the classes in a file of local mode, which a real server can't read.
+A backup is a folder. It has `backup_config.json` and `restore_config.json`, like a real server's backup. The classes
+are in a local-mode database file, which a real server can't read.
 """
 
 from __future__ import annotations
@@ -31,7 +31,7 @@ GIGABYTE = 2**30
 
 
 def create(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST /backups/{backend}."""
+    """Handle POST /backups/{backend}: write a backup of the chosen classes."""
     body = mapping(request.body)
     id: str = body.get("id") or ""
     folder = _backup_folder(server, request, id)
@@ -40,10 +40,11 @@ def create(server: ServerState, request: LocalRequest) -> LocalResponse:
         raise Refusal(f"backup '{id}' already exists in {folder}")
     base: str | None = body.get("incremental_base_backup_id")
     if base and not (_backup_folder(server, request, base) / BACKUP).exists():
-        raise Refusal(f"the base backup '{base}' does not exist")  # the new one is complete anyway
+        # The base is only checked: every backup is a full backup.
+        raise Refusal(f"the base backup '{base}' does not exist")
     started = _now(server)
     try:
-        shutil.rmtree(folder, ignore_errors=True)  # of a backup that was interrupted
+        shutil.rmtree(folder, ignore_errors=True)  # left by an interrupted backup
         folder.mkdir(parents=True)
         copy = _open_copy(server, folder)
         try:
@@ -65,7 +66,10 @@ def create(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def restore(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST /backups/{backend}/{id}/restore. Classes that exist make it fail, as its status tells."""
+    """Handle POST /backups/{backend}/{id}/restore: restore the chosen classes from a backup.
+
+    Classes that already exist are skipped, and the status of the restore is then FAILED.
+    """
     folder = _backup_folder(server, request, request.path["id"])
     classes = _choose_classes(mapping(request.body), _read(folder / BACKUP)["classes"])
     try:
@@ -88,13 +92,13 @@ def restore(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def _open_copy(server: ServerState, folder: Path) -> Store:
-    from weaviate.local.storage.sqlite import open_store  # data in memory need no sqlite3
+    from weaviate.local.storage.sqlite import open_store  # imported late: an in-memory database needs no sqlite3
 
     return open_store(str(folder / CLASSES), server.store.now)
 
 
 def _choose_classes(body: Mapping[str, Any], existing: Iterable[str]) -> list[str]:
-    """Return the classes that `include` and `exclude` of the body leave."""
+    """Return the class names that the body's `include` or `exclude` list selects from `existing`."""
     include, exclude = ([str(name) for name in sequence(body.get(key))] for key in ("include", "exclude"))
     if include and exclude:
         raise Refusal("a request can't have both include and exclude")
@@ -109,19 +113,19 @@ def _choose_classes(body: Mapping[str, Any], existing: Iterable[str]) -> list[st
 
 
 def status(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET /backups/{backend}/{id}."""
+    """Handle GET /backups/{backend}/{id}: return the status of a backup."""
     folder = _backup_folder(server, request, request.path["id"])
     return LocalResponse(200, {**_show(folder), **_show_state(folder, "status", "startedAt", "completedAt")})
 
 
 def restore_status(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET /backups/{backend}/{id}/restore."""
+    """Handle GET /backups/{backend}/{id}/restore: return the status of a restore."""
     folder = _backup_folder(server, request, request.path["id"], 500)
     return LocalResponse(200, {**_show(folder), **_read(folder / RESTORE)})
 
 
 def list_all(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET /backups/{backend}."""
+    """Handle GET /backups/{backend}: list all backups."""
     folders = sorted(each.parent for each in _backups_folder(server, request).glob(f"*/{BACKUP}"))
     return LocalResponse(
         200, [_show_state(each, "id", "classes", "status", "startedAt", "completedAt") for each in folders]
@@ -129,14 +133,14 @@ def list_all(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def cancel(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """DELETE /backups/{backend}/{id}. A finished backup can't be canceled."""
+    """Handle DELETE /backups/{backend}/{id}. Returns 422 if the backup exists, because it is already finished."""
     if (_backup_folder(server, request, request.path["id"]) / BACKUP).exists():
         raise Refusal(f"backup '{request.path['id']}' is already finished")
     return LocalResponse(204)
 
 
 def cancel_restore(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """DELETE /backups/{backend}/{id}/restore. There is nothing to cancel."""
+    """Handle DELETE /backups/{backend}/{id}/restore. Does nothing, because a restore finishes within its request."""
     _backup_folder(server, request, request.path["id"])
     return LocalResponse(204)
 
@@ -150,7 +154,7 @@ def _backup_folder(server: ServerState, request: LocalRequest, id: str, error_st
 
 
 def _backups_folder(server: ServerState, request: LocalRequest, error_status: int = 422) -> Path:
-    """Return the folder of all backups."""
+    """Return the folder that holds all backups. Raises `error_status` if the requested backend is not available."""
     if request.path["backend"] != "filesystem" or server.settings.backups is None:
         raise Refusal(
             f"the backup backend '{request.path['backend']}' is not available: local mode has filesystem, if the"
@@ -173,23 +177,23 @@ def _read(path: Path) -> dict[str, Any]:
 
 
 def _write(path: Path, document: Mapping[str, Any]) -> None:
-    """Write a JSON file, which is complete when it exists."""
+    """Write a JSON file atomically."""
     part = path.with_suffix(".part")
     part.write_bytes(orjson.dumps(document))
     part.replace(path)
 
 
 def _show(folder: Path) -> dict[str, str]:
-    """Return what all responses have."""
+    """Return the fields that responses about one backup share: `backend`, `id` and `path`."""
     return {"backend": "filesystem", "id": folder.name, "path": str(folder)}
 
 
 def _show_state(folder: Path, *names: str) -> dict[str, Any]:
-    """Return some values of a finished backup, and its size in GB."""
+    """Return the fields `names` of a finished backup's metadata, and the backup's size in GB."""
     state = _read(folder / BACKUP)
     return {**{name: state[name] for name in names}, "size": state["size"] / GIGABYTE}
 
 
 def _now(server: ServerState) -> str:
-    """Return the current time."""
+    """Return the current time as an RFC 3339 string."""
     return date_text(server.store.now() * 10**6)

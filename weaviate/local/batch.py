@@ -35,12 +35,12 @@ Body = dict[str, Any]
 # The zero value of Go's time, the year 1, in milliseconds:
 # https://github.com/weaviate/weaviate/blob/v1.39.0/adapters/handlers/rest/handlers_batch_objects.go#L237
 ZERO_TIME = -62135596800000
-"""The deletion time that the server always shows."""
+"""The deletion time that the server returns if the request has none."""
 
 
 @dataclass(slots=True)
 class BatchEntry:
-    """An object of a batch. `error` says why it was not stored."""
+    """One object of a batch request, with its outcome. `error` says why it was not stored, and is empty on success."""
 
     body: Body
     class_name: str
@@ -51,12 +51,12 @@ class BatchEntry:
 
 
 def _result(error: str) -> Body:
-    """Return the result of an item."""
+    """Return the `result` field of a batch item: FAILED with the message, or SUCCESS if `error` is empty."""
     return {"status": "FAILED", "errors": {"error": [{"message": error}]}} if error else {"status": "SUCCESS"}
 
 
 def add_objects(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST /batch/objects. Objects that exist are replaced. Each object has its own result."""
+    """Handle POST /batch/objects: add objects, or replace them if they exist. Each object gets its own result."""
     bodies = objects(mapping(request.body).get("objects"))
     for body in bodies:
         check_id(body.get("id"))
@@ -89,7 +89,10 @@ def store_objects(server: ServerState, bodies: list[Body]) -> list[BatchEntry]:
 
 
 def _create_all_tenants(server: ServerState, bodies: list[Body]) -> None:
-    """Create missing tenants. If one can't be created, the whole batch is refused, after auto-schema has run."""
+    """Create the missing tenants of a batch.
+
+    If a tenant can't be created, the whole batch is rejected, but auto-schema still adds classes and properties.
+    """
     store = server.store
     tenants: dict[str, dict[str, None]] = {}
     for body in bodies:
@@ -106,7 +109,7 @@ def _create_all_tenants(server: ServerState, bodies: list[Body]) -> None:
 
 
 def _prepare_item(server: ServerState, body: Body) -> BatchEntry:
-    """Check an object."""
+    """Validate one object of a batch, and return its entry. An error is stored in the entry, not raised."""
     item = BatchEntry(body, class_of(body, server.store), body.get("id") or str(uuid.uuid4()))
     try:
         item.draft = prepare(server, body)
@@ -116,13 +119,13 @@ def _prepare_item(server: ServerState, body: Body) -> BatchEntry:
     except Refusal as refusal:
         item.error = refusal.message
         item.shows_properties_as_given = refusal.status == 500
-        if isinstance(refusal, DepthRefusal):  # the answer has the object, and could not be encoded either
+        if isinstance(refusal, DepthRefusal):  # the response includes the object, which is too deep to encode
             item.body = {**body, "properties": None}
     return item
 
 
 def _add_all_vectors(server: ServerState, items: list[BatchEntry]) -> None:
-    """Make missing vectors with one call of the vectorizer. If it fails, the objects without vectors fail."""
+    """Compute the missing vectors of a batch. If the vectorizer fails, mark the objects without vectors as failed."""
     drafts = [item.draft for item in items if item.draft is not None]
     try:
         add_vectors(server.vectorizer, drafts)
@@ -133,7 +136,7 @@ def _add_all_vectors(server: ServerState, items: list[BatchEntry]) -> None:
 
 
 def _show_item(store: Store, item: BatchEntry, now: int) -> Body:
-    """Return an object of the response."""
+    """Format one object and its result for the batch response."""
     properties: Any = item.body.get("properties") if item.draft is None else item.draft.properties
     collection = store.collections.get(item.class_name)
     if collection is not None and not item.shows_properties_as_given and is_object(properties):
@@ -156,7 +159,11 @@ def _show_item(store: Store, item: BatchEntry, now: int) -> Body:
 
 
 def _show_value(value: Any, definition: Mapping[str, Any] | None) -> Any:
-    """Return a value as the response shows it. References have only a beacon, with the class if it is known."""
+    """Format a property value for the batch response.
+
+    A cross-reference loses its `href`, and its beacon gets the target class if that is known. Other values are returned
+    unchanged.
+    """
     if definition is None or not is_list(value) or not is_reference(definition):
         return value
     shown: list[Any] = []
@@ -170,7 +177,7 @@ def _show_value(value: Any, definition: Mapping[str, Any] | None) -> Any:
 
 
 def add_references(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """POST /batch/references. Each reference has its own result."""
+    """Handle POST /batch/references: add cross-references. Each reference gets its own result."""
     bodies = objects(request.body)
     for body in bodies:
         for end in ("from", "to"):
@@ -200,7 +207,7 @@ def add_reference(store: Store, body: Body) -> Body:
 
 
 def _append_reference(store: Store, body: Body, shown: Body) -> None:
-    """Add a reference to its object. `shown` gets the beacon that is stored."""
+    """Append a cross-reference to its source object. Sets `shown["to"]` to the beacon that is stored."""
     class_name, id, name = parse_source(body["from"])
     target, tenant = parse(body["to"]), body.get("tenant") or ""
     collection = store.require(class_name)
@@ -223,7 +230,10 @@ def _append_reference(store: Store, body: Body, shown: Body) -> None:
 
 
 def _check_ends(store: Store, source: Collection, id: str, target: BeaconTarget, tenant: str) -> None:
-    """Check the classes of a reference. With multi-tenancy, both objects must exist."""
+    """Check that a reference from the class `source` to `target` is allowed.
+
+    If `source` has multi-tenancy, both objects must exist. Otherwise the target class must not have multi-tenancy.
+    """
     goal = store.require(target.class_name, by_alias=False)
     if not source.multi_tenant:
         if goal.multi_tenant:
@@ -235,7 +245,7 @@ def _check_ends(store: Store, source: Collection, id: str, target: BeaconTarget,
 
 
 def delete_objects(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """DELETE /batch/objects: delete what a filter finds, or show it with `dryRun`."""
+    """Handle DELETE /batch/objects: delete the objects that match a filter, or only report them with `dryRun`."""
     body = mapping(request.body)
     match: Body = mapping(body.get("match"))
     where = mapping(match.get("where"))
@@ -297,7 +307,7 @@ def find_ids(store: Store, collection: Collection, where: Mapping[str, Any], ten
 
 
 def show_filter(where: Mapping[str, Any]) -> Body:
-    """Return a filter as responses show it."""
+    """Format a `where` filter for a response. Null fields are omitted, except for `path` and `operands`."""
     shown = {key: value for key, value in where.items() if value is not None}
     operands = [show_filter(each) for each in objects(where.get("operands"))]
     return {**shown, "path": where.get("path"), "operands": operands or None}

@@ -1,7 +1,7 @@
 """Decode request bodies and check the JSON types in them.
 
-Their shapes are generated from the OpenAPI document. Null fits every shape, and members without a shape are not
-checked, as on the server.
+A shape describes the expected types of a body. Shapes are generated from the OpenAPI document. As on the server, null
+matches every shape, and fields without a shape are not checked.
 """
 
 from __future__ import annotations
@@ -44,7 +44,10 @@ def decode(content: bytes, shape: Shape) -> Any:
 
 
 def _with_known_keys(value: Any, shape: Shape) -> Any:
-    """Spell keys as the shape does. Servers take them in any case, and langchain-weaviate relies on that."""
+    """Normalize the case of the keys in a JSON value to the spelling in `shape`, recursively.
+
+    Servers accept keys in any case, and langchain-weaviate relies on that.
+    """
     while isinstance(shape, str) and shape in SCHEMAS:
         shape = SCHEMAS[shape]
     if isinstance(shape, list) and is_list(value):
@@ -57,7 +60,7 @@ def _with_known_keys(value: Any, shape: Shape) -> Any:
 
 
 class WrongType(Exception):
-    """A JSON value of another type than its place needs."""
+    """A value in a request body has the wrong JSON type. `path` is the location of the value in the body."""
 
     def __init__(self, wanted: str, value: Any) -> None:
         super().__init__(wanted, value)
@@ -70,7 +73,7 @@ class WrongType(Exception):
 
 
 def _check(value: Any, shape: Shape) -> None:
-    """Raise `WrongType` for the first value that does not fit."""
+    """Raise `WrongType` for the first value that does not match `shape`."""
     if value is None:
         return
     while isinstance(shape, str) and shape not in _TYPES:
@@ -92,7 +95,7 @@ def _check(value: Any, shape: Shape) -> None:
 
 
 def _check_member(value: Any, shape: Shape, name: object) -> None:
-    """Check a part of a list or an object, and name it in the error."""
+    """Check a list item or an object's field. On an error, add its index or key `name` to the error's path."""
     try:
         _check(value, shape)
     except WrongType as error:
@@ -119,7 +122,7 @@ _TYPES: Mapping[str, tuple[str, Callable[[Any], bool]]] = {
     "integer": ("an integer", lambda value: type(value) is int),
     "number": ("a number", lambda value: type(value) in NUMBERS),
     "string": ("a string", lambda value: isinstance(value, str)),
-    # In place of two generated shapes: the first would be checked number by number, and the second allows any value.
+    # These replace two generated shapes. `C11yVector` would be checked slowly, and `Vector` would allow any value.
     "C11yVector": ("a list of float32 numbers", _is_vector),
     "Vector": ("a list of float32 numbers, or a list of such lists", _is_any_vector),
 }

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
     from collections.abc import Sequence
 
 DEFAULT_MODEL = "Xenova/all-MiniLM-L6-v2"
-"""Never change it: stored vectors fit only the model that made them."""
+"""The default model. Never change it: stored vectors are comparable only with vectors from the same model."""
 
 _WEIGHTS = ("onnx/model.onnx", "model.onnx")
 _FILES = (
@@ -29,14 +29,15 @@ _TOKENS_PER_RUN = 4096
 
 
 class ModelVectorizer:
-    """Vectors from an embedding model, for searches by meaning. It needs the extra "model".
+    """A vectorizer that runs an embedding model, for semantic search. It needs the extra "model".
 
     `model`: the name of a model on Hugging Face, or a folder. It must have the files "tokenizer.json" and
-    "onnx/model.onnx" or "model.onnx". It is downloaded once. The default is for English, and has 90 MB.
-    `pooling`: how the vectors of tokens become one. By default what the model's files say, or else "mean".
+    "onnx/model.onnx" or "model.onnx". It is downloaded once. The default is a 90 MB model for English.
+    `pooling`: how token vectors are combined into one vector. The default comes from the model's files, or is "mean".
 
-    The model runs in this process, and texts do not leave it. It reads the beginning of a long text: 512 tokens, unless
-    its files give another number. Raises `OSError` if it can't be downloaded, and `ValueError` if it can't be used.
+    The model runs in this process, and texts are not sent anywhere. Long texts are truncated to 512 tokens, unless the
+    model's files give another number. Raises `OSError` if the model can't be downloaded, and `ValueError` if it can't
+    be used.
     """
 
     def __init__(
@@ -73,7 +74,7 @@ class ModelVectorizer:
         return f"{type(self).__name__}({self.model!r})"
 
     def __call__(self, texts: Sequence[str]) -> list[list[float]]:
-        """Return a vector of length 1 for each text."""
+        """Return a normalized vector (Euclidean length 1) for each text."""
         if isinstance(texts, str):
             raise TypeError("texts must be a list, str was given: use .vector(text) for one text")
         tokens: list[list[int]] = [self._tokenizer.encode(text).ids for text in texts]
@@ -110,7 +111,7 @@ def _package(name: str) -> Any:
 
 
 def _model_folder(model: str | os.PathLike[str]) -> Path:
-    """Return the folder of a model. One that was downloaded before needs no network."""
+    """Return the local folder of a model, and download the model from Hugging Face if it is not cached."""
     folder = Path(model).expanduser()
     if folder.is_dir():
         return folder
@@ -123,7 +124,7 @@ def _model_folder(model: str | os.PathLike[str]) -> Path:
             return folder
     try:
         return Path(download(model, allow_patterns=list(_FILES)))
-    except Exception as error:  # those of its HTTP library too
+    except Exception as error:  # includes the errors of its HTTP library
         reason = str(error).strip().partition("\n")[0]
         raise OSError(
             f"can't download the model {model!r} from Hugging Face: check the network and the name, which looks like "
@@ -132,7 +133,7 @@ def _model_folder(model: str | os.PathLike[str]) -> Path:
 
 
 def _weights(folder: Path) -> Path | None:
-    """Return the ONNX file of a model, or None if it or the tokenizer is missing."""
+    """Return the path of a model's ONNX file, or None if that file or `tokenizer.json` is missing."""
     found = (folder / name for name in _WEIGHTS if (folder / name).is_file())
     return next(found, None) if (folder / "tokenizer.json").is_file() else None
 
@@ -142,7 +143,10 @@ def _settings(path: Path) -> Any:
 
 
 def _tokenizer(tokenizers: Any, folder: Path) -> Any:
-    """Return a tokenizer that cuts texts to the model's length. Its own file has the length of the training."""
+    """Load a model's tokenizer, set to truncate texts to the model's maximum length and not to pad them.
+
+    The length in `tokenizer.json` is ignored, because it is the length that was used for training.
+    """
     length = _settings(folder / "sentence_bert_config.json").get("max_seq_length") or min(
         _settings(folder / "tokenizer_config.json").get("model_max_length", _MOST_TOKENS), _MOST_TOKENS
     )
@@ -153,7 +157,10 @@ def _tokenizer(tokenizers: Any, folder: Path) -> Any:
 
 
 def _pooling(folder: Path) -> str:
-    """Return the steps after the network that the files of sentence-transformers name: "cls", "mean and Dense"."""
+    """Describe a model's pooling and any extra layers, from its sentence-transformers configuration.
+
+    Examples of results are "cls" and "mean and Dense". The default is "mean".
+    """
     settings = _settings(folder / "1_Pooling" / "config.json")
     modes = [
         str(value) if key == "pooling_mode" else key.removeprefix("pooling_mode_")

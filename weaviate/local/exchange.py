@@ -1,4 +1,4 @@
-"""A request as handlers see it, their answer, and the errors that become one."""
+"""The request and response types of local mode's handlers, and the exceptions that become error responses."""
 
 from __future__ import annotations
 
@@ -23,11 +23,11 @@ T = TypeVar("T")
 
 
 class ProductionWarning(UserWarning):
-    """Local mode has given the right result, but a real server has a fault in this case and gives another one."""
+    """A warning that local mode returned the correct result, but a real server has a bug and returns another result."""
 
 
 class ServerError(Exception):
-    """An answer with an error status. `body` is JSON, None for an empty body."""
+    """An exception that becomes an HTTP error response. `body` is the JSON body, or None for an empty body."""
 
     def __init__(self, status: int, body: Any = None) -> None:
         super().__init__(status, body)
@@ -36,7 +36,7 @@ class ServerError(Exception):
 
 
 class Refusal(ServerError):
-    """An error with a message."""
+    """An error response with a message in Weaviate's usual format. The status is 422 by default."""
 
     def __init__(self, message: str, status: int = 422) -> None:
         super().__init__(status, {"error": [{"message": message}]})
@@ -44,17 +44,17 @@ class Refusal(ServerError):
 
 
 def router(status: int, message: str) -> ServerError:
-    """Return the error of a request that no handler can read."""
+    """Return the error for a request that fails before it reaches a handler: wrong path, JSON or credentials."""
     return ServerError(status, {"code": status, "message": message})
 
 
 def invalid(code: int, message: str) -> ServerError:
-    """Return the error of a value with the wrong format."""
+    """Return a 422 error for a value with the wrong format. `code` is the server's validation code, such as 601."""
     return ServerError(422, {"code": code, "message": message})
 
 
 def schema_refused(message: str) -> ServerError:
-    """Return the error of a change of the schema."""
+    """Return the 422 error for a rejected schema change."""
     return ServerError(422, {"allowed": None, "error": [{"message": message}]})
 
 
@@ -64,7 +64,7 @@ def empty(status: int) -> ServerError:
 
 
 def or_404(value: T | None) -> T:
-    """Return what a path names. If it does not exist, the answer has status 404 and no body."""
+    """Return `value`. If it is None, raise an error with status 404 and no body."""
     if value is None:
         raise empty(404)
     return value
@@ -78,7 +78,7 @@ class DepthRefusal(Refusal):
 
 
 def depth_refused(error: Exception) -> DepthRefusal | None:
-    """Return a refusal if an error comes from the depth of a request, in Python or in orjson."""
+    """Return a `DepthRefusal` if `error` is a recursion error of Python or orjson, and None otherwise."""
     is_too_deep = isinstance(error, RecursionError) or str(error) == "Recursion limit reached"
     return DepthRefusal() if is_too_deep else None
 
@@ -88,7 +88,7 @@ def lacking(what: str) -> str:
     return f"local mode does not have {what}: connect to a real Weaviate server for it"
 
 
-# What a handler takes and returns.
+# The request and response types of handlers.
 
 
 CONSISTENCY_LEVELS = ("ONE", "QUORUM", "ALL")
@@ -96,7 +96,7 @@ CONSISTENCY_LEVELS = ("ONE", "QUORUM", "ALL")
 
 @dataclass(frozen=True, slots=True)
 class LocalResponse:
-    """A status and a JSON body, None for an empty body."""
+    """A handler's response: a status, a JSON body or None for an empty body, and headers."""
 
     status: int
     body: Any = None
@@ -105,14 +105,17 @@ class LocalResponse:
 
 @dataclass(frozen=True, slots=True)
 class LocalRequest:
-    """The parameters of the path, the parameters of the query, and the decoded body."""
+    """A request as a handler gets it: path parameters, query string parameters, and the decoded JSON body."""
 
     path: Mapping[str, str]
     query: Mapping[str, str]
     body: Any = None
 
     def integer(self, name: str) -> int | None:
-        """Return an integer of the query, or None if it is missing."""
+        """Return a query string parameter as an integer, or None if it is missing.
+
+        Raises status 422 if it is invalid.
+        """
         text = self.query.get(name)
         if not text:
             return None
@@ -122,17 +125,17 @@ class LocalRequest:
         return int(text)
 
     def listed(self, name: str) -> list[str]:
-        """Return a list of the query, whose items are separated by commas."""
+        """Return the items of a comma-separated query string parameter."""
         text = self.query.get(name, "")
         return text.split(",") if text else []
 
     @property
     def tenant(self) -> str:
-        """The tenant of the query, "" if it is missing."""
+        """The query string parameter `tenant`, or "" if it is missing."""
         return self.query.get("tenant", "")
 
     def check_consistency(self) -> None:
-        """Check that the consistency level exists. With one node, all levels are equal."""
+        """Raise status 400 if `consistency_level` is invalid. With one node, all valid levels have the same effect."""
         level = self.query.get("consistency_level")
         if level and level not in CONSISTENCY_LEVELS:
             raise Refusal(f"consistency_level must be one of {', '.join(CONSISTENCY_LEVELS)}, '{level}' was given", 400)

@@ -24,7 +24,11 @@ CREATED, UPDATED = "_creationTimeUnix", "_lastUpdateTimeUnix"
 def ttl_settings(
     given: Mapping[str, Any], document: dict[str, Any], server: Settings, *, is_new: bool
 ) -> dict[str, Any]:
-    """Return the checked settings. The definition of a new class gets the index that they need."""
+    """Validate the `objectTtlConfig` in `given`, and return it with defaults filled in.
+
+    If the time to live counts from the creation or update time, this turns on `indexTimestamps` in `document`, the
+    class definition. An existing class must already have that index.
+    """
     name, seconds = (given.get("deleteOn") or "").strip(), given.get("defaultTtl") or 0
     flags = {key: bool(given.get(key)) for key in ("enabled", "filterExpiredObjects")}
     if flags["enabled"] and name in (CREATED, UPDATED):
@@ -42,7 +46,7 @@ def ttl_settings(
 
 
 def has_expired(stored: StoredObject, settings: Mapping[str, Any], now: int) -> bool:
-    """Return True if the time of an object is over. One without the date property never expires."""
+    """Return True if an object's time to live has passed. An object that lacks the `deleteOn` date never expires."""
     name: str = settings["deleteOn"]
     if name in (CREATED, UPDATED):
         start = stored.created if name == CREATED else stored.updated

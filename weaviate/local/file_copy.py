@@ -22,7 +22,7 @@ def copy_file(source: str | os.PathLike[str], target: str | os.PathLike[str]) ->
     """
     if not Path(source).is_file():
         raise FileNotFoundError(f"there is no file {os.fspath(source)} to copy")
-    # SQLite would apply a log that is left of an earlier file to the copy.
+    # SQLite would apply a leftover write-ahead log to the copy.
     for taken in (Path(target), Path(f"{os.fspath(target)}-wal")):
         if taken.exists():
             raise FileExistsError(f"{taken} exists: delete it, or choose another name for the copy")

@@ -1,4 +1,4 @@
-"""The gRPC port of local mode and of the gateway. Each call becomes the request that it is on the HTTP port."""
+"""The gRPC port of local mode and of the gateway. Each call is converted to the equivalent HTTP request."""
 
 from __future__ import annotations
 
@@ -22,15 +22,15 @@ if TYPE_CHECKING:
 AtEnd: TypeAlias = "Callable[[Callable[[], object]], bool]"
 
 MAX_CALLS = 256
-"""Each open stream takes a thread. Further calls are refused, because they might wait forever."""
+"""The maximum number of concurrent calls. Each takes a thread. More are rejected, because they might wait forever."""
 CODES = {401: "UNAUTHENTICATED", 403: "PERMISSION_DENIED", 502: "UNAVAILABLE", 503: "UNAVAILABLE"}
-"""The codes for errors that are not from the message API, by status."""
+"""The gRPC status names for HTTP error statuses, for errors that are not from the message API."""
 MAX_ERROR_BYTES = 2000
-"""An error travels in a header, with up to 3 characters for a byte. Clients drop headers of more than 8 kB."""
+"""The limit for error messages, which are sent in a header. A byte takes up to 3 characters, and clients allow 8 kB."""
 
 
 class FailedGrpcCall(RefusedCall):
-    """The error of a call. `code` is the name of its gRPC status."""
+    """The error of a gRPC call, built from an HTTP response. `code` is the name of the gRPC status."""
 
     def __init__(self, response: Response) -> None:
         body = object_or_none(response) or {}
@@ -46,12 +46,14 @@ class FailedGrpcCall(RefusedCall):
 
 
 class GrpcServer:
-    """Answers calls with `respond` until the `with` block ends. Port 0 picks a free port.
+    """A gRPC server that answers calls with `respond` until the `with` block ends. Port 0 picks a free port.
 
     Raises `ValueError` if it can't listen, and `ImportError` without grpcio.
-    `admit` gets each call before its messages are read, and refuses it by returning a response.
-    `respond_or_cancel` answers the calls that are no streams. Its second argument registers a callback for the end of
-    the call, and returns False if that is past. Streams have acknowledged their objects, so they are not canceled.
+
+    Two attributes are hooks. `admit` gets each call before its messages are read, and rejects the call by returning a
+    response. `respond_or_cancel` answers unary calls. Its second argument registers a callback for the end of the call,
+    and returns False if the call has already ended. Streams are not canceled, because they have already acknowledged
+    their objects.
     """
 
     def __init__(
@@ -93,12 +95,12 @@ class GrpcServer:
         self._threads.shutdown()
 
     def service(self, details: Any) -> Any:
-        """Return the handler that grpcio calls for a method, None for an unknown one."""
+        """Return the handler that grpcio calls for a method, or None for an unknown method."""
         path: str = details.method
         if path == f"{SERVICE}BatchStream":
             return self._grpc.stream_stream_rpc_method_handler(self._answer_stream)
         if path == HEALTH_CHECK or path.removeprefix(SERVICE) in METHODS:
-            # For a handler of one message, grpcio would read that before the call is admitted.
+            # With a unary handler, grpcio would read the message before `admit` has checked the call.
             return self._grpc.stream_unary_rpc_method_handler(partial(self._answer, path))
         return None
 
@@ -125,13 +127,16 @@ class GrpcServer:
         return context.abort(codes.__members__.get(error.code, codes.UNKNOWN), str(error))
 
     def _check(self, path: str, context: Any) -> None:
-        """Raise `FailedGrpcCall` unless a call with messages of unknown size is admitted."""
+        """Ask the `admit` hook to check a call before its messages are read.
+
+        Raises `FailedGrpcCall` if it is rejected.
+        """
         refusal = self.admit(
             Request("POST", MESSAGE_PATH + path, (*_headers(context), ("transfer-encoding", "chunked")))
         )
         if isinstance(refusal, Response):
             if refusal.status_code == 401:
-                self._call(f"{SERVICE}Search", b"", context)  # raises the error that the server has for gRPC
+                self._call(f"{SERVICE}Search", b"", context)  # raises the server's own gRPC error
             raise FailedGrpcCall(refusal)
 
     def _call(self, path: str, content: bytes, context: Any) -> bytes:

@@ -26,12 +26,12 @@ IDLE_TIMEOUT = 120
 """Seconds until a connection that sends nothing is closed."""
 
 _LINGER = 10
-"""Seconds in which the rest of a refused body is discarded."""
+"""The number of seconds for which the rest of a rejected request body is read and discarded."""
 
 
 @dataclass(frozen=True, slots=True)
 class BodyLimit:
-    """The largest body in bytes that is read for a request, and the response to a larger one."""
+    """The maximum size of a request body in bytes, and the error response for a larger body."""
 
     size: int
     refusal: Response
@@ -43,7 +43,7 @@ def _default_limit(_head: Request) -> BodyLimit:
 
 
 def header_lines(method: str, response: Response) -> Iterator[tuple[str, str]]:
-    """Yield the headers of a response as they are sent: one for each cookie, and the length of the body."""
+    """Yield a response's headers as (name, value), with a line for each cookie and a correct `content-length`."""
     for name, values in response.headers.items():
         if name != "content-length" or method == "HEAD":
             yield from ((name, value) for value in values.split("\n"))
@@ -52,26 +52,26 @@ def header_lines(method: str, response: Response) -> Iterator[tuple[str, str]]:
 
 
 def host_and_port(host: str, port: int) -> str:
-    """Return an address as URLs have it."""
+    """Return "host:port" for a URL, with brackets around an IPv6 address."""
     return f"[{host}]:{port}" if ":" in host else f"{host}:{port}"
 
 
 def wait_for_signal(message: str) -> None:
-    """Print a message, and return at SIGTERM or SIGINT. Ctrl-C after that ends the process at once."""
+    """Print a message, and block until SIGTERM or SIGINT. After that, Ctrl-C ends the process at once."""
     received: list[int] = []
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda number, _frame: received.append(number))
     print(message, flush=True)  # noqa: T201
     while not received:
-        time.sleep(0.05)  # a signal does not end the wait for a lock on all systems
+        time.sleep(0.05)  # on some systems, a signal does not interrupt the wait for a lock
     signal.signal(signal.SIGINT, signal.SIG_DFL)
 
 
 class HttpServer(socketserver.ThreadingTCPServer):
-    """Listens at an address; port 0 picks a free port. `ValueError` if that fails.
+    """A threaded HTTP server. Port 0 picks a free port. Raises `ValueError` if it can't listen at the address.
 
-    Set `respond` to the function that answers requests, then enter `serving`. The names of headers are lower-case.
-    `admit` gets each request before its body is read, and may refuse it.
+    Set `respond` to the function that answers requests, then enter `serving`. Header names are lowercase. `admit` gets
+    each request before its body is read, and returns a size limit for the body or an error response.
     """
 
     daemon_threads = True
@@ -123,7 +123,7 @@ class HttpServer(socketserver.ThreadingTCPServer):
         super().close_request(request)
 
     def handle_error(self, request: Any, client_address: Any) -> None:  # noqa: ARG002 - as the base class calls it
-        """Log the error of a connection. A client that has gone away is no reason for a warning."""
+        """Log the error of a connection. Socket errors, such as a client's disconnect, are logged at debug level."""
         level = logging.DEBUG if isinstance(sys.exception(), OSError) else logging.ERROR
         logging.getLogger("weaviate").log(level, "an HTTP connection failed", exc_info=sys.exception())
 
@@ -157,11 +157,17 @@ class Handler(BaseHTTPRequestHandler):
     do_GET = do_HEAD = do_POST = do_PUT = do_PATCH = do_DELETE = do_OPTIONS = answer  # noqa: N815 - names of the base class
 
     def handle_expect_100(self) -> bool:
-        """Do nothing yet: only a request that is admitted gets "100 Continue"."""
+        """Don't send "100 Continue" yet.
+
+        `read_request` sends it after the server's `admit` hook accepts the request.
+        """
         return True
 
     def read_request(self) -> Request | Response:
-        """Return the request with its body, or its refusal."""
+        """Read the request with its body.
+
+        Return an error response instead if it is rejected or the body is too large.
+        """
         head = Request(self.command, self.path, tuple((name.lower(), value) for name, value in self.headers.items()))
         admission = self.server.admit(head)
         if isinstance(admission, Response):
@@ -175,7 +181,7 @@ class Handler(BaseHTTPRequestHandler):
             return admission.refusal
 
     def write(self, response: Response, *, is_last: bool) -> None:
-        """Send a response. The connection is closed after the last one."""
+        """Send a response. If `is_last` is True, the connection is closed afterward."""
         self.send_response(response.status_code)
         for name, value in header_lines(self.command, response):
             self.send_header(name, value)
@@ -186,7 +192,10 @@ class Handler(BaseHTTPRequestHandler):
         self.wfile.flush()
 
     def refuse(self, response: Response) -> None:
-        """Respond, then discard the body. Closing with unread data resets the connection, and loses the response."""
+        """Send an error response, then read and discard the request body.
+
+        Closing a socket with unread data resets the connection, and the client would lose the response.
+        """
         self.write(response, is_last=True)
         self.connection.shutdown(socket.SHUT_WR)
         self.connection.settimeout(_LINGER)
@@ -212,7 +221,10 @@ class Handler(BaseHTTPRequestHandler):
         return b"".join(chunks)
 
     def read(self, size: int, limit: int) -> bytes:
-        """Read exactly `size` bytes."""
+        """Read exactly `size` bytes.
+
+        Raises `OverflowError` if `size` exceeds `limit`, and `ValueError` if data is missing.
+        """
         if size > limit:
             raise OverflowError
         content = self.rfile.read(size) if size > 0 else b""

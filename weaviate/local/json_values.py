@@ -1,4 +1,4 @@
-"""Decoded JSON values: checks, and their texts."""
+"""Helpers to read and validate decoded JSON values, and to format them as the server does."""
 
 from __future__ import annotations
 
@@ -31,7 +31,7 @@ def sequence(value: Any) -> list[Any]:
 
 
 def objects(value: Any) -> list[dict[str, Any]]:
-    """Return a JSON array of objects. Null becomes empty, also inside."""
+    """Return a JSON array of objects. A null array becomes `[]`, and a null item becomes `{}`."""
     return [each or {} for each in sequence(value)]
 
 
@@ -49,19 +49,19 @@ def parse_uuid(text: str) -> str:
 
 
 def check_unchanged(what: str, old: Any, new: Any) -> None:
-    """Raise an error if an update changes a setting that is fixed."""
+    """Raise `Refusal` if an update changes an immutable setting from `old` to `new`. `what` names the setting."""
     if old != new:
         raise Refusal(f"{what} can't be changed from {excerpt(old)} to {excerpt(new)}")
 
 
 def seconds_of(duration: str) -> float:
-    """Return the length of a duration like 7d or 1h30m."""
+    """Convert a duration such as "7d" or "1h30m" to seconds. Raises `Refusal` if it is invalid."""
     if not re.fullmatch(f"0|(?:{DURATION})+", duration):
         raise Refusal(f"'{duration}' is not a duration: use a number and one of {', '.join(SECONDS)}, as in 7d")
     return sum(float(number) * SECONDS[unit] for number, unit in re.findall(DURATION, duration))
 
 
-# Values as the server writes them in names of groups, in prompts, and in the texts that it embeds.
+# Format values as the server does in group names, in prompts, and in the texts that it embeds.
 
 
 ESCAPED = {ord(each): f"\\u{ord(each):04x}" for each in "<>&\u2028\u2029"}
@@ -73,9 +73,10 @@ def json_text(value: Any) -> str:
 
 
 def value_text(value: Any, *, smallest: int = -4, largest: int = 6, width: int = 3) -> str:
-    """Return the text of a value as the server formats it.
+    """Format a value as a string, as the server's Go code does.
 
-    Numbers get an exponent below 10**smallest and from 10**largest on. `width` is that of the exponent.
+    Numbers below 10**smallest, or of at least 10**largest, use scientific notation. `width` is the minimum width of the
+    exponent, including its sign.
     """
     if isinstance(value, bool):
         return "true" if value else "false"

@@ -1,6 +1,7 @@
-"""kNN classification: objects without a reference get the one that most of their nearest neighbors have.
+"""kNN classification: objects without a reference get the reference that most of their nearest neighbors have.
 
-`/v1/classifications`. A classification is finished when its request is answered; GET returns the stored outcome.
+This implements `/v1/classifications`. A classification is finished when its request is answered, and GET returns the
+stored result.
 """
 
 from __future__ import annotations
@@ -59,7 +60,7 @@ def get(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def _outcome(classifier: Classifier, meta: dict[str, Any]) -> dict[str, Any]:
-    """Run a classification. Return its status and numbers."""
+    """Run a classification. Return the fields `status`, `meta` with the counts, and `error` if it failed."""
     try:
         succeeded, errors = classifier.run()
     except Refusal as refusal:
@@ -80,7 +81,11 @@ def _now() -> str:
 
 @dataclass(frozen=True, slots=True)
 class Classifier:
-    """A checked classification of a class without tenants. `sources` and `training` are filters."""
+    """A validated classification request for a class without tenants.
+
+    `properties` are the reference properties to fill in. `sources` filters the objects to classify, and `training`
+    filters the training objects. `neighbors` is k.
+    """
 
     store: Store
     collection: Collection
@@ -93,7 +98,7 @@ class Classifier:
 
     @classmethod
     def from_body(cls, store: Store, body: Mapping[str, Any]) -> Classifier:
-        """Check a request body. Raises status 400."""
+        """Build a classifier from a request body. Raises status 400 if the request is invalid."""
         try:
             kind: str = body.get("type") or KNN
             collection, filters = _checked_collection(store, body), mapping(body.get("filters"))
@@ -128,7 +133,7 @@ class Classifier:
         return len(sources) - len(errors), errors
 
     def _objects(self, clause: WhereClause | None, *, labeled: bool) -> list[StoredObject]:
-        """Return the objects of a filter that have all of the references, or none."""
+        """Return the objects that match `clause` and have all (if `labeled`) or none of the references to classify."""
         documents = None if clause is None else Evaluation(self.collection, "", self.store).found(clause)
         return [
             stored
@@ -137,7 +142,7 @@ class Classifier:
         ]
 
     def _classify(self, stored: StoredObject, training: set[int]) -> None:
-        """Give an object the references that most of its neighbors have. Of equal ones, the nearest wins."""
+        """Give an object the references that most of its neighbors have. In a tie, the nearest neighbor's wins."""
         vector = self.partition.vector(stored.document, "")
         if vector is None:
             raise Refusal("the object has no vector")
@@ -161,7 +166,7 @@ class Classifier:
 
 
 def _most_frequent(name: str, neighbors: Sequence[StoredObject]) -> str:
-    """Return the beacon that most neighbors have."""
+    """Return the most common beacon in the neighbors' reference property `name`."""
     beacons: dict[str, str] = {}
     for neighbor in neighbors:
         if len(neighbor.properties[name]) != 1:
@@ -172,7 +177,7 @@ def _most_frequent(name: str, neighbors: Sequence[StoredObject]) -> str:
 
 
 def _checked_collection(store: Store, body: Mapping[str, Any]) -> Collection:
-    """Return the class to classify, if the properties in the request fit it."""
+    """Return the class to classify. Raises `Refusal` if the request's properties or filters are not valid for it."""
     if (body.get("type") or KNN) == KNN and mapping(body.get("filters")).get("targetWhere"):
         raise Refusal("knn takes no targetWhere: limit the training data with trainingSetWhere")
     collection = store.require(body.get("class") or "", by_alias=False)
@@ -187,7 +192,7 @@ def _checked_collection(store: Store, body: Mapping[str, Any]) -> Collection:
 
 
 def _neighbors_of(settings: Any) -> int:
-    """Return the setting `k`."""
+    """Return `k`, the number of neighbors, from a classification's settings, or the default."""
     if settings is not None and not is_object(settings):
         raise Refusal(f"settings must be an object, {excerpt(settings)} was given")
     k = mapping(settings).get("k")

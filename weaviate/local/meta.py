@@ -41,7 +41,7 @@ LINKS = (
 
 
 def root(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001 - all handlers have the same arguments
-    """GET /v1."""
+    """Handle GET /v1: return links to the main endpoints."""
     links = [
         {"href": f"/v1{path}", "name": name}
         | ({"documentationHref": f"https://weaviate.io/developers/weaviate/api/rest#tag/{tag}"} if tag else {})
@@ -51,7 +51,7 @@ def root(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: 
 
 
 def meta(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
-    """GET /v1/meta."""
+    """Handle GET /v1/meta: return the version and modules, with a header that identifies local mode."""
     return LocalResponse(200, information(server), {LOCAL_MODE_HEADER: "true"})
 
 
@@ -75,17 +75,17 @@ def information(server: ServerState) -> dict[str, Any]:
 
 
 def probe(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
-    """GET /v1/.well-known/live and ready."""
+    """Handle GET /v1/.well-known/live and /v1/.well-known/ready. Always returns 200."""
     return LocalResponse(200)
 
 
 def openid(server: ServerState, request: LocalRequest) -> LocalResponse:  # noqa: ARG001
-    """GET /v1/.well-known/openid-configuration: there is no login by OpenID Connect."""
+    """Handle GET /v1/.well-known/openid-configuration. Returns 404, because local mode has no OpenID Connect."""
     return LocalResponse(404)
 
 
 def nodes(server: ServerState, request: LocalRequest) -> LocalResponse:
-    """GET /v1/nodes and /v1/nodes/{className}."""
+    """Handle GET /v1/nodes and /v1/nodes/{className}: describe the only node, and optionally its shards."""
     output = request.query.get("output") or "minimal"
     if output not in ("minimal", "verbose"):
         raise Refusal(f"output must be minimal or verbose, {output!r} was given")
@@ -108,7 +108,7 @@ def nodes(server: ServerState, request: LocalRequest) -> LocalResponse:
 
 
 def _shards_of(collection: Collection) -> list[dict[str, Any]]:
-    """Return the shards of a class without those of inactive tenants."""
+    """Describe the shards of a class for `/v1/nodes`. Shards of inactive tenants are left out."""
     return [
         {
             "asyncReplicationStatus": [],

@@ -1,4 +1,4 @@
-"""The modules of the server version that local mode behaves like. Functions of the user stand in for them."""
+"""The module names that local mode accepts, and the user's functions that take the place of those modules."""
 
 from __future__ import annotations
 
@@ -32,18 +32,18 @@ PROVIDERS = {
 }
 MULTI_VECTORIZERS = ("text2multivec-", "text2colbert-", "multi2multivec-")
 TEXT_VECTORIZERS = ("text2vec-", "multi2vec-", *MULTI_VECTORIZERS)
-"""The beginnings of the names of modules that make vectors of texts."""
+"""The name prefixes of the modules that vectorize text."""
 MODULE = "text2vec-local"
-"""The vectorizer of classes that do not name one, if the client was given a function."""
+"""The vectorizer module of classes that do not name a module, if the client was given a vectorizer function."""
 
 
 def module_names(*kinds: str) -> list[str]:
-    """Return the names of the modules of some kinds."""
+    """Return the names of all modules of the given kinds. For example, "ner" gives `["ner-transformers"]`."""
     return [f"{kind}-{provider}" for kind in kinds for provider in PROVIDERS[kind].split()]
 
 
 def check_module(name: str) -> None:
-    """Refuse a module that does not exist."""
+    """Raise `Refusal` if `name` is not a known module. The message suggests a similar name."""
     known = module_names(*PROVIDERS)
     if name not in known:
         guess = "".join(f" Did you mean {each}?" for each in get_close_matches(name, known, 1))
@@ -51,7 +51,10 @@ def check_module(name: str) -> None:
 
 
 class ModuleFunction:
-    """A function of the user. `role` is the argument that it was given as. Its failures have status 500."""
+    """A wrapper for a user's function that takes the place of a module. Its exceptions become status 500.
+
+    `role` is the name of the argument that the function was passed as, such as "generator".
+    """
 
     def __init__(self, role: str, function: Callable[..., Any]) -> None:
         if isinstance(function, type) and "__call__" in vars(function):
@@ -63,7 +66,7 @@ class ModuleFunction:
         self.name: str = getattr(function, "__qualname__", type(function).__qualname__)
 
     def call(self, convert: Callable[[Any], Any], *arguments: Any) -> Any:
-        """Call the function, and convert its result."""
+        """Call the user's function with `arguments`, and return `convert(result)`. Exceptions become status 500."""
         try:
             return convert(self.function(*arguments))
         except Exception as error:
@@ -75,7 +78,7 @@ class ModuleFunction:
 
 
 def require_function(function: ModuleFunction | None, module: str, role: str, stand_in: str) -> ModuleFunction:
-    """Return the generator or the reranker, or refuse the request."""
+    """Return the user's generator or reranker `function`. If it is None, raise `Refusal` that says how to pass it."""
     if function is None:
         raise Refusal(
             f"this query needs a {module} module. In local mode, pass a function as {role}= to weaviate.Client,"

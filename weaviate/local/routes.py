@@ -22,7 +22,10 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, slots=True)
 class Route:
-    """An operation of the REST API. `required` is False if its description lets a request omit the body."""
+    """An operation of the REST API, with its handler.
+
+    `required` is False if the OpenAPI document makes the body optional.
+    """
 
     method: str
     template: str
@@ -115,11 +118,11 @@ for _route in ROUTES:
 PARAMETER = re.compile(r"\{(\w+)\}")
 TEMPLATES = tuple(OPERATIONS)
 PATHS = re.compile("|".join(f"(?P<t{n}>{PARAMETER.sub('([^/]+)', each)})" for n, each in enumerate(TEMPLATES)))
-"""Matches every path. The name of the group that matches holds the position in `TEMPLATES`."""
+"""Matches the path of any route. The group that matches is named `t<n>`, where n is the index in `TEMPLATES`."""
 
 
 def find_route(method: str, path: str) -> tuple[Route, Mapping[str, str]]:
-    """Return the route of a path, which begins after `/v1`, and the values of its parameters."""
+    """Return the route for a request, and the values of its path parameters. `path` is the part after `/v1`."""
     path = path.rstrip("/") or "/"
     match = PATHS.fullmatch(path)
     if match is None or match.lastgroup is None:

@@ -56,9 +56,10 @@ def _milliseconds() -> int:
 
 
 class Server(ServerState):
-    """A server with its data in memory, or in the file `path`, which it shares with other servers of this process.
+    """The local server. It keeps its data in memory, or in the file `path`.
 
-    It answers one request at a time. `now` returns the time in milliseconds. The other functions are those of `Client`.
+    Servers of one process can share a file. The server answers one request at a time. `now` returns the time in
+    milliseconds. `vectorizer`, `generator` and `reranker` are the same as for `Client`.
     """
 
     def __init__(
@@ -130,11 +131,11 @@ class Server(ServerState):
         headers = dict(request.headers)
         content_type, authorization = headers.get("content-type", ""), headers.get("authorization", "")
         if "origin" in headers and not content_type.partition(";")[0].strip():
-            # Browsers let any page send a body without a type. Servers assume this one, and refuse it.
+            # Browsers let any page send a body without a content type. Servers assume this type, and reject it.
             content_type = "application/octet-stream"
         try:
             return self.answer(request.method, request.target, request.content, content_type, authorization)
-        except ProductionWarning as warning:  # a filter has made it an error, which must reach the caller
+        except ProductionWarning as warning:  # a warnings filter raised it, so the client must get an error
             message = f"ProductionWarning: {warning}"
             if request.target.startswith(MESSAGE_PATH):
                 return _message_error(message)
@@ -147,7 +148,10 @@ class Server(ServerState):
 
     @contextmanager
     def _transaction(self) -> Generator[None]:
-        """Run one request, and warn of what a real server would get wrong in it."""
+        """Run one request in a transaction, after deleting expired objects.
+
+        Afterward, emit a `ProductionWarning` for each bug of a real server that the request would hit.
+        """
         from weaviate.local.expiry import delete_expired
 
         with self.store.transaction():
@@ -181,7 +185,10 @@ class Server(ServerState):
             return route.handler(self, request)
 
     def _answer_message(self, path: str, content: bytes, authorization: str | None) -> Response:
-        """Answer a call of the message API. All its errors have status 500, as on the server."""
+        """Answer a protobuf call of the message API.
+
+        Errors have status 500 as on the server, or 404 for an unknown method.
+        """
         from weaviate.local.messages.methods import METHODS, answer_message
 
         if path == HEALTH_CHECK:
@@ -242,7 +249,10 @@ class LocalTransport:
 
 
 def _key_problem(authorization: str | None, settings: Settings, *, needs_key: bool = True) -> str | None:
-    """Return the error for an invalid API key, and for none if anonymous access is off."""
+    """Return the error message if an API key is invalid, or is missing although it is required. Otherwise return None.
+
+    `authorization` is None for in-process clients, which are not checked.
+    """
     if authorization is None:
         return None
     if not authorization.startswith("Bearer "):
@@ -253,7 +263,7 @@ def _key_problem(authorization: str | None, settings: Settings, *, needs_key: bo
 
 
 def _unexpected(error: Exception, place: str) -> Refusal:
-    """Return the answer to an exception that no handler meant to raise."""
+    """Convert an unexpected exception to an error response: 422 for too deep nesting, or else a logged 500."""
     if refusal := depth_refused(error):
         return refusal
     logging.getLogger("weaviate").error("local mode failed at %s", place, exc_info=error)

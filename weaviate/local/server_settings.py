@@ -36,10 +36,10 @@ environment variables:
 
 @dataclass(frozen=True, slots=True)
 class Settings:
-    """Settings of the local server, with the defaults of a real one.
+    """Settings of the local server, with the defaults of a real server.
 
-    `backups` is the folder for backups, None for no backups. `keys` are the valid API keys. `anonymous` allows requests
-    without one. In-process clients need no key.
+    `backups` is the folder for backups, or None to disable backups. `keys` are the valid API keys. `anonymous` allows
+    requests without a key. In-process clients need no key.
     """
 
     default_limit: int = 10
@@ -53,9 +53,9 @@ class Settings:
     has_graphql: bool = True
     expiry_interval: float = 60
     minimum_ttl: float = 60
-    """Both in seconds."""
+    """The shortest allowed time to live. This and `expiry_interval` are in seconds."""
     production_schema: bool = False
-    """True to accept classes that need more than one plain node."""
+    """True to accept classes with replication, a dynamic index or any module."""
 
     @classmethod
     def from_environment(cls, environ: Mapping[str, str], url: str) -> Settings:
@@ -80,14 +80,14 @@ class Settings:
 
 
 def _is_enabled(environ: Mapping[str, str], name: str) -> bool:
-    """Return True if a variable is on. The server takes unknown values for off."""
+    """Return True if a boolean environment variable is on. As on the server, unknown values mean off."""
     # "yes" is not among the words that the server knows:
     # https://github.com/weaviate/weaviate/blob/v1.39.0/entities/config/helpers.go#L16-L23
     return environ.get(name, "").lower() in ("on", "enabled", "1", "true")
 
 
 def _number(environ: Mapping[str, str], name: str, default: int) -> int:
-    """Return a variable that holds a number."""
+    """Return an environment variable as an integer, or `default` if it is not set."""
     text = environ.get(name) or str(default)
     try:
         return int(text)
@@ -96,7 +96,7 @@ def _number(environ: Mapping[str, str], name: str, default: int) -> int:
 
 
 def _seconds(duration: str) -> float:
-    """Return the length of a duration. Anything else, such as a schedule in the form of cron, counts as a minute."""
+    """Convert a duration such as "1h" to seconds. Return 60 for anything else, such as a cron schedule."""
     try:
         return seconds_of(duration)
     except Refusal:
@@ -104,7 +104,10 @@ def _seconds(duration: str) -> float:
 
 
 def data_file(environ: Mapping[str, str]) -> str | None:
-    """Return the path of the data file in PERSISTENCE_DATA_PATH, which is created, or None without that variable."""
+    """Return the path of the data file in the folder PERSISTENCE_DATA_PATH, or None if that variable is not set.
+
+    Creates the folder if it does not exist.
+    """
     folder = environ.get("PERSISTENCE_DATA_PATH")
     if not folder:
         return None
@@ -114,7 +117,7 @@ def data_file(environ: Mapping[str, str]) -> str | None:
 
 @dataclass(eq=False)
 class ServerState:
-    """The data of a server, and the user's functions that stand in for modules."""
+    """The state that handlers get: settings, stored data, and the user's functions that take the place of modules."""
 
     settings: Settings
     store: Store

@@ -46,7 +46,7 @@ class RunningServer:
     def _v4_options(self) -> dict[str, Any]:
         if self.grpc_port is None:
             raise ValueError("weaviate-client 4 needs a gRPC port: call serve() without grpc_port=None")
-        # Its checks ask an outside host for its newest version.
+        # The client's startup checks would ask an outside host for its newest version.
         return {"host": self.host, "port": self.port, "grpc_port": self.grpc_port, "skip_init_checks": True}
 
 
@@ -76,13 +76,13 @@ def serve(
 ) -> Generator[RunningServer]:
     """Run a local server in threads of this process, until the `with` block ends.
 
-    `path`: the file for the data. By default they are in memory.
+    `path`: the file for the data. By default the data is in memory.
     `vectorizer`: turns a list of texts into a list of vectors, as for `Client`. Without it, `HashingVectorizer` makes
     the vectors of the classes that name a text2vec module, unless `grpc_port` is None.
     `generator`, `reranker`: as for `Client`. The defaults are `echo_generator` and `word_reranker`.
     `production_schema`: accept classes with replication, a dynamic index, or any module.
-    `port`: the HTTP port. 0 picks a free one.
-    `grpc_port`: the gRPC port, which needs grpcio. 0 picks a free one if that is installed, None opens none.
+    `port`: the HTTP port. 0 picks a free port.
+    `grpc_port`: the gRPC port, which needs grpcio. 0 picks a free port if grpcio is installed. None turns gRPC off.
     `env`: settings by the names of the server's environment variables: see `python -m weaviate.local --help`.
 
     >>> import weaviate
@@ -114,7 +114,11 @@ def serve(
 
 
 def _respond_without_grpc(server: Server, request: Request) -> Response:
-    """Tell weaviate-client 4 at its first request what is missing. It would retry its calls for a long time."""
+    """Answer a request on a server without a gRPC port.
+
+    weaviate-client 4 gets status 501 with an explanation for its first request, `/v1/meta`. Otherwise it would retry
+    its gRPC calls for a long time.
+    """
     client = dict(request.headers).get("x-weaviate-client", "")
     if request.target != "/v1/meta" or not client.startswith("weaviate-client-python/4"):
         return server.respond(request)

@@ -1,4 +1,4 @@
-"""Vectors from texts: the user's function takes the place of a server's text2vec module."""
+"""Vectorization in local mode: the user's function takes the place of a server's text2vec module."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ class HashingVectorizer:
         self.dimensions = dimensions
 
     def __call__(self, texts: Sequence[str]) -> list[list[float]]:
-        """Return a vector of length 1 for each text."""
+        """Return a normalized vector (Euclidean length 1) for each text."""
         return [self.vector(text) for text in texts]
 
     def vector(self, text: str) -> list[float]:
@@ -61,11 +61,11 @@ class HashingVectorizer:
 
 
 class StandInVectorizer(HashingVectorizer):
-    """The default of servers and fixtures. Only classes that name a module get its vectors."""
+    """The default vectorizer of `serve` and the test fixtures. It vectorizes only classes that name a module."""
 
 
 def _features(text: str) -> Iterator[tuple[str, float]]:
-    """Yield each word with weight 1, and its trigrams, which weigh 1 together."""
+    """Yield (feature, weight) pairs for a text: each word with weight 1, and its trigrams with a total weight of 1."""
     for word in WORD.findall(text.lower()):
         yield word, 1.0
         padded = f"<{word}>"
@@ -76,14 +76,18 @@ def _features(text: str) -> Iterator[tuple[str, float]]:
 
 @dataclass(frozen=True, slots=True)
 class VectorForm:
-    """What a class expects of its module: multi-vectors or not, and a number of dimensions, 0 for any."""
+    """The kind of vector that a class expects: multi-vector or not, and the number of dimensions, or 0 for any."""
 
     is_multi: bool
     dimensions: int
 
     @classmethod
     def of(cls, collection: Collection, name: str) -> VectorForm:
-        """Return the form of a vector. Classes from versions up to 0.3 ignore `dimensions`, and so do their copies."""
+        """Return the form of the vector `name`, from the class definition.
+
+        The module's `dimensions` setting is ignored if stored vectors have another length, and for classes created by
+        version 0.3 or earlier of this package, including their copies.
+        """
         given = vectorizer_settings(collection, name).get("dimensions") if collection.history.text_rule > 1 else 0
         wanted = max(int(given), 0) if isinstance(given, int | float) else 0
         stored = (each.columns[name].dimensions for each in collection.partitions.values() if name in each.columns)
@@ -96,10 +100,10 @@ class Vectorizer(ModuleFunction):
     def __init__(self, function: Callable[[list[str]], Any]) -> None:
         super().__init__("vectorizer", function)
         self.is_default = not isinstance(function, StandInVectorizer)
-        """True if it also makes the vectors of classes that name no module."""
+        """True if this vectorizer also vectorizes classes that name no module."""
 
     def vectors(self, texts: Sequence[str], form: VectorForm) -> list[array[float]]:
-        """Return one vector for each text. A multi-vector has a part for each word."""
+        """Return a vector for each text. If `form` is a multi-vector, each result holds one vector for each word."""
         if not form.is_multi:
             return self._embed(texts, form.dimensions)
         words = [text.split() or [text] for text in texts]
@@ -107,12 +111,12 @@ class Vectorizer(ModuleFunction):
         return [MultiVector.of(list(islice(parts, len(each)))) for each in words]
 
     def query_vector(self, texts: tuple[str, ...], form: VectorForm) -> array[float]:
-        """Return one vector for all concepts of a query."""
+        """Return one vector for all concepts of a query: their mean, or the multi-vector of the joined texts."""
         return self.vectors([" ".join(texts)], form)[0] if form.is_multi else mean(self.vectors(texts, form))
 
     def _embed(self, texts: Sequence[str], dimensions: int) -> list[array[float]]:
         if dimensions and type(self.function) in (HashingVectorizer, StandInVectorizer):
-            return list(map(float32s, HashingVectorizer(dimensions)(texts)))  # cutting its vectors would drop words
+            return list(map(float32s, HashingVectorizer(dimensions)(texts)))  # truncating its vectors would drop words
         given: list[Any] = self.call(list, list(texts))
         if len(given) != len(texts):
             raise self.error(f"returned {len(given)} vectors for {len(texts)} texts")
@@ -129,7 +133,7 @@ class Vectorizer(ModuleFunction):
 
 
 def _resized(vector: array[float], dimensions: int) -> array[float]:
-    """Shorten a vector as providers do, or fill it up with zeros, which changes no distance."""
+    """Truncate and normalize a vector, or pad it with zeros, to get `dimensions` numbers. 0 keeps the length."""
     if 0 < dimensions < len(vector):
         return unit(vector[:dimensions])
     return vector + float32s([0.0] * (dimensions - len(vector)))
@@ -143,7 +147,7 @@ def mean(vectors: Sequence[array[float]]) -> array[float]:
 
 
 def require_vectorizer(vectorizer: Vectorizer | None, collection: Collection) -> Vectorizer:
-    """Return the vectorizer. Raises status 500 if a file was opened without one."""
+    """Return `vectorizer`. Raises status 500 if it is None, as when a file is reopened without a vectorizer."""
     if vectorizer is None:
         raise Refusal(
             f"class {collection.name} has a vectorizer: pass vectorizer= to weaviate.Client, start"
@@ -162,7 +166,10 @@ class Draft:
     vectors: dict[str, array[float]]
 
     def keep_vectors(self, partition: Partition, stored: StoredObject) -> None:
-        """Take the vectors of the object that this one replaces, if their text is the same."""
+        """Reuse the vectors of `stored`, the object that this draft replaces, if the text to embed has not changed.
+
+        Vectors that the draft already has are kept.
+        """
         for name in self.collection.vectorized:
             vector = partition.vector(stored.document, name)
             same = text_of(self.collection, name, stored.properties) == text_of(self.collection, name, self.properties)
@@ -171,7 +178,7 @@ class Draft:
 
 
 def add_vectors(vectorizer: Vectorizer | None, drafts: Sequence[Draft]) -> None:
-    """Make all missing vectors, with one call of the vectorizer for each form. Empty texts get none."""
+    """Compute the missing vectors of the drafts, in one call for each `VectorForm`. Empty texts get no vector."""
     missing: dict[VectorForm, list[tuple[Draft, str, str]]] = {}
     for draft in drafts:
         for name in draft.collection.vectorized:
@@ -183,7 +190,7 @@ def add_vectors(vectorizer: Vectorizer | None, drafts: Sequence[Draft]) -> None:
             draft.vectors[name] = vector
 
 
-# The text of an object that its vector is made from.
+# Build the text that is embedded for an object. `history.text_rule` selects one of two rules.
 #
 # Rule 2 is that of the server:
 # https://github.com/weaviate/weaviate/blob/v1.39.0/usecases/modulecomponents/vectorizer/object_texts.go
@@ -196,15 +203,16 @@ WITHOUT_CLASS_NAME = re.compile(r"text2vec-(aws|google|jinaai|model2vec|morph|nv
 
 
 def vectorizer_settings(collection: Collection, vector: str) -> Mapping[str, Any]:
-    """Return the settings of the module that makes a vector."""
+    """Return the settings of the vectorizer module for the vector named `vector`, or "" for the unnamed vector."""
     modules = collection.vector_indexes[vector]["vectorizer"] if vector else collection.document.get("moduleConfig")
     return mapping(mapping(modules).get(collection.vectorized.get(vector, MODULE)))
 
 
 def text_of(collection: Collection, vector: str, properties: Mapping[str, Any]) -> str:
-    """Return the class name and the values of the text properties, ordered by name. Empty if there is nothing to embed.
+    """Return the text to embed for an object's vector, or an empty string if there is nothing to embed.
 
-    These keys of `moduleConfig` change it: `vectorizeClassName`, `properties`, `skip`, `vectorizePropertyName`.
+    The text is usually the class name, followed by the values of the text properties in the order of their names. These
+    keys of `moduleConfig` change it: `vectorizeClassName`, `properties`, `skip`, `vectorizePropertyName`.
     """
     module, settings = collection.vectorized.get(vector, MODULE), vectorizer_settings(collection, vector)
     is_first_rule = collection.history.text_rule == 1
@@ -239,7 +247,7 @@ def _value_texts(value: Any, data_type: str) -> list[str]:
         case "text" | "text[]" | "blob" | "int" | "int[]" | "number" | "number[]" | "boolean" | "boolean[]":
             return list(map(value_text, items))
         case "date":
-            # The server formats the date anew, without the fraction of a second.
+            # The server reformats the date, without fractional seconds.
             return [re.sub(r"\.\d+", "", str(value))]
         case "object" | "object[]" if items:
             return [json_text(value)]
